@@ -23,8 +23,8 @@ import org.apache.zookeeper.Op;
 
 /**
  * Transactions on their way, all in one; mostly a single one. The check of the epoch goes first, then the changes as given,
- * then the assignments that follow. It is sent again only if nothing but the assignments was in the way, which is an answer and so leaves no doubt:
- * after a lost answer it is never sent again.
+ * then the assignments that follow. They are sent again only if nothing but the assignments was in the way, which is an answer
+ * and so leaves no doubt: after a lost answer they are never sent again.
  */
 final class Commit {
     /** Tries when other processes keep changing the same assignments; each lost try means that another one won. */
@@ -45,6 +45,7 @@ final class Commit {
 
     private final Provenance provenance;
     private int attempts;
+    private boolean isRefused;
 
     /**
      * Not sent yet.
@@ -62,6 +63,20 @@ final class Commit {
                 .toList();
         this.epoch = transactions.get(0).epoch();
         this.provenance = committer.writer().provenance(transactions.get(0).operation(), epoch.orElse(0L));
+    }
+
+    /** Whether it was answered that they cannot be stored as they are: one of them may be to blame. */
+    boolean isRefused() {
+        return isRefused;
+    }
+
+    private CompletableFuture<CommitOutcome> refuse(CommitOutcome outcome) {
+        isRefused = true;
+        return CompletableFuture.completedFuture(outcome);
+    }
+
+    private CompletableFuture<CommitOutcome> conflict(String text) {
+        return refuse(new CommitOutcome.Conflict(text));
     }
 
     CompletableFuture<CommitOutcome> run() {
@@ -95,7 +110,7 @@ final class Commit {
         // The first time that may have been found in what was remembered only.
         return attempts == 1
                 ? run()
-                : Committer.conflict(vms.get(0).key() + " is not as it was seen: assignments tell of another");
+                : conflict(vms.get(0).key() + " is not as it was seen: assignments tell of another");
     }
 
     private List<PlannedWrite<?>> changes() {
@@ -156,8 +171,8 @@ final class Commit {
         int bytes = writes.stream().mapToInt(write -> write.bytes().length).sum();
         if (bytes > BYTES_MOST) {
             PlannedWrite<?> largest = Collections.max(writes, Comparator.comparingInt(write -> write.bytes().length));
-            return CompletableFuture.completedFuture(new CommitOutcome.TooLarge("the record '" + largest.key()
-                    + "' would have " + largest.bytes().length + " bytes (expected: at most " + BYTES_MOST + ")"));
+            return refuse(new CommitOutcome.TooLarge("the record '" + largest.key() + "' would have "
+                    + largest.bytes().length + " bytes (expected: at most " + BYTES_MOST + ")"));
         }
         AsyncClient client = committer.client();
         Layout layout = committer.layout();
@@ -211,7 +226,7 @@ final class Commit {
         }
         int index = refused.index() - checks;
         if (index < 0 || index >= writes.size()) {
-            return Committer.conflict("refused: " + refused.code());
+            return conflict("refused: " + refused.code());
         }
         PlannedWrite<?> write = writes.get(index);
         boolean moved =
@@ -220,9 +235,9 @@ final class Commit {
             nodes.forEach(committer::forget);
             return attempts < ATTEMPTS_MAX
                     ? run()
-                    : Committer.conflict(write.key() + " was changed by others " + attempts + " times in a row");
+                    : conflict(write.key() + " was changed by others " + attempts + " times in a row");
         }
-        return Committer.conflict(write.key() + " is not as it was seen (" + refused.code() + ")");
+        return conflict(write.key() + " is not as it was seen (" + refused.code() + ")");
     }
 
     private CompletableFuture<CommitOutcome> staleEpoch() {

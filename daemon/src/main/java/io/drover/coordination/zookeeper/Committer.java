@@ -30,6 +30,7 @@ final class Committer {
     private final Folders folders;
     private final Writer writer;
     private final CommitQueue queue = new CommitQueue();
+    private boolean isSending;
     /** Assignments as last seen: only a guess, checked by their version in the transaction. */
     private final Map<NodeId, Versioned<Assignments>> remembered = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
@@ -77,26 +78,38 @@ final class Committer {
         return entered.outcome();
     }
 
+    /** What ends at once, as without a connection, makes room for the next turn of this loop and not for one within it. */
     private void sendNext() {
-        for (List<PendingCommit> next = queue.next(); !next.isEmpty(); next = queue.next()) {
-            List<PendingCommit> group = next;
-            var unused = folders.make().thenCompose(ready -> commit(group)).whenComplete((done, error) -> {
-                if (error != null) {
-                    // What fails after it was sent has an outcome by now.
-                    CommitOutcome notSent = new CommitOutcome.Conflict("not sent: " + cause(error));
-                    group.forEach(each -> each.end(notSent));
-                }
-                queue.ended(group);
-                sendNext();
-            });
+        if (isSending) {
+            return;
+        }
+        isSending = true;
+        try {
+            for (List<PendingCommit> next = queue.next(); !next.isEmpty(); next = queue.next()) {
+                send(next);
+            }
+        } finally {
+            isSending = false;
         }
     }
 
-    /** All in one. If that fails for a reason that may be one transaction's, either half on its own. */
+    private void send(List<PendingCommit> group) {
+        var unused = folders.make().thenCompose(ready -> commit(group)).whenComplete((done, error) -> {
+            if (error != null) {
+                // What fails after it was sent has an outcome by now.
+                CommitOutcome notSent = new CommitOutcome.Conflict("not sent: " + cause(error));
+                group.forEach(each -> each.end(notSent));
+            }
+            queue.ended(group);
+            sendNext();
+        });
+    }
+
+    /** All in one. If they are refused for what may be one transaction's fault, either half on its own. */
     private CompletableFuture<?> commit(List<PendingCommit> group) {
-        return start(group).thenCompose(outcome -> {
-            boolean isOfOne = outcome instanceof CommitOutcome.Conflict || outcome instanceof CommitOutcome.TooLarge;
-            if (group.size() == 1 || !isOfOne) {
+        Commit commit = new Commit(this, group);
+        return start(commit, group.get(0).enteredNanos()).thenCompose(outcome -> {
+            if (group.size() == 1 || !commit.isRefused()) {
                 group.forEach(each -> each.end(outcome));
                 return CompletableFuture.completedFuture(null);
             }
@@ -105,14 +118,14 @@ final class Committer {
         });
     }
 
-    private CompletableFuture<CommitOutcome> start(List<PendingCommit> group) {
-        Duration waited = Duration.ofNanos(System.nanoTime() - group.get(0).enteredNanos());
+    private CompletableFuture<CommitOutcome> start(Commit commit, long enteredNanos) {
+        Duration waited = Duration.ofNanos(System.nanoTime() - enteredNanos);
         if (waited.compareTo(client.sessionTimeout()) > 0) {
             return conflict("not sent: waited " + waited + " for others before it");
         }
         // What is not sent needs no settling; the caller's next read waits for the connection.
         return client.connection() == Connection.CONNECTED
-                ? new Commit(this, group).run()
+                ? commit.run()
                 : conflict("not sent: no connection to ZooKeeper");
     }
 

@@ -19,6 +19,8 @@ import io.drover.coordination.ensemble.TestEnsemble;
 import io.drover.coordination.zookeeper.ClusterFixture.Proxied;
 import io.drover.model.VmRecord;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
@@ -154,6 +156,19 @@ class LostAnswersTest {
                 .withThrowableThat()
                 .withCauseInstanceOf(CoordinationException.class);
         assertThat(get(records.commit(Records.create(Records.vm("sql2"))))).isInstanceOf(CommitOutcome.Conflict.class);
+    }
+
+    /** As when an agent with very many VMs loses the service: none waits for ever, however many there are. */
+    @Test
+    void thousandsThatWaitForOneWhoseAnswerIsLostAllEnd() {
+        get(records.commit(Records.create(Records.vm("first").assignedTo(Records.HV1))));
+        hv1.set(FaultProxy.Mode.DROP_ANSWERS);
+        List<CompletionStage<CommitOutcome>> waiting = new ArrayList<>();
+        for (int i = 0; i < 5_000; i++) {
+            waiting.add(records.commit(Records.create(Records.vm("vm" + i).assignedTo(Records.HV1))));
+        }
+
+        waiting.forEach(commit -> assertThat(get(commit)).isNotInstanceOf(CommitOutcome.Committed.class));
     }
 
     @Test
