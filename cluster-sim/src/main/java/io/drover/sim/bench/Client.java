@@ -1,9 +1,12 @@
 package io.drover.sim.bench;
 
+import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.ClusterServiceGrpc;
+import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.GetStatusRequest;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.RequestContext;
+import io.drover.proto.v1.VmSpec;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
@@ -36,6 +39,16 @@ final class Client implements AutoCloseable {
                 .setReason("benchmark")
                 .setRequestId(UUID.randomUUID().toString())
                 .build();
+    }
+
+    /** Adds a VM that is to run, and is started on this node. */
+    void add(VmSpec spec, String node) {
+        var unused = calls().addVm(AddVmRequest.newBuilder()
+                .setContext(context())
+                .setSpec(spec)
+                .setNode(node)
+                .setDesired(DesiredState.DESIRED_STATE_RUNNING)
+                .build());
     }
 
     GetStatusResponse status() {

@@ -2,6 +2,7 @@ package io.drover.sim.bench;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Timestamp;
+import io.drover.coordination.codec.Times;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.FailbackMode;
@@ -84,7 +85,8 @@ final class FailoverBench extends Bench {
     @Option(
             names = "--guests",
             description = "qemu: real guests, up to 200; sim: simulated ones, and how the cluster answers meanwhile is"
-                    + " measured too. Default: qemu for up to 20 guests, sim for more.")
+                    + " measured too, only without --fencing and --victim. Default: sim for more than 20 guests where that"
+                    + " is possible.")
     private @Nullable Guests guests;
 
     @Option(
@@ -129,7 +131,9 @@ final class FailoverBench extends Bench {
     void measure(Path folder, RawFile figures) throws IOException, InterruptedException {
         require(runs > 0, "--runs", runs, "> 0");
         require(vms > 0 && vms <= 1_000, "--vms", vms, "1 to 1000");
-        if (guests == Guests.SIM || (guests == null && vms > REAL_USUALLY)) {
+        require(crash == Crash.SYSTEM || fencing == Fencing.IPMI, "--crash", "power", "system without --fencing ipmi");
+        boolean maySimulate = fencing == Fencing.NONE && victim == Victim.OTHER;
+        if (guests == Guests.SIM || (guests == null && vms > REAL_USUALLY && maySimulate)) {
             require(fencing == Fencing.NONE, "--fencing", "ipmi", "none with simulated guests");
             require(
                     victim == Victim.OTHER,
@@ -146,7 +150,6 @@ final class FailoverBench extends Bench {
             require(isNamespaced, "--fencing", "ipmi", "none: " + hindrance.orElse(""));
             LabCluster.deviceHindrance().ifPresent(why -> require(false, "--fencing", "ipmi", "none: " + why));
         }
-        require(crash == Crash.SYSTEM || fencing == Fencing.IPMI, "--crash", "power", "system without --fencing ipmi");
         Set<Integer> devices = fencing == Fencing.IPMI ? Set.of(1, 2, 3) : Set.of();
         Path root = Files.createDirectories(folder.resolve("lab"));
         // Two hosts must be able to take all of them, and one must be able to hold them before it dies.
@@ -381,8 +384,7 @@ final class FailoverBench extends Bench {
     }
 
     private static double millis(Instant from, Timestamp to) {
-        Instant end = Instant.ofEpochSecond(to.getSeconds(), to.getNanos());
-        return Duration.between(from, end).toNanos() / 1e6;
+        return Duration.between(from, Times.fromProto(to)).toNanos() / 1e6;
     }
 
     // ---- for people

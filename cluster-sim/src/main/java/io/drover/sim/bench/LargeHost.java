@@ -1,8 +1,6 @@
 package io.drover.sim.bench;
 
-import com.google.protobuf.Timestamp;
-import io.drover.proto.v1.AddVmRequest;
-import io.drover.proto.v1.DesiredState;
+import io.drover.coordination.codec.Times;
 import io.drover.proto.v1.FailbackMode;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeState;
@@ -82,13 +80,7 @@ final class LargeHost {
                 .setMaxRestarts(1)
                 .setMaxRelocates(1)
                 .build();
-        var unused = client.calls()
-                .addVm(AddVmRequest.newBuilder()
-                        .setContext(Client.context())
-                        .setSpec(spec)
-                        .setNode(node)
-                        .setDesired(DesiredState.DESIRED_STATE_RUNNING)
-                        .build());
+        client.add(spec, node);
     }
 
     private Figures watch(Client client, String dead, Instant at) {
@@ -101,11 +93,11 @@ final class LargeHost {
             GetStatusResponse now = client.status();
             status.add(Waits.millisSince(begun));
             if (given.equals(at) && on(now, node -> !node.isEmpty() && !node.equals(dead)) == vms) {
-                given = instant(now.getAt());
+                given = Times.fromProto(now.getAt());
             }
             long running = runs(now, node -> !node.equals(dead));
             if (running > 0 && first.equals(Instant.MAX)) {
-                first = instant(now.getAt());
+                first = Times.fromProto(now.getAt());
             }
             if (running == vms) {
                 Instant proof = provedAt(now, dead);
@@ -113,7 +105,7 @@ final class LargeHost {
                         Duration.between(at, proof),
                         Duration.between(proof, given),
                         Duration.between(at, first),
-                        Duration.between(at, instant(now.getAt())),
+                        Duration.between(at, Times.fromProto(now.getAt())),
                         status);
             }
             Waits.pass(PAUSE);
@@ -125,7 +117,7 @@ final class LargeHost {
     private static Instant provedAt(GetStatusResponse status, String dead) {
         return status.getNodesList().stream()
                 .filter(node -> node.getName().equals(dead) && node.getState() == NodeState.NODE_STATE_DOWN)
-                .map(node -> instant(node.getSince()))
+                .map(node -> Times.fromProto(node.getSince()))
                 .findFirst()
                 .orElseThrow(
                         () -> new IllegalStateException(dead + " is not proved dead, and its guests run elsewhere"));
@@ -139,9 +131,5 @@ final class LargeHost {
         return status.getVmsList().stream()
                 .filter(vm -> vm.getState() == VmState.VM_STATE_RUNNING && node.test(vm.getNode()))
                 .count();
-    }
-
-    private static Instant instant(Timestamp time) {
-        return Instant.ofEpochSecond(time.getSeconds(), time.getNanos());
     }
 }

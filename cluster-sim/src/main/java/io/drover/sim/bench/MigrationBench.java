@@ -1,8 +1,6 @@
 package io.drover.sim.bench;
 
 import io.drover.cli.shell.Sizes;
-import io.drover.proto.v1.AddVmRequest;
-import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.Disk;
 import io.drover.proto.v1.FailbackMode;
 import io.drover.proto.v1.GetStatusResponse;
@@ -109,13 +107,7 @@ final class MigrationBench extends Bench {
                 .addDisks(
                         Disk.newBuilder().setPath(plan.disk(folder).toString()).setFormat("raw"))
                 .build();
-        var unused = client.calls()
-                .addVm(AddVmRequest.newBuilder()
-                        .setContext(Client.context())
-                        .setSpec(spec)
-                        .setNode("node1")
-                        .setDesired(DesiredState.DESIRED_STATE_RUNNING)
-                        .build());
+        client.add(spec, "node1");
     }
 
     private static GetStatusResponse awaitRunning(Client client, String node) {
