@@ -38,6 +38,9 @@ public record FailoverPolicy(
         Duration quarantineDuration,
         long acceptedEpoch) {
 
+    /** A start that takes longer holds its slot no more: it may hang, and others must not wait for it for ever. */
+    public static final Duration START_PATIENCE = Duration.ofSeconds(60);
+
     /** The defaults. Three departures in an hour and two hours of quarantine are those of Windows Server. */
     public static final FailoverPolicy DEFAULTS = new FailoverPolicy(
             true,

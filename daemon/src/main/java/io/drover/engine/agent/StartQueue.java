@@ -1,10 +1,10 @@
 package io.drover.engine.agent;
 
+import io.drover.model.FailoverPolicy;
 import io.drover.model.GuestState;
 import io.drover.model.Phase;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -17,9 +17,6 @@ import java.util.Set;
  * that wait are not claimed yet, so that they can be given to another host without proof of anything.
  */
 final class StartQueue {
-    /** A start that takes longer holds its slot no more: it may hang, and others must not wait for it for ever. */
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-
     private static final Comparator<TrackedVm> ORDER =
             Comparator.comparing(vm -> vm.seenRecord().record().spec(), VmSpec.MOST_IMPORTANT_FIRST);
 
@@ -64,7 +61,7 @@ final class StartQueue {
     private boolean isOver(TrackedVm vm, Instant since) {
         SeenVm seen = vm.record;
         if (seen == null
-                || !core.now.isBefore(since.plus(PATIENCE))
+                || !core.now.isBefore(since.plus(FailoverPolicy.START_PATIENCE))
                 || vm.is(GuestState.RUNNING)
                 || vm.lockedTries > 0) {
             return true;
@@ -89,7 +86,7 @@ final class StartQueue {
                 ? Instant.MAX
                 : starting.values().stream()
                         .min(Comparator.naturalOrder())
-                        .map(since -> since.plus(PATIENCE))
+                        .map(since -> since.plus(FailoverPolicy.START_PATIENCE))
                         .orElse(Instant.MAX);
     }
 }

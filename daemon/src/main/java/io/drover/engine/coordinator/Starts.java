@@ -2,6 +2,7 @@ package io.drover.engine.coordinator;
 
 import io.drover.engine.placement.Choice;
 import io.drover.model.DesiredState;
+import io.drover.model.FailoverPolicy;
 import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
 import io.drover.model.NodeId;
@@ -15,7 +16,6 @@ import io.drover.model.Severity;
 import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -27,9 +27,6 @@ import java.util.Set;
  * it is given all at once, unless it is too old to wait.
  */
 final class Starts {
-    /** A start that takes longer holds its slot no more: it may hang, and others must not wait for it for ever. */
-    static final Duration PATIENCE = Duration.ofSeconds(60);
-
     private Starts() {}
 
     /** What keeps a VM that should run from being given to a node. */
@@ -188,8 +185,9 @@ final class Starts {
     static boolean holdsSlot(VmRecord vm, ClusterView view) {
         Instant since = view.findings().startingSince().get(vm.id());
         boolean isNew = vm.phase() instanceof Phase.Assigned && since == null;
-        boolean isStarting =
-                since != null && since.isAfter(view.now().minus(PATIENCE)) && !(vm.phase() instanceof Phase.Stopped);
+        boolean isStarting = since != null
+                && since.isAfter(view.now().minus(FailoverPolicy.START_PATIENCE))
+                && !(vm.phase() instanceof Phase.Stopped);
         return (isNew || isStarting) && Failures.recent(vm, view).isEmpty();
     }
 
@@ -244,14 +242,19 @@ final class Starts {
         } else if (isOverdue(vm, view)) {
             Set<NodeId> barred = draft.behind();
             barred.addAll(draft.busy());
-            reassign(draft, vm, owner, barred, "has had no slot for it for " + PATIENCE.toSeconds() + " s");
+            reassign(
+                    draft,
+                    vm,
+                    owner,
+                    barred,
+                    "has had no slot for it for " + FailoverPolicy.START_PATIENCE.toSeconds() + " s");
         }
     }
 
     /** Whether its owner has not begun to start it for so long that another one may be faster. */
     private static boolean isOverdue(VmRecord vm, ClusterView view) {
         Instant since = view.findings().startingSince().get(vm.id());
-        return since != null && !since.isAfter(view.now().minus(PATIENCE));
+        return since != null && !since.isAfter(view.now().minus(FailoverPolicy.START_PATIENCE));
     }
 
     private static void reassign(Draft draft, VmRecord vm, NodeId owner, Set<NodeId> barred, String why) {

@@ -73,11 +73,6 @@ public final class CoordinatorSeat implements Election.Listener {
     /** A coordinator whose time is off by more makes room for one that knows better. */
     private static final Duration MISTIMED = Duration.ofSeconds(10);
 
-    /** From one look at everything to the next, at least. In small clusters there is no pause. */
-    private static final Duration PAUSE_PER_VM = Duration.ofNanos(2_000);
-
-    private static final Duration LEAST_PAUSE = Duration.ofMillis(2);
-
     private final Loop loop;
     private final RecordStore store;
     private final Log log;
@@ -366,15 +361,13 @@ public final class CoordinatorSeat implements Election.Listener {
         long wait = nextLookAt - loop.nanos();
         if (wait <= 0 || !requests.isEmpty()) {
             long begun = loop.nanos();
-            nextLookAt = begun + pause();
             if (isSeated() && storing == 0) {
                 round();
             }
             tellListeners();
             // As long as it took there is time for all else, such as requests and reports.
             long ended = loop.nanos();
-            long later = ended + (ended - begun);
-            nextLookAt = later - nextLookAt > 0 ? later : nextLookAt;
+            nextLookAt = ended + (ended - begun);
         } else if (!isLookPlanned) {
             isLookPlanned = true;
             loop.after(Duration.ofNanos(wait), () -> {
@@ -382,11 +375,6 @@ public final class CoordinatorSeat implements Election.Listener {
                 changed();
             });
         }
-    }
-
-    private long pause() {
-        Duration pause = PAUSE_PER_VM.multipliedBy(mirror.records().vmCount());
-        return pause.compareTo(LEAST_PAUSE) < 0 ? 0 : pause.toNanos();
     }
 
     private void tellListeners() {

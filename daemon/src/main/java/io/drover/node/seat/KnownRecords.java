@@ -114,11 +114,6 @@ final class KnownRecords {
         return nodes;
     }
 
-    /** How many VMs there are. */
-    int vmCount() {
-        return vms.size();
-    }
-
     /** What a node is to cancel now. */
     List<CancelOrder> cancellations(NodeId node) {
         return CancelOrder.forSource(vms, operations, node);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
+import io.drover.model.FailoverPolicy;
 import io.drover.model.NodeId;
 import io.drover.model.Phase;
 import io.drover.model.VmRecord;
@@ -60,7 +61,7 @@ class UnclaimedVmsTest {
         cluster.put(VmRecord.added(Specs.of("vm2", 4), DesiredState.RUNNING).assignedTo(new NodeId("hv2")));
         Instant given = cluster.now();
         cluster.until(() -> !cluster.nodeOf("vm1").equals("hv1"), Duration.ofSeconds(62));
-        assertThat(Duration.between(given, cluster.now())).isGreaterThanOrEqualTo(Starts.PATIENCE);
+        assertThat(Duration.between(given, cluster.now())).isGreaterThanOrEqualTo(FailoverPolicy.START_PATIENCE);
         cluster.ticks(1);
         assertThat(cluster.vm("vm1").phase()).isEqualTo(new Phase.Placed(SILENT, 1));
         assertThat(cluster.told())
