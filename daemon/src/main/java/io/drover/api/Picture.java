@@ -197,13 +197,11 @@ public final class Picture {
                 .setDepartures(node.record().departures().size())
                 .setDrainOperation(
                         node.record().drainOperation().map(Object::toString).orElse(""));
-        view.vms().values().stream()
-                .filter(vm ->
-                        vm.phase().node().equals(Optional.of(node.id())) && !(vm.phase() instanceof Phase.Stopped))
+        view.vms().on(node.id()).stream()
+                .filter(vm -> vm.phase().node().equals(Optional.of(node.id())))
                 .forEach(vm -> status.addVms(vm.id().value()));
-        long moving = view.vms().values().stream()
-                .filter(vm -> vm.phase() instanceof Phase.Migrating migrating
-                        && migrating.nodes().contains(node.id()))
+        long moving = view.vms().on(node.id()).stream()
+                .filter(vm -> vm.phase() instanceof Phase.Migrating)
                 .count();
         status.setMigrationsRunning((int) moving);
         node.heard()

@@ -45,6 +45,11 @@ public final class Versioned<T> {
         return value;
     }
 
+    /** The same reading with another instance of an equal value. */
+    public Versioned<T> withValue(T equal) {
+        return new Versioned<>(key, equal, version, created, stored);
+    }
+
     /** Version to compare with; grows with each write. */
     public int version() {
         return version;

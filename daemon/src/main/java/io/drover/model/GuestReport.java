@@ -26,4 +26,9 @@ public record GuestReport(
     public GuestReport(VmId vm, GuestState state, long memory, String message, Optional<MoveProgress> move) {
         this(vm, state, memory, message, move, true, true);
     }
+
+    /** Whether the guest takes memory on its node. */
+    public boolean isInMemory() {
+        return state != GuestState.OFF && state != GuestState.SAVED;
+    }
 }

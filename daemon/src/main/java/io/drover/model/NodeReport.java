@@ -80,6 +80,10 @@ public record NodeReport(
 
     /** The worst of its probes. */
     public HealthLevel health() {
-        return probes.stream().map(ProbeStatus::level).reduce(HealthLevel.HEALTHY, HealthLevel::worse);
+        HealthLevel worst = HealthLevel.HEALTHY;
+        for (ProbeStatus probe : probes) {
+            worst = worst.worse(probe.level());
+        }
+        return worst;
     }
 }

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * What a user asked for, or the cluster for itself, with its steps and their outcome.
@@ -85,6 +86,13 @@ public record Operation(
             }
         }
         next.add(step);
+        return withSteps(next);
+    }
+
+    /** With each step replaced, in order, by what a function makes of it. */
+    public Operation mapSteps(UnaryOperator<OperationStep> change) {
+        List<OperationStep> next = new ArrayList<>(steps);
+        next.replaceAll(change);
         return withSteps(next);
     }
 

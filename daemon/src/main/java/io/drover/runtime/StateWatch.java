@@ -3,12 +3,14 @@ package io.drover.runtime;
 import io.drover.engine.coordinator.ClusterView;
 import io.drover.engine.coordinator.NodeStates;
 import io.drover.engine.coordinator.NodeView;
+import io.drover.engine.coordinator.VmStateChanges;
 import io.drover.engine.coordinator.VmStates;
 import io.drover.model.HealthLevel;
 import io.drover.model.NodeState;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
+import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class StateWatch {
     private final Reasons reasons;
     private final Map<String, Seen> seen = new ConcurrentHashMap<>();
+    private VmStateChanges changes = new VmStateChanges();
 
     StateWatch(Reasons reasons) {
         this.reasons = reasons;
@@ -39,8 +42,13 @@ final class StateWatch {
                     .ifPresent(before -> reasons.tell(changed(node, health, before)));
         }
         VmStates states = new VmStates(view);
-        for (VmRecord vm : view.vms().values()) {
-            note("vm/" + vm.id(), states.state(vm).name(), view.now());
+        for (VmId id : changes.next(view)) {
+            VmRecord vm = view.vms().get(id);
+            if (vm == null) {
+                seen.remove("vm/" + id);
+            } else {
+                note("vm/" + id, states.state(vm).name(), view.now());
+            }
         }
     }
 
@@ -52,6 +60,7 @@ final class StateWatch {
     /** Forgets everything: the next coordinator's first look is not a change. */
     void clear() {
         seen.clear();
+        changes = new VmStateChanges();
     }
 
     private Optional<String> note(String key, String state, Instant now) {

@@ -14,7 +14,9 @@ import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -49,7 +51,8 @@ final class TakeoverTimes {
     void look(ClusterView view) {
         view.nodes().values().forEach(node -> look(node, view));
         lost.keySet().retainAll(view.vms().keySet());
-        view.vms().values().forEach(vm -> look(vm, view));
+        List.copyOf(lost.keySet())
+                .forEach(vm -> look(Objects.requireNonNull(view.vms().get(vm)), view));
         hasLooked = true;
     }
 
@@ -64,9 +67,8 @@ final class TakeoverTimes {
         } else if (state == FencingState.FENCED && begun.isPresent()) {
             fencing.remove(id);
             metrics.took(Part.PROOF, Duration.between(begun.get().since, view.now()));
-            view.vms().values().stream()
-                    .filter(vm -> vm.desired() == DesiredState.RUNNING
-                            && vm.phase().nodes().contains(id))
+            view.vms().on(id).stream()
+                    .filter(vm -> vm.desired() == DesiredState.RUNNING)
                     .forEach(vm -> lost.put(vm.id(), new Lost(id, view.now())));
         } else if (state != FencingState.FENCING) {
             fencing.remove(id);

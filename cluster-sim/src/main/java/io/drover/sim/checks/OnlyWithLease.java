@@ -67,7 +67,13 @@ final class OnlyWithLease extends Invariant {
     @Override
     void look(long now) {
         // Also of hosts that execute nothing yet: what changes later is compared with this.
-        cluster.world().machines().forEach(machine -> over(machine.id()));
+        boolean isAnyOver = false;
+        for (Machine machine : cluster.world().machines()) {
+            isAnyOver |= over(machine.id()) > killTime;
+        }
+        if (!isAnyOver) {
+            return;
+        }
         executions
                 .all()
                 .forEach((vm, hosts) -> hosts.forEach((host, execution) -> {

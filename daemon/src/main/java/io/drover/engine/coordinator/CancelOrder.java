@@ -23,13 +23,10 @@ import java.util.Optional;
  */
 public record CancelOrder(VmId vm, OperationId operation, int attempt, String reason) {
     /** All that a node is to cancel now. */
-    public static List<CancelOrder> forSource(
-            Map<VmId, VmRecord> vms, Map<OperationId, Operation> operations, NodeId source) {
+    public static List<CancelOrder> forSource(VmIndex vms, Map<OperationId, Operation> operations, NodeId source) {
         List<CancelOrder> orders = new ArrayList<>();
-        if (operations.values().stream().noneMatch(CancelOrder::isAnythingCancelled)) {
-            return orders;
-        }
-        for (VmRecord vm : vms.values()) {
+
+        for (VmRecord vm : vms.on(source)) {
             Optional<Try> found = tryFrom(vm, source);
             if (found.isEmpty()) {
                 continue;
@@ -53,10 +50,6 @@ public record CancelOrder(VmId vm, OperationId operation, int attempt, String re
             }
         }
         return orders;
-    }
-
-    private static boolean isAnythingCancelled(Operation operation) {
-        return operation.cancelRequested() || operation.steps().stream().anyMatch(OperationStep::cancelRequested);
     }
 
     private record Try(OperationId operation, int attempt) {}

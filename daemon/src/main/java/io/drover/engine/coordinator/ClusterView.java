@@ -10,6 +10,7 @@ import io.drover.model.VoterSet;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -21,7 +22,7 @@ import java.util.TreeMap;
  * @param now by its clock, which never goes back
  * @param settings of the cluster
  * @param nodes by name
- * @param vms by name
+ * @param vms by name, indexed with the reports of {@code nodes}
  * @param operations by name
  * @param voters whose promises count
  * @param takeovers what is known of the nodes that are being fenced, by name
@@ -35,7 +36,7 @@ public record ClusterView(
         Instant now,
         ClusterSettings settings,
         SortedMap<NodeId, NodeView> nodes,
-        SortedMap<VmId, VmRecord> vms,
+        VmIndex vms,
         SortedMap<OperationId, Operation> operations,
         VoterSet voters,
         SortedMap<NodeId, Takeover> takeovers,
@@ -49,7 +50,7 @@ public record ClusterView(
     /** Copies the maps, but for those that cannot be modified: nobody may change what is behind them. */
     public ClusterView {
         nodes = sorted(nodes);
-        vms = sorted(vms);
+
         operations = sorted(operations);
         takeovers = sorted(takeovers);
         unreadable = sorted(unreadable);
@@ -62,11 +63,22 @@ public record ClusterView(
             Instant now,
             ClusterSettings settings,
             SortedMap<NodeId, NodeView> nodes,
-            SortedMap<VmId, VmRecord> vms,
+            Map<VmId, VmRecord> vms,
             SortedMap<OperationId, Operation> operations,
             VoterSet voters,
             SortedMap<NodeId, Takeover> takeovers) {
-        this(epoch, since, now, settings, nodes, vms, operations, voters, takeovers, Findings.NONE, new TreeMap<>());
+        this(
+                epoch,
+                since,
+                now,
+                settings,
+                nodes,
+                VmIndex.of(vms).reportedBy(nodes),
+                operations,
+                voters,
+                takeovers,
+                Findings.NONE,
+                new TreeMap<>());
     }
 
     /** The same with other operations. */

@@ -115,7 +115,7 @@ public final class Coordinator {
 
     /** Steps for the VMs that return to a node, in order. */
     static List<OperationStep> returning(Draft draft, NodeId node, FailbackMode mode) {
-        List<VmRecord> back = draft.vms().stream()
+        List<VmRecord> back = draft.vms().values().stream()
                 .filter(vm -> returns(vm, node, mode))
                 .filter(vm -> draft.inHand(vm.id())
                         .filter(operation -> !operation.node().equals(Optional.of(node)))

@@ -18,7 +18,6 @@ import io.drover.model.VmRecord;
 import io.drover.model.VoterSet;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -38,8 +37,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Draft {
     private final ClusterView view;
-    private final Map<VmId, VmRecord> vms;
-    private final SortedMap<NodeId, NodeRecord> nodes = new TreeMap<>();
+
+    /** The nodes that this round has changed. */
+    private final Map<NodeId, NodeRecord> nodes = new HashMap<>();
+
     private final SortedMap<OperationId, Operation> operations;
     private final Occupancy occupancy;
     private final Map<Object, Pending> pending = new LinkedHashMap<>();
@@ -53,10 +54,10 @@ final class Draft {
 
     Draft(ClusterView view) {
         this.view = view;
-        this.vms = new LinkedHashMap<>(view.vms());
+
         this.operations = new TreeMap<>(view.operations());
-        view.nodes().forEach((id, node) -> nodes.put(id, node.record()));
-        this.occupancy = new Occupancy(view, vms, nodes, this::evacuated);
+
+        this.occupancy = new Occupancy(view, nodes, this::evacuated);
         running().stream()
                 .flatMap(operation -> operation.steps().stream())
                 .filter(step -> step.kind() != MoveKind.LIVE && step.state() == StepState.RUNNING)
@@ -94,17 +95,17 @@ final class Draft {
         return view.settings().failover().isArmed(view.now());
     }
 
-    /** All VMs, in the order of their names. The round may go on changing them meanwhile. */
-    Collection<VmRecord> vms() {
-        return Collections.unmodifiableCollection(vms.values());
+    /** The VMs with what the round has decided so far. Later decisions do not change the returned index. */
+    VmIndex vms() {
+        return occupancy.vms();
     }
 
     Optional<VmRecord> vm(VmId id) {
-        return Optional.ofNullable(vms.get(id));
+        return Optional.ofNullable(vms().get(id));
     }
 
     Optional<NodeRecord> node(NodeId id) {
-        return Optional.ofNullable(nodes.get(id));
+        return Optional.ofNullable(nodes.get(id)).or(() -> Intake.node(view, id).map(NodeView::record));
     }
 
     /** What is under way, in the order in which it was asked for. */

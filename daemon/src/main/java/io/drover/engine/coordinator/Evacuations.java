@@ -8,7 +8,6 @@ import io.drover.model.NodeState;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
 import io.drover.model.OperationKind;
-import io.drover.model.Phase;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.StepState;
@@ -55,10 +54,7 @@ final class Evacuations {
     }
 
     private static void begin(Draft draft, NodeId node, String why) {
-        List<VmRecord> here = draft.vms().stream()
-                .filter(vm -> vm.phase() instanceof Phase.Placed placed
-                        && placed.owner().equals(node))
-                .toList();
+        List<VmRecord> here = draft.vms().placedOn(node);
         if (here.isEmpty() || isBeingEmptied(draft, node) || rests(draft, node, here)) {
             return;
         }

@@ -45,7 +45,7 @@ final class Failback {
             return;
         }
         Set<VmId> seen = new HashSet<>();
-        for (VmRecord vm : draft.vms()) {
+        for (VmRecord vm : draft.vms().misplaced()) {
             boolean wants = vm.phase() instanceof Phase.Placed placed
                     && effective(draft.view(), vm) == FailbackMode.IMMEDIATE
                     && Placement.preferenceRank(vm.spec(), placed.owner()) > 0

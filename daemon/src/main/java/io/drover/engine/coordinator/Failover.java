@@ -10,6 +10,7 @@ import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
 import io.drover.model.VmRecord;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -41,10 +42,10 @@ final class Failover {
         if (gone.isEmpty() || !view.settings().failover().isArmed(view.now())) {
             return;
         }
-        for (VmRecord vm : view.vms().values()) {
-            boolean isConcerned = !(vm.phase() instanceof Phase.Stopped)
-                    && vm.phase().nodes().stream().anyMatch(gone::contains);
-            if (isConcerned && draft.vm(vm.id()).filter(vm::equals).isPresent()) {
+        Set<VmRecord> owned = new TreeSet<>(Comparator.comparing(VmRecord::id));
+        gone.forEach(node -> owned.addAll(view.vms().on(node)));
+        for (VmRecord vm : owned) {
+            if (draft.vm(vm.id()).filter(vm::equals).isPresent()) {
                 release(draft, vm, gone);
             }
         }

@@ -26,20 +26,10 @@ final class Figures {
                     .map(end -> Duration.between(end, draft.view().now()).compareTo(LATE) < 0)
                     .orElse(true);
             if (recent) {
-                draft.put(amended(draft, operation));
+                draft.put(operation.mapSteps(step ->
+                        figures(draft, operation, step).map(step::withResult).orElse(step)));
             }
         }
-    }
-
-    private static Operation amended(Draft draft, Operation operation) {
-        Operation current = operation;
-        for (OperationStep step : operation.steps()) {
-            Optional<MigrationFigures> known = figures(draft, operation, step);
-            if (known.isPresent() && !known.equals(step.result())) {
-                current = current.withStep(step.withResult(known.get()));
-            }
-        }
-        return current;
     }
 
     private static Optional<MigrationFigures> figures(Draft draft, Operation operation, OperationStep step) {

@@ -8,7 +8,6 @@ import io.drover.model.NodeRecord;
 import io.drover.model.NodeReport;
 import io.drover.model.Operation;
 import io.drover.model.OperationKind;
-import io.drover.model.Phase;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.ShutdownPolicy;
@@ -59,10 +58,8 @@ final class Leaving {
 
     private static void begin(Draft draft, NodeId id) {
         NodeRecord node = draft.node(id).orElseThrow();
-        List<VmRecord> here = draft.vms().stream()
-                .filter(vm -> vm.phase() instanceof Phase.Placed placed
-                        && placed.owner().equals(id)
-                        && vm.stopRequest().isEmpty())
+        List<VmRecord> here = draft.vms().placedOn(id).stream()
+                .filter(vm -> vm.stopRequest().isEmpty())
                 .toList();
         NodeMode mode = node.mode() == NodeMode.ACTIVE ? NodeMode.LEAVING : node.mode();
         if (!here.isEmpty() && !isBeingDrained(draft, id) && !rests(draft, id)) {

@@ -51,10 +51,7 @@ final class MembershipRequests {
                     "drain it, shut its host or its agent down, and ask again",
                     "drover node confirm-dead " + id + " --reason TEXT, if it is off for good"));
         }
-        List<VmId> owned = view.vms().values().stream()
-                .filter(vm -> vm.phase().nodes().contains(id))
-                .map(VmRecord::id)
-                .toList();
+        List<VmId> owned = view.vms().on(id).stream().map(VmRecord::id).toList();
         if (!owned.isEmpty()) {
             return Optional.of(Intake.refused(
                     what,

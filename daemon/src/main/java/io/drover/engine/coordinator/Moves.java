@@ -154,18 +154,17 @@ final class Moves {
 
     /** Starts what can be started of an operation's waiting steps, and says of the others what they wait for. */
     static Operation start(Draft draft, Operation operation, Optional<NodeId> wanted) {
-        Operation current = operation;
-        for (OperationStep step : operation.steps()) {
-            if (step.state() == StepState.WAITING && isDue(draft, step)) {
-                Optional<NodeId> planned = draft.unplan(step.vm());
-                OperationStep next = startStep(draft, current, step, wanted);
-                if (next.state() == StepState.WAITING) {
-                    planned.ifPresent(target -> draft.plan(step.vm(), target));
-                }
-                current = current.withStep(next);
+        return operation.mapSteps(step -> {
+            if (step.state() != StepState.WAITING || !isDue(draft, step)) {
+                return step;
             }
-        }
-        return current;
+            Optional<NodeId> planned = draft.unplan(step.vm());
+            OperationStep next = startStep(draft, operation, step, wanted);
+            if (next.state() == StepState.WAITING) {
+                planned.ifPresent(target -> draft.plan(step.vm(), target));
+            }
+            return next;
+        });
     }
 
     private static OperationStep startStep(
@@ -251,7 +250,7 @@ final class Moves {
             return step.waitingFor(full.get(), SLOT_REMEDY);
         }
         List<Host> hosts = draft.hosts();
-        Set<NodeId> refusedBy = Places.refusedBy(draft, operation.steps(), vm.id());
+        Set<NodeId> refusedBy = Places.refusedBy(draft, operation, step);
         Choice choice = Places.toMove(draft, hosts, vm, owner, refusedBy, wanted);
         if (choice instanceof Choice.Nowhere nowhere) {
             return Restarts.nowhere(draft, operation, step, vm, owner, nowhere);
@@ -315,7 +314,7 @@ final class Moves {
     /** Whether a waiting step will go on by itself, once moves have ended that are under way and in contact. */
     static boolean isQueued(Draft draft, Operation operation, OperationStep step, Optional<NodeId> wanted) {
         Optional<VmRecord> vm = draft.vm(step.vm());
-        if (vm.isEmpty() || draft.vms().stream().noneMatch(other -> moves(draft, other))) {
+        if (vm.isEmpty() || draft.vms().unsettled().stream().noneMatch(other -> moves(draft, other))) {
             return false;
         }
         if (!(vm.get().phase() instanceof Phase.Placed placed)) {
@@ -329,7 +328,7 @@ final class Moves {
             return true;
         }
         List<Host> hosts = draft.hosts();
-        Set<NodeId> refusedBy = Places.refusedBy(draft, operation.steps(), step.vm());
+        Set<NodeId> refusedBy = Places.refusedBy(draft, operation, step);
         return Places.toMove(draft, hosts, vm.get(), owner, refusedBy, wanted) instanceof Choice.Chosen
                 && chooseWithSlot(draft, hosts, vm.get(), owner, refusedBy, wanted) instanceof Choice.Nowhere;
     }

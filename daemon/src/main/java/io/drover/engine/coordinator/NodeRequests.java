@@ -12,7 +12,6 @@ import io.drover.model.NodeState;
 import io.drover.model.Operation;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationStep;
-import io.drover.model.Phase;
 import io.drover.model.Problem;
 import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
@@ -219,10 +218,7 @@ final class NodeRequests {
 
     /** Where the VMs of a node would go, each placed after those before it. */
     static Plan leaving(Draft draft, NodeId node, Optional<NodeId> target, boolean force) {
-        List<VmRecord> here = draft.vms().stream()
-                .filter(vm -> vm.phase() instanceof Phase.Placed placed
-                        && placed.owner().equals(node))
-                .toList();
+        List<VmRecord> here = draft.vms().placedOn(node);
         List<Host> hosts = new ArrayList<>(draft.hosts());
         List<Plan.Move> moves = new ArrayList<>();
         List<Plan.Blocked> blocked = new ArrayList<>();

@@ -6,12 +6,15 @@ import io.drover.model.LiveNode;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.NodeReport;
+import io.drover.model.RenewalSeen;
 import io.drover.model.VmId;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * All that the coordinator knows of a node.
@@ -27,11 +30,22 @@ public record NodeView(NodeRecord record, Optional<LiveNode> live, Optional<Hear
      * @param report what it said
      * @param at when it came, by the coordinator's clock
      * @param guests what it said of each guest
+     * @param renewals the renewals that it has seen as a voter, by node
      */
-    public record Heard(NodeReport report, Instant at, Map<VmId, GuestReport> guests) {
+    public record Heard(
+            NodeReport report, Instant at, Map<VmId, GuestReport> guests, Map<NodeId, List<RenewalSeen>> renewals) {
         /** A report that has come at a moment. */
         public Heard(NodeReport report, Instant at) {
-            this(report, at, byName(report));
+            this(report, at, byName(report), byNode(report));
+        }
+
+        /** The node's next report. Unchanged guests keep their map, so that the index need not compare them again. */
+        public Heard followedBy(NodeReport next, Instant now) {
+            return new Heard(next, now, next.guests().equals(report.guests()) ? guests : byName(next), byNode(next));
+        }
+
+        private static Map<NodeId, List<RenewalSeen>> byNode(NodeReport report) {
+            return report.renewals().stream().collect(Collectors.groupingBy(RenewalSeen::node));
         }
 
         private static Map<VmId, GuestReport> byName(NodeReport report) {
@@ -48,13 +62,21 @@ public record NodeView(NodeRecord record, Optional<LiveNode> live, Optional<Hear
 
     /** Its last report, if that is of the incarnation on record. */
     public Optional<NodeReport> report() {
-        return heard.map(Heard::report).filter(report -> report.incarnation() == record.incarnation());
+        return isReported() ? Optional.of(heard.orElseThrow().report()) : Optional.empty();
     }
 
     /** What that says of a guest. */
     public Optional<GuestReport> guest(VmId vm) {
-        return heard.filter(last -> last.report().incarnation() == record.incarnation())
-                .map(last -> last.guests().get(vm));
+        return Optional.ofNullable(guests().get(vm));
+    }
+
+    /** What that says of all guests. */
+    Map<VmId, GuestReport> guests() {
+        return isReported() ? heard.orElseThrow().guests() : Map.of();
+    }
+
+    private boolean isReported() {
+        return heard.isPresent() && heard.get().report().incarnation() == record.incarnation();
     }
 
     /** Its verdict; healthy while nothing is known. */

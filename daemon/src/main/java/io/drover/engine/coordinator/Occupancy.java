@@ -3,10 +3,10 @@ package io.drover.engine.coordinator;
 import io.drover.engine.placement.Host;
 import io.drover.model.DesiredState;
 import io.drover.model.GuestReport;
-import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.NodeReport;
+import io.drover.model.PersistentSet;
 import io.drover.model.Phase;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
@@ -28,15 +28,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class Occupancy {
     private final ClusterView view;
-    private final Map<VmId, VmRecord> vms;
+    private VmIndex vms;
     private final Map<NodeId, NodeRecord> nodes;
     private final Supplier<Set<NodeId>> evacuated;
     private final Map<VmId, NodeId> kept = new HashMap<>();
     private final Map<VmId, NodeId> planned = new HashMap<>();
     private final Map<NodeId, Load> loads = new HashMap<>();
 
-    /** As they are stored, of the VMs that the round has changed; null for one that is new. */
-    private final Map<VmId, @Nullable VmRecord> stored = new HashMap<>();
+    /** The VMs whose records the round has changed. */
+    private final Set<VmId> changedVms = new HashSet<>();
 
     private int migrations;
     private boolean isCounted;
@@ -49,8 +49,8 @@ final class Occupancy {
 
     /** One node's share. */
     private static final class Load {
-        private final Set<VmId> here = new HashSet<>();
-        private final Set<VmId> leaving = new HashSet<>();
+        private PersistentSet<VmId> here;
+        private PersistentSet<VmId> leaving = PersistentSet.empty();
 
         /** Bytes for VMs that the node's report does not count yet. */
         private long promised;
@@ -59,29 +59,33 @@ final class Occupancy {
         private int starts;
         private int unclaimed;
         private @Nullable Host host;
+
+        Load(PersistentSet<VmId> here) {
+            this.here = here;
+        }
     }
 
     /**
      * Of a round that has just begun.
      *
-     * @param vms as the round has them; they change only by {@link #put}
-     * @param nodes as the round has them; {@link #nodeChanged} is told of changes
+     * @param nodes those that the round has changed; {@link #nodeChanged} is told of changes
      * @param evacuated the nodes that are being emptied
      */
-    Occupancy(
-            ClusterView view, Map<VmId, VmRecord> vms, Map<NodeId, NodeRecord> nodes, Supplier<Set<NodeId>> evacuated) {
+    Occupancy(ClusterView view, Map<NodeId, NodeRecord> nodes, Supplier<Set<NodeId>> evacuated) {
         this.view = view;
-        this.vms = vms;
+        this.vms = view.vms();
         this.nodes = nodes;
         this.evacuated = evacuated;
     }
 
+    VmIndex vms() {
+        return vms;
+    }
+
     /** The round gives a VM another record. */
     void put(VmRecord next) {
-        if (!stored.containsKey(next.id())) {
-            stored.put(next.id(), vms.get(next.id()));
-        }
-        change(next.id(), () -> vms.put(next.id(), next));
+        changedVms.add(next.id());
+        change(next.id(), () -> vms = vms.with(next));
     }
 
     /** Memory is kept on a node for a VM that is stopped elsewhere to be started there. */
@@ -116,10 +120,23 @@ final class Occupancy {
         }
     }
 
+    /** A VM that simply runs on its owner only adds its name there, and the index has that. The others are counted here. */
     private void countAll() {
-        if (!isCounted) {
-            isCounted = true;
-            vms.values().forEach(vm -> count(vm, 1));
+        if (isCounted) {
+            return;
+        }
+        isCounted = true;
+        Set<VmId> others = new HashSet<>(changedVms);
+        others.addAll(kept.keySet());
+        others.addAll(planned.keySet());
+        others.addAll(view.findings().startingSince().keySet());
+        vms.unsettledOrAbsent().forEach(vm -> others.add(vm.id()));
+        for (VmId vm : others) {
+            for (NodeId node : storedNodes(vm)) {
+                Load load = load(node);
+                load.here = load.here.without(vm);
+            }
+            count(vm, 1);
         }
     }
 
@@ -211,7 +228,8 @@ final class Occupancy {
     }
 
     private Load load(NodeId node) {
-        return loads.computeIfAbsent(node, unused -> new Load());
+        return loads.computeIfAbsent(
+                node, unused -> new Load(view.vms().node(node).records().keySet()));
     }
 
     // ---- what one VM adds
@@ -220,13 +238,14 @@ final class Occupancy {
         Set<NodeId> destinations = destinations(vm);
         for (NodeId node : destinations) {
             Load load = changed(node);
-            put(load.here, vm.id(), sign);
+            load.here = load.here.with(vm.id(), sign > 0);
             if (!isReported(vm.id(), node)) {
                 load.promised += sign * vm.spec().memory();
             }
         }
         for (NodeId node : leaving(vm, destinations)) {
-            put(changed(node).leaving, vm.id(), sign);
+            Load load = changed(node);
+            load.leaving = load.leaving.with(vm.id(), sign > 0);
         }
         Phase moving = moving(vm);
         if (moving instanceof Phase.Migrating) {
@@ -248,21 +267,14 @@ final class Occupancy {
         return load;
     }
 
-    private static void put(Set<VmId> vms, VmId vm, int sign) {
-        if (sign > 0) {
-            vms.add(vm);
-        } else {
-            vms.remove(vm);
-        }
-    }
-
-    private @Nullable VmRecord stored(VmRecord vm) {
-        return stored.containsKey(vm.id()) ? stored.get(vm.id()) : vm;
+    private Set<NodeId> storedNodes(VmId vm) {
+        VmRecord stored = view.vms().get(vm);
+        return stored == null ? Set.of() : stored.phase().nodes();
     }
 
     /** A move that this round ends goes on as long as that is not stored: its slot is not free yet. */
     private Phase moving(VmRecord vm) {
-        VmRecord before = stored(vm);
+        VmRecord before = view.vms().get(vm.id());
         return before != null && before.phase() instanceof Phase.Migrating ? before.phase() : vm.phase();
     }
 
@@ -287,8 +299,7 @@ final class Occupancy {
 
     /** What this round takes from a node may not get stored: until it is, the VM may execute there. */
     private Set<NodeId> leaving(VmRecord vm, Set<NodeId> destinations) {
-        VmRecord last = stored(vm);
-        Set<NodeId> before = last == null ? Set.of() : last.phase().nodes();
+        Set<NodeId> before = storedNodes(vm.id());
         boolean isMoving = vm.phase() instanceof Phase.Migrating;
         if (!isMoving && destinations.containsAll(before)) {
             return Set.of();
@@ -303,9 +314,6 @@ final class Occupancy {
 
     /** Whether the free memory that a node reports has the VM taken off already. */
     private boolean isReported(VmId vm, NodeId node) {
-        return Reports.guest(view, vm, node)
-                .map(GuestReport::state)
-                .filter(state -> state != GuestState.OFF && state != GuestState.SAVED)
-                .isPresent();
+        return Reports.guest(view, vm, node).filter(GuestReport::isInMemory).isPresent();
     }
 }

@@ -17,8 +17,9 @@ import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -50,7 +51,7 @@ final class Operations {
         if (leaves(current) && !current.cancelRequested()) {
             current = withEverybody(draft, current);
         }
-        current = mapSteps(current, step -> settle(draft, operation, step));
+        current = current.mapSteps(step -> settle(draft, operation, step));
         if (isPastDeadline(current, draft.view().now())) {
             current = giveUp(draft, current, "the deadline passed");
         } else if (current.cancelRequested()) {
@@ -91,40 +92,30 @@ final class Operations {
     /** Adds a step for each VM that is on the node and has none, or has come back to it. */
     private static Operation withEverybody(Draft draft, Operation operation) {
         NodeId node = operation.node().orElseThrow();
-        Operation current = operation;
-        List<VmRecord> concerned = draft.vms().stream()
-                .filter(vm -> isOn(vm, node) || isMovedBy(vm, operation))
+        Instant now = draft.view().now();
+        Map<VmId, OperationStep> steps = new LinkedHashMap<>();
+        operation.steps().forEach(step -> steps.put(step.vm(), step));
+        // A move may be in a VM's record although the write of its step was lost.
+        List<VmRecord> newcomers = Stream.concat(
+                        draft.vms().placedOn(node).stream(), draft.vms().movedBy(operation.id()).values().stream())
+                .filter(vm -> !steps.containsKey(vm.id()))
+                .distinct()
                 .toList();
-        for (VmRecord vm : Moves.inOrder(draft, concerned)) {
-            Optional<OperationStep> step = current.step(vm.id());
-            boolean returned = isOn(vm, node)
-                    && step.filter(known -> known.state() == StepState.DONE).isPresent();
-            if (step.isEmpty()) {
-                OperationStep first = firstStep(draft.view(), vm, operation);
-                Instant now = draft.view().now();
-                // One that has come since is waited for as long as those that were there.
-                boolean isLate = now.isAfter(operation.createdAt().plus(Moves.NEXT_REPORT));
-                current = current.withStep(isLate && !first.state().isFinal() ? first.from(now) : first);
-            } else if (returned) {
-                // Its tries are counted on: no two tries of an operation may have the same number.
-                current = current.withStep(step.get()
-                        .retry(Optional.empty(), draft.view().now(), "it has come back", "drover vm show " + vm.id()));
-            }
+        // One that has come since is waited for as long as those that were there.
+        boolean isLate = now.isAfter(operation.createdAt().plus(Moves.NEXT_REPORT));
+        for (VmRecord vm : Moves.inOrder(draft, newcomers)) {
+            OperationStep first = firstStep(draft.view(), vm, operation);
+            steps.put(vm.id(), isLate && !first.state().isFinal() ? first.from(now) : first);
         }
-        return current;
-    }
-
-    private static boolean isOn(VmRecord vm, NodeId node) {
-        return vm.phase() instanceof Phase.Placed placed && placed.owner().equals(node);
-    }
-
-    /** Whether the VM moves or was moved last on behalf of an operation, whose own record of that may be lost. */
-    private static boolean isMovedBy(VmRecord vm, Operation operation) {
-        return vm.phase() instanceof Phase.Migrating migrating
-                ? migrating.operation().equals(operation.id())
-                : vm.lastMigration()
-                        .filter(last -> last.operation().equals(operation.id()))
-                        .isPresent();
+        for (VmRecord vm : draft.vms().placedOn(node)) {
+            // Its tries are counted on: no two tries of an operation may have the same number.
+            steps.computeIfPresent(
+                    vm.id(),
+                    (id, step) -> step.state() == StepState.DONE
+                            ? step.retry(Optional.empty(), now, "it has come back", "drover vm show " + id)
+                            : step);
+        }
+        return operation.withSteps(List.copyOf(steps.values()));
     }
 
     /** The first step for a VM that is to leave the node. */
@@ -195,7 +186,7 @@ final class Operations {
     /** Waiting steps fail with what they waited for; running ones are cancelled and awaited. */
     private static Operation giveUp(Draft draft, Operation operation, String why) {
         String remedy = why.isEmpty() ? "drover op show " + operation.id() : LATE;
-        return mapSteps(operation, step -> {
+        return operation.mapSteps(step -> {
             if (step.state() == StepState.WAITING) {
                 return step.ended(
                         StepState.FAILED,
@@ -209,7 +200,7 @@ final class Operations {
     }
 
     private static Operation cancelWaiting(Draft draft, Operation operation) {
-        return mapSteps(operation, step -> {
+        return operation.mapSteps(step -> {
             if (step.state() == StepState.WAITING) {
                 return step.ended(StepState.CANCELLED, draft.view().now(), "not begun", "", Optional.empty());
             }
@@ -243,12 +234,6 @@ final class Operations {
 
     private static String joined(String... texts) {
         return Stream.of(texts).filter(text -> !text.isEmpty()).collect(Collectors.joining("; "));
-    }
-
-    private static Operation mapSteps(Operation operation, java.util.function.UnaryOperator<OperationStep> change) {
-        List<OperationStep> steps = new ArrayList<>();
-        operation.steps().forEach(step -> steps.add(change.apply(step)));
-        return operation.withSteps(steps);
     }
 
     /**
@@ -296,7 +281,7 @@ final class Operations {
     /** VMs assigned to the node, coming to it or leaving it keep a drain open: it is emptied once they have settled. */
     private static List<VmId> onTheirWay(Draft draft, Operation operation) {
         NodeId node = operation.node().orElseThrow();
-        return draft.vms().stream()
+        return draft.vms().on(node).stream()
                 .filter(vm -> isOnItsWay(vm, node, operation))
                 .map(VmRecord::id)
                 .toList();

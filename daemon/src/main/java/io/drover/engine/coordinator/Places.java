@@ -7,6 +7,7 @@ import io.drover.engine.placement.Placement;
 import io.drover.model.DesiredState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeState;
+import io.drover.model.Operation;
 import io.drover.model.OperationStep;
 import io.drover.model.Phase;
 import io.drover.model.VmId;
@@ -198,10 +199,14 @@ final class Places {
     }
 
     /** The nodes that refused any of a VM's group for good, on behalf of one operation. */
-    static Set<NodeId> refusedBy(Draft draft, Collection<OperationStep> steps, VmId vm) {
-        SortedSet<VmId> group = draft.affinity().group(vm);
-        Set<NodeId> refused = new HashSet<>();
-        steps.stream().filter(step -> group.contains(step.vm())).forEach(step -> refused.addAll(step.refusedBy()));
+    static Set<NodeId> refusedBy(Draft draft, Operation operation, OperationStep step) {
+        Set<NodeId> refused = new HashSet<>(step.refusedBy());
+        if (draft.affinity().isGrouped(step.vm())) {
+            SortedSet<VmId> group = draft.affinity().group(step.vm());
+            operation.steps().stream()
+                    .filter(other -> group.contains(other.vm()))
+                    .forEach(other -> refused.addAll(other.refusedBy()));
+        }
         return refused;
     }
 }

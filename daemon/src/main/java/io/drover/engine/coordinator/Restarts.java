@@ -28,7 +28,7 @@ final class Restarts {
     /** Asks the owner to stop or save the VM; the memory for it is kept on the target until it runs there. */
     static OperationStep start(Draft draft, Operation operation, OperationStep step, VmRecord vm, Phase.Placed placed) {
         NodeId owner = placed.owner();
-        Set<NodeId> refusedBy = Places.refusedBy(draft, operation.steps(), vm.id());
+        Set<NodeId> refusedBy = Places.refusedBy(draft, operation, step);
         Choice choice = Places.toMove(draft, draft.hosts(), vm, owner, refusedBy, operation.target());
         if (!(choice instanceof Choice.Chosen chosen)) {
             return nowhere(draft, operation, step, vm, owner, (Choice.Nowhere) choice);

@@ -3,6 +3,7 @@ package io.drover.engine.coordinator;
 import io.drover.engine.placement.Affinity;
 import io.drover.engine.placement.Host;
 import io.drover.engine.placement.Repair;
+import io.drover.model.AffinityRule;
 import io.drover.model.DesiredState;
 import io.drover.model.NodeId;
 import io.drover.model.Phase;
@@ -38,7 +39,7 @@ final class RuleRepair {
         if (concerned.isEmpty()) {
             return;
         }
-        for (SortedSet<VmId> component : Repair.components(linked(draft), draft.affinity())) {
+        for (SortedSet<VmId> component : Repair.components(linked(draft, concerned), draft.affinity())) {
             if (component.stream().anyMatch(concerned::contains)) {
                 repair(draft, draft.hosts(), component);
             }
@@ -48,7 +49,7 @@ final class RuleRepair {
     /** VMs with which something is wrong; found without the work of describing all hosts, for mostly there are none. */
     private static Set<VmId> concerned(Draft draft) {
         Set<VmId> found = new HashSet<>();
-        for (VmRecord vm : draft.vms()) {
+        for (VmRecord vm : draft.vms().misplaced()) {
             if (vm.phase() instanceof Phase.Placed placed
                     && !vm.spec().mayRunOn(placed.owner())
                     && vm.desired() == DesiredState.RUNNING) {
@@ -58,15 +59,26 @@ final class RuleRepair {
         if (draft.affinity().isFree()) {
             return found;
         }
-        Map<NodeId, Set<VmId>> there = new HashMap<>();
-        for (VmId vm : named(draft.affinity())) {
-            Optional<VmRecord> record = draft.vm(vm);
-            record.flatMap(known -> destination(known))
-                    .ifPresent(node -> there.computeIfAbsent(node, unused -> new HashSet<>())
-                            .add(vm));
-            record.filter(known -> waits(draft, known)).ifPresent(known -> found.add(vm));
+        for (VmRecord vm : draft.vms().unsettled()) {
+            boolean isNamed = draft.affinity().isGrouped(vm.id())
+                    || draft.affinity().separated().contains(vm.id());
+            if (isNamed && waits(draft, vm)) {
+                found.add(vm.id());
+            }
         }
-        there.values().forEach(vms -> found.addAll(wrong(draft.affinity(), vms, there)));
+        for (AffinityRule rule : draft.view().settings().rules()) {
+            if (rule.enforced() && rule.kind() == AffinityRule.Kind.SEPARATE) {
+                byNode(draft, rule.vms()).stream()
+                        .filter(near -> near.size() > 1)
+                        .forEach(found::addAll);
+            }
+        }
+        for (Set<VmId> group : draft.affinity().groups()) {
+            Collection<List<VmId>> parts = byNode(draft, group);
+            if (parts.size() > 1) {
+                parts.forEach(found::addAll);
+            }
+        }
         return found;
     }
 
@@ -76,19 +88,16 @@ final class RuleRepair {
         return named;
     }
 
-    private static Set<VmId> wrong(Affinity affinity, Set<VmId> here, Map<NodeId, Set<VmId>> there) {
-        Set<VmId> found = new HashSet<>();
-        for (VmId vm : here) {
-            boolean near = affinity.apartFrom(vm).keySet().stream().anyMatch(here::contains);
-            boolean torn = affinity.isGrouped(vm)
-                    && affinity.group(vm).stream()
-                            .anyMatch(member -> !here.contains(member)
-                                    && there.values().stream().anyMatch(vms -> vms.contains(member)));
-            if (near || torn) {
-                found.add(vm);
-            }
+    /** Groups VMs by the node that they are on or move to. */
+    private static Collection<List<VmId>> byNode(Draft draft, Collection<VmId> vms) {
+        Map<NodeId, List<VmId>> found = new HashMap<>();
+        for (VmId vm : vms) {
+            draft.vm(vm)
+                    .flatMap(RuleRepair::destination)
+                    .ifPresent(node -> found.computeIfAbsent(node, unused -> new ArrayList<>())
+                            .add(vm));
         }
-        return found;
+        return found.values();
     }
 
     private static Optional<NodeId> destination(VmRecord vm) {
@@ -106,14 +115,13 @@ final class RuleRepair {
                 && Homecoming.awaited(draft, vm).isEmpty();
     }
 
-    /** All VMs that run or wait. */
-    private static Collection<VmId> linked(Draft draft) {
-        List<VmId> found = new ArrayList<>();
-        for (VmRecord vm : draft.vms()) {
-            if (!(vm.phase() instanceof Phase.Stopped) || waits(draft, vm)) {
-                found.add(vm.id());
-            }
-        }
+    /** Returns the VMs that run or wait, among the given ones and those that rules name. */
+    private static Collection<VmId> linked(Draft draft, Set<VmId> given) {
+        Set<VmId> found = named(draft.affinity());
+        found.addAll(given);
+        found.removeIf(name -> draft.vm(name)
+                .filter(vm -> !(vm.phase() instanceof Phase.Stopped) || waits(draft, vm))
+                .isEmpty());
         return found;
     }
 
@@ -157,7 +165,7 @@ final class RuleRepair {
 
     /** Whether anything can be done for VMs that one rule names. */
     static boolean hasAnswer(Draft draft, List<Host> hosts, Set<VmId> named) {
-        return Repair.components(linked(draft), draft.affinity()).stream()
+        return Repair.components(linked(draft, named), draft.affinity()).stream()
                 .filter(component -> component.stream().anyMatch(named::contains))
                 .anyMatch(component -> !steps(draft, hosts, component).isEmpty());
     }

@@ -8,6 +8,7 @@ import io.drover.model.Phase;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,13 +35,14 @@ public final class RuleStates {
     /** All rules that do not hold, in the order of the settings. */
     public static List<Broken> broken(ClusterView view) {
         List<Broken> broken = new ArrayList<>();
+        Draft draft = new Draft(view);
         for (AffinityRule rule : view.settings().rules()) {
             Map<NodeId, SortedSet<VmId>> places = places(rule, view);
             if (!holds(rule, places)) {
                 String where = places.entrySet().stream()
                         .map(place -> text(place.getValue()) + " on " + place.getKey())
                         .collect(Collectors.joining("; "));
-                broken.add(new Broken(rule, where, why(rule, view)));
+                broken.add(new Broken(rule, where, why(rule, draft)));
             }
         }
         return broken;
@@ -68,8 +70,7 @@ public final class RuleStates {
         return vms.stream().map(VmId::value).collect(Collectors.joining(", "));
     }
 
-    private static String why(AffinityRule rule, ClusterView view) {
-        Draft draft = new Draft(view);
+    private static String why(AffinityRule rule, Draft draft) {
         if (!rule.enforced()) {
             return "it is a wish: VMs are placed by it, and not moved for it";
         }
@@ -96,17 +97,15 @@ public final class RuleStates {
                 : "no way to place its VMs is found that keeps it: they stay where they are";
     }
 
-    /** What is to be said of a VM that runs where a rule does not want it; empty if nothing is. */
-    static String complaint(VmRecord vm, ClusterView view) {
-        NodeId node = vm.phase().node().orElseThrow();
-        if (!vm.spec().mayRunOn(node)) {
-            return node + " is not among its possible owners";
+    /** Returns, by VM, a message about the first enforced rule that names it and does not hold. */
+    static Map<VmId, String> complaints(ClusterView view) {
+        Map<VmId, String> found = new HashMap<>();
+        for (AffinityRule rule : view.settings().rules()) {
+            if (rule.enforced() && !holds(rule, places(rule, view))) {
+                String text = "rule '" + rule.name() + "' does not hold: see drover rules list";
+                rule.vms().forEach(vm -> found.putIfAbsent(vm, text));
+            }
         }
-        return view.settings().rules().stream()
-                .filter(rule -> rule.enforced() && rule.vms().contains(vm.id()))
-                .filter(rule -> !holds(rule, places(rule, view)))
-                .map(rule -> "rule '" + rule.name() + "' does not hold: see drover rules list")
-                .findFirst()
-                .orElse("");
+        return found;
     }
 }

@@ -5,6 +5,7 @@ import io.drover.model.RenewalSeen;
 import io.drover.model.VoterSet;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -28,19 +29,26 @@ public final class SignsOfLife {
 
     /** The last renewal of the present incarnation, or a later one, that a voter has seen. */
     static Optional<Instant> lastRenewal(NodeView node, ClusterView view) {
-        return view.voters().members().stream()
-                .map(voter -> view.nodes().get(voter))
-                .filter(voter -> voter != null)
-                .flatMap(voter -> voter.heard().stream())
-                .flatMap(heard -> heard.report().renewals().stream()
-                        .filter(seen -> isOf(seen, node))
-                        .map(seen -> heard.at().minus(seen.age())))
-                .max(Comparator.naturalOrder());
+        Instant last = null;
+        for (NodeView.Heard heard : reportsOfVoters(view)) {
+            for (RenewalSeen seen : heard.renewals().getOrDefault(node.id(), List.of())) {
+                if (seen.incarnation() >= node.record().incarnation()) {
+                    Instant at = heard.at().minus(seen.age());
+                    last = last == null ? at : Operations.later(last, at);
+                }
+            }
+        }
+        return Optional.ofNullable(last);
     }
 
-    private static boolean isOf(RenewalSeen seen, NodeView node) {
-        return seen.node().equals(node.id())
-                && seen.incarnation() >= node.record().incarnation();
+    private static List<NodeView.Heard> reportsOfVoters(ClusterView view) {
+        List<NodeView.Heard> reports = new ArrayList<>();
+        for (NodeId voter : view.voters().members()) {
+            Optional.ofNullable(view.nodes().get(voter))
+                    .flatMap(NodeView::heard)
+                    .ifPresent(reports::add);
+        }
+        return reports;
     }
 
     /** The last sign of either kind; empty if there has been none since this coordinator took over. */
@@ -65,16 +73,11 @@ public final class SignsOfLife {
     /** Up to when silence is counted: the last moment by which a majority of the voters had reported. */
     static Optional<Instant> horizon(ClusterView view) {
         VoterSet voters = view.voters();
-        List<Instant> reports = voters.members().stream()
-                .map(voter -> view.nodes().get(voter))
-                .filter(voter -> voter != null)
-                .flatMap(voter -> voter.heard().stream())
-                .map(NodeView.Heard::at)
-                .sorted(Comparator.reverseOrder())
-                .toList();
+        List<NodeView.Heard> reports = reportsOfVoters(view);
+        reports.sort(Comparator.comparing(NodeView.Heard::at).reversed());
         return voters.members().isEmpty() || reports.size() < voters.majority()
                 ? Optional.empty()
-                : Optional.of(reports.get(voters.majority() - 1));
+                : Optional.of(reports.get(voters.majority() - 1).at());
     }
 
     /** For how long a node has shown no sign of life; zero if that cannot be said. */

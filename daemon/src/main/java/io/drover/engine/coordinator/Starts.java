@@ -46,7 +46,7 @@ final class Starts {
         if (NodeStates.isSettling(draft.view())) {
             return;
         }
-        List<VmRecord> waiting = draft.vms().stream()
+        List<VmRecord> waiting = draft.vms().unsettled().stream()
                 .filter(vm ->
                         vm.phase() instanceof Phase.Stopped && vm.desired() == DesiredState.RUNNING && !vm.failed())
                 .toList();
@@ -223,7 +223,7 @@ final class Starts {
         if (NodeStates.isSettling(draft.view()) || !draft.isArmed()) {
             return;
         }
-        for (VmRecord vm : draft.vms()) {
+        for (VmRecord vm : draft.vms().unsettled()) {
             if (vm.phase() instanceof Phase.Assigned assigned && !wasAssignedNow(draft, vm.id())) {
                 reassignUnclaimed(draft, vm, assigned.owner());
             }

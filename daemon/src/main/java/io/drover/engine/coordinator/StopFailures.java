@@ -20,7 +20,7 @@ final class StopFailures {
     private StopFailures() {}
 
     static void advance(Draft draft) {
-        for (VmRecord vm : draft.vms()) {
+        for (VmRecord vm : draft.vms().unsettled()) {
             if (isOver(vm)) {
                 draft.put(vm.withFailed(false));
             } else if (vm.stopRequest().isPresent() && !vm.failed() && hasFailed(draft, vm)) {

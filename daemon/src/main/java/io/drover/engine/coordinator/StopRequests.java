@@ -19,7 +19,7 @@ final class StopRequests {
     private StopRequests() {}
 
     static void advance(Draft draft) {
-        for (VmRecord vm : draft.vms()) {
+        for (VmRecord vm : draft.vms().unsettled()) {
             Optional<StopRequest> request = vm.stopRequest();
             if (request.isPresent()
                     && vm.desired() == DesiredState.RUNNING

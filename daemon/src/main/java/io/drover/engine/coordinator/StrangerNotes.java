@@ -1,7 +1,6 @@
 package io.drover.engine.coordinator;
 
 import io.drover.model.FencingState;
-import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
@@ -12,8 +11,6 @@ import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Keeps on record which guests the nodes execute, or may start, that are nobody's, for the time when they cannot be asked. */
 final class StrangerNotes {
@@ -40,13 +37,19 @@ final class StrangerNotes {
             return record.strangers();
         }
         NodeReport report = node.report().orElseThrow();
-        Stream<VmId> inMemory = report.guests().stream()
-                .filter(guest -> guest.state() == GuestState.RUNNING || guest.state() == GuestState.PAUSED)
-                .map(GuestReport::vm)
-                .filter(vm -> isNobodys(draft, vm, node.id()));
-        Stream<VmId> toBegin = report.mayStart().stream().filter(vm -> hasNoRecord(draft, vm));
-        return new Strangers(
-                record.incarnation(), Stream.concat(inMemory, toBegin).collect(Collectors.toCollection(TreeSet::new)));
+        TreeSet<VmId> found = new TreeSet<>();
+        for (VmId vm : draft.vms().node(node.id()).unplaced()) {
+            GuestState state = node.guest(vm).orElseThrow().state();
+            if ((state == GuestState.RUNNING || state == GuestState.PAUSED) && isNobodys(draft, vm, node.id())) {
+                found.add(vm);
+            }
+        }
+        for (VmId vm : report.mayStart()) {
+            if (hasNoRecord(draft, vm)) {
+                found.add(vm);
+            }
+        }
+        return new Strangers(record.incarnation(), found);
     }
 
     /**

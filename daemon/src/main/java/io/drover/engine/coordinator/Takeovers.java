@@ -10,6 +10,8 @@ import io.drover.model.VoterSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -38,7 +40,7 @@ public final class Takeovers {
     private final TreeMap<NodeId, Instant> offSentAt = new TreeMap<>();
     private final TreeMap<NodeId, Known> known = new TreeMap<>();
     private final TreeMap<NodeId, Instant> sessionlessSince = new TreeMap<>();
-    private final TreeMap<VmId, Starting> starting = new TreeMap<>();
+    private Map<VmId, Starting> starting = Map.of();
     private final TreeMap<NodeId, Long> votersOnDisk = new TreeMap<>();
     private final TreeMap<NodeId, TreeMap<NodeId, Revocation>> revocations = new TreeMap<>();
 
@@ -91,8 +93,7 @@ public final class Takeovers {
         takeovers.keySet().retainAll(view.nodes().keySet());
         sessionlessSince.keySet().retainAll(view.nodes().keySet());
         view.nodes().values().forEach(node -> seen(node, view.now()));
-        starting.keySet().retainAll(view.vms().keySet());
-        view.vms().values().forEach(vm -> seen(vm, view));
+        noteStarts(view);
         return view.with(takeovers, findings(view.now()));
     }
 
@@ -144,15 +145,16 @@ public final class Takeovers {
         }
     }
 
-    private void seen(VmRecord vm, ClusterView view) {
-        if (Starts.isStarting(vm, view)) {
-            Starting before = starting.get(vm.id());
-            if (before == null || before.generation != vm.generation()) {
-                starting.put(vm.id(), new Starting(vm.generation(), view.now()));
+    private void noteStarts(ClusterView view) {
+        Map<VmId, Starting> next = new HashMap<>();
+        for (VmRecord vm : view.vms().unsettledOrAbsent()) {
+            if (Starts.isStarting(vm, view)) {
+                Starting before = starting.get(vm.id());
+                boolean isKnown = before != null && before.generation == vm.generation();
+                next.put(vm.id(), isKnown ? before : new Starting(vm.generation(), view.now()));
             }
-        } else {
-            starting.remove(vm.id());
         }
+        starting = next;
     }
 
     private Findings findings(Instant now) {

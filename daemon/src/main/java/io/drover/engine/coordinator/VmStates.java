@@ -31,6 +31,7 @@ public final class VmStates {
     private @Nullable Map<VmId, String> waitingSteps;
     private @Nullable Map<VmId, NodeId> running;
     private @Nullable Map<VmId, String> complaints;
+    private @Nullable Map<VmId, String> brokenRules;
 
     /** Of the VMs of one view. */
     public VmStates(ClusterView view) {
@@ -145,7 +146,13 @@ public final class VmStates {
             return message;
         }
         String complaint = complaints().get(vm.id());
-        return complaint == null ? RuleStates.complaint(vm, view) : complaint;
+        if (complaint != null) {
+            return complaint;
+        }
+        NodeId node = vm.phase().node().orElseThrow();
+        return vm.spec().mayRunOn(node)
+                ? brokenRules().getOrDefault(vm.id(), "")
+                : node + " is not among its possible owners";
     }
 
     /** What ended by itself in a disarmed cluster is not started again by itself. */
@@ -212,6 +219,13 @@ public final class VmStates {
 
     // ---- looked up once
 
+    private Map<VmId, String> brokenRules() {
+        if (brokenRules == null) {
+            brokenRules = RuleStates.complaints(view);
+        }
+        return brokenRules;
+    }
+
     /** By VM: what the waiting step says that has it in hand. */
     private Map<VmId, String> waitingSteps() {
         if (waitingSteps == null) {
@@ -228,14 +242,14 @@ public final class VmStates {
         return waitingSteps;
     }
 
-    /** By VM: the first node that says that it executes it. */
+    /** By VM: the first node that says that it executes it, though no record places it there. */
     private Map<VmId, NodeId> running() {
         if (running == null) {
             Map<VmId, NodeId> found = new HashMap<>();
             for (NodeView node : view.nodes().values()) {
                 if (node.record().fencing() == FencingState.CLEAR) {
-                    node.report().stream()
-                            .flatMap(report -> report.guests().stream())
+                    view.vms().node(node.id()).unplaced().stream()
+                            .flatMap(vm -> node.guest(vm).stream())
                             .filter(guest -> guest.state() == GuestState.RUNNING)
                             .forEach(guest -> found.putIfAbsent(guest.vm(), node.id()));
                 }
@@ -253,7 +267,7 @@ public final class VmStates {
                     .filter(node -> NodeStates.isHeard(node, view.now()))
                     .forEach(node -> node.report().stream()
                             .flatMap(report -> report.guests().stream())
-                            .filter(guest -> guest.state() == GuestState.OFF || guest.state() == GuestState.SAVED)
+                            .filter(guest -> !guest.isInMemory())
                             .filter(guest -> !guest.message().isEmpty())
                             .forEach(guest -> found.putIfAbsent(guest.vm(), node.id() + ": " + guest.message())));
             complaints = found;

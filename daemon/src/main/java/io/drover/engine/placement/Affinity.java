@@ -17,28 +17,55 @@ import java.util.TreeSet;
 
 /**
  * The cluster's rules as placement needs them: whom each VM must be with or apart from, and whom it would rather be with
- * or apart from. Enforced rules that keep VMs together and share one are one: all of them belong together. Immutable.
+ * or apart from. Enforced rules that keep VMs together and share one are one: all of them belong together. Used by one
+ * thread.
  */
 public final class Affinity {
     /** No rules. */
     public static final Affinity NONE = new Affinity(List.of());
 
     private final Map<VmId, SortedSet<VmId>> groups = new HashMap<>();
-    private final Map<VmId, SortedMap<VmId, String>> apart = new HashMap<>();
-    private final Map<VmId, SortedMap<VmId, String>> together = new HashMap<>();
-    private final Map<VmId, Set<VmId>> ratherApart = new HashMap<>();
-    private final Map<VmId, Set<VmId>> ratherTogether = new HashMap<>();
+    private final Partners apart = new Partners();
+    private final Partners together = new Partners();
+    private final Partners ratherApart = new Partners();
+    private final Partners ratherTogether = new Partners();
+
+    /** The VMs that rules of one kind name beside each VM. Found on demand, because a large rule has very many pairs. */
+    private static final class Partners {
+        private final Map<VmId, List<AffinityRule>> rules = new HashMap<>();
+        private final Map<VmId, SortedMap<VmId, String>> found = new HashMap<>();
+
+        void add(AffinityRule rule) {
+            rule.vms()
+                    .forEach(vm -> rules.computeIfAbsent(vm, unused -> new ArrayList<>())
+                            .add(rule));
+        }
+
+        /** Returns each partner with the name of a rule that names both. */
+        SortedMap<VmId, String> of(VmId vm) {
+            List<AffinityRule> naming = rules.get(vm);
+            if (naming == null) {
+                return Collections.emptyNavigableMap();
+            }
+            return found.computeIfAbsent(vm, unused -> {
+                SortedMap<VmId, String> others = new TreeMap<>();
+                naming.forEach(rule -> rule.vms().forEach(other -> others.put(other, rule.name())));
+                others.remove(vm);
+                return Collections.unmodifiableSortedMap(others);
+            });
+        }
+    }
 
     private Affinity(List<AffinityRule> rules) {
         for (AffinityRule rule : rules) {
             boolean joins = rule.kind() == AffinityRule.Kind.TOGETHER;
             if (rule.enforced() && joins) {
                 merge(rule);
-                pairs(rule, together);
+                together.add(rule);
             } else if (rule.enforced()) {
-                pairs(rule, apart);
+                apart.add(rule);
             } else {
-                wishes(rule, joins ? ratherTogether : ratherApart);
+                (joins ? ratherTogether : ratherApart).add(rule);
             }
         }
     }
@@ -49,29 +76,19 @@ public final class Affinity {
     }
 
     private void merge(AffinityRule rule) {
-        SortedSet<VmId> all = new TreeSet<>(rule.vms());
-        rule.vms().forEach(vm -> all.addAll(group(vm)));
+        SortedSet<VmId> all = new TreeSet<>();
+        for (VmId vm : rule.vms()) {
+            if (!all.contains(vm)) {
+                all.addAll(group(vm));
+            }
+        }
         SortedSet<VmId> merged = Collections.unmodifiableSortedSet(all);
         all.forEach(vm -> groups.put(vm, merged));
     }
 
-    private static void pairs(AffinityRule rule, Map<VmId, SortedMap<VmId, String>> found) {
-        for (VmId vm : rule.vms()) {
-            SortedMap<VmId, String> others = found.computeIfAbsent(vm, unused -> new TreeMap<>());
-            rule.vms().stream().filter(other -> !other.equals(vm)).forEach(other -> others.put(other, rule.name()));
-        }
-    }
-
-    private static void wishes(AffinityRule rule, Map<VmId, Set<VmId>> found) {
-        for (VmId vm : rule.vms()) {
-            Set<VmId> others = found.computeIfAbsent(vm, unused -> new TreeSet<>());
-            rule.vms().stream().filter(other -> !other.equals(vm)).forEach(others::add);
-        }
-    }
-
     /** Whether nothing is enforced. */
     public boolean isFree() {
-        return groups.isEmpty() && apart.isEmpty();
+        return groups.isEmpty() && apart.rules.isEmpty();
     }
 
     /** The VMs that must be on one node with a VM, itself included. */
@@ -94,18 +111,17 @@ public final class Affinity {
 
     /** The VMs that must not be on one node with a VM, with the name of a rule that says so. */
     public SortedMap<VmId, String> apartFrom(VmId vm) {
-        SortedMap<VmId, String> found = apart.get(vm);
-        return found == null ? Collections.emptyNavigableMap() : Collections.unmodifiableSortedMap(found);
+        return apart.of(vm);
     }
 
     /** The VMs that must be apart from any other. */
     public Set<VmId> separated() {
-        return Collections.unmodifiableSet(apart.keySet());
+        return Collections.unmodifiableSet(apart.rules.keySet());
     }
 
     /** The name of a rule that asks for two VMs of one group: the one that names both, or one that names the first. */
     public String groupRule(VmId vm, VmId other) {
-        SortedMap<VmId, String> named = together.getOrDefault(vm, Collections.emptyNavigableMap());
+        SortedMap<VmId, String> named = together.of(vm);
         return Optional.ofNullable(named.get(other))
                 .orElseGet(() -> named.values().stream().findFirst().orElse(""));
     }
@@ -113,8 +129,10 @@ public final class Affinity {
     /** Pairs of one group that must be apart at the same time: no node can please them. */
     public List<String> contradictions() {
         List<String> found = new ArrayList<>();
-        new TreeMap<>(apart)
-                .forEach((vm, others) -> others.forEach((other, rule) -> {
+        separated().stream()
+                .filter(this::isGrouped)
+                .sorted()
+                .forEach(vm -> apartFrom(vm).forEach((other, rule) -> {
                     if (vm.compareTo(other) < 0 && group(vm).contains(other)) {
                         found.add("rule '" + rule + "' keeps " + vm + " and " + other + " apart, and rule '"
                                 + groupRule(vm, other) + "' keeps them together");
@@ -126,10 +144,10 @@ public final class Affinity {
     /** How ill it suits the wishes of rules that are not enforced if a VM is where these are; lower is better. */
     int displeasure(VmId vm, Set<VmId> there) {
         int displeasure = 0;
-        for (VmId other : ratherApart.getOrDefault(vm, Set.of())) {
+        for (VmId other : ratherApart.of(vm).keySet()) {
             displeasure += there.contains(other) ? 1 : 0;
         }
-        for (VmId other : ratherTogether.getOrDefault(vm, Set.of())) {
+        for (VmId other : ratherTogether.of(vm).keySet()) {
             displeasure -= there.contains(other) ? 1 : 0;
         }
         return displeasure;

@@ -2,9 +2,9 @@ package io.drover.engine.placement;
 
 import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
+import io.drover.model.PersistentSet;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,8 +32,8 @@ public record Host(
         List<String> networks) {
     /** Copies the collections. */
     public Host {
-        vms = Set.copyOf(vms);
-        leaving = Set.copyOf(leaving);
+        vms = PersistentSet.copyOf(vms);
+        leaving = PersistentSet.copyOf(leaving);
         networks = List.copyOf(networks);
     }
 
@@ -44,22 +44,19 @@ public record Host(
 
     /** The same host once the VM has come. */
     public Host with(VmSpec vm) {
-        Set<VmId> more = new HashSet<>(vms);
-        more.add(vm.id());
+        Set<VmId> more = PersistentSet.copyOf(vms).with(vm.id());
         return new Host(id, closed, health, memoryTotal, memoryFree - vm.memory(), more, leaving, networks);
     }
 
     /** The same host once the VM has gone. */
     public Host without(VmSpec vm) {
-        Set<VmId> fewer = new HashSet<>(vms);
-        fewer.remove(vm.id());
+        Set<VmId> fewer = PersistentSet.copyOf(vms).without(vm.id());
         return new Host(id, closed, health, memoryTotal, memoryFree + vm.memory(), fewer, leaving, networks);
     }
 
     /** The same host while the VM moves away: it still takes its memory. */
     public Host leftBy(VmSpec vm) {
-        Set<VmId> more = new HashSet<>(leaving);
-        more.add(vm.id());
+        Set<VmId> more = PersistentSet.copyOf(leaving).with(vm.id());
         return new Host(id, closed, health, memoryTotal, memoryFree, without(vm).vms(), more, networks);
     }
 

@@ -4,9 +4,12 @@ import io.drover.model.NodeId;
 import io.drover.model.VoterSet;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * What the voters' clocks show, against that of this node. Deadlines that are stored go by the time of most voters: one clock
@@ -19,7 +22,7 @@ final class VoterClocks {
     /** A longer way there and back leaves open when the clock was read. */
     private static final Duration TRIP_MOST = Duration.ofSeconds(1);
 
-    private final TreeMap<NodeId, Duration> aheadOf = new TreeMap<>();
+    private final Map<NodeId, Duration> aheadOf = new HashMap<>();
 
     /**
      * A voter has answered.
@@ -39,10 +42,11 @@ final class VoterClocks {
      * that is not known of a majority.
      */
     Duration ahead(VoterSet voters) {
-        List<Duration> known = voters.members().stream()
-                .flatMap(voter -> Optional.ofNullable(aheadOf.get(voter)).stream())
-                .sorted()
-                .toList();
+        List<Duration> known = new ArrayList<>();
+        for (NodeId voter : voters.members()) {
+            Optional.ofNullable(aheadOf.get(voter)).ifPresent(known::add);
+        }
+        Collections.sort(known);
         if (known.isEmpty() || known.size() < voters.majority()) {
             return Duration.ZERO;
         }

@@ -273,7 +273,10 @@ public final class CoordinatorSeat implements Election.Listener {
         if (epoch.isEmpty()) {
             return Optional.empty();
         }
-        NodeView.Heard before = heard.put(report.node(), new NodeView.Heard(report, instant()));
+        NodeView.Heard before = heard.get(report.node());
+        heard.put(
+                report.node(),
+                before == null ? new NodeView.Heard(report, instant()) : before.followedBy(report, instant()));
         if (before == null || !saysTheSame(before.report(), report) || missesSomebody(report)) {
             takeUpAgain();
         }

@@ -11,12 +11,12 @@ import io.drover.engine.coordinator.CancelOrder;
 import io.drover.engine.coordinator.ClusterView;
 import io.drover.engine.coordinator.NodeView;
 import io.drover.engine.coordinator.Proposal;
+import io.drover.engine.coordinator.VmIndex;
 import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
-import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VoterSet;
 import java.time.Instant;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class KnownRecords {
     private final Map<RecordKey<?>, Versioned<?>> records = new HashMap<>();
     private final SortedMap<NodeId, NodeRecord> nodes = new TreeMap<>();
-    private final SortedMap<VmId, VmRecord> vms = new TreeMap<>();
+    private VmIndex vms = VmIndex.EMPTY;
     private final SortedMap<OperationId, Operation> operations = new TreeMap<>();
     /** Records that this version cannot read, by path, with what is wrong. What they said before counts no more. */
     private final SortedMap<String, String> unreadable = new TreeMap<>();
@@ -86,8 +86,12 @@ final class KnownRecords {
     /** A reading that began before a commit of ours may arrive after it: the newer version stays. */
     private <T> void putNewer(Versioned<T> record) {
         if (find(record.key()).filter(record::isOlderThan).isEmpty()) {
-            records.put(record.key(), record);
-            index(record.value(), record.value());
+            Optional<T> same = find(record.key()).map(Versioned::value).filter(record.value()::equals);
+            // Most readings bring nothing new. The indexes then keep the instance that they have.
+            records.put(record.key(), same.map(record::withValue).orElse(record));
+            if (same.isEmpty()) {
+                index(record.value(), record.value());
+            }
         }
     }
 
@@ -103,7 +107,7 @@ final class KnownRecords {
         if (known instanceof NodeRecord node) {
             nodes.compute(node.id(), (id, before) -> (NodeRecord) next);
         } else if (known instanceof VmRecord vm) {
-            vms.compute(vm.id(), (id, before) -> (VmRecord) next);
+            vms = next == null ? vms.without(vm.id()) : vms.with(vm);
         } else if (known instanceof Operation operation) {
             operations.compute(operation.id(), (id, before) -> (Operation) next);
         }
@@ -130,8 +134,11 @@ final class KnownRecords {
                         Optional.ofNullable(heard.get(id)))));
         ClusterSettings settings = find(RecordKey.CONFIG).map(Versioned::value).orElse(ClusterSettings.DEFAULTS);
         VoterSet voters = find(RecordKey.VOTERS).map(Versioned::value).orElse(VoterSet.NONE);
-        return new ClusterView(epoch, since, now, settings, views, vms, operations, voters, new TreeMap<>())
-                .withUnreadable(unreadable);
+        ClusterView view =
+                new ClusterView(epoch, since, now, settings, views, vms, operations, voters, new TreeMap<>());
+        // The next view then indexes only the reports that have changed.
+        vms = view.vms();
+        return view.withUnreadable(unreadable);
     }
 
     /** The transaction that a proposal becomes; empty if a record that it changes has gone. */
