@@ -59,16 +59,17 @@ public final class ClusterServiceServer extends ClusterAdministration {
 
     @Override
     public void getStatus(GetStatusRequest request, StreamObserver<GetStatusResponse> out) {
+        Paging paging = new Paging(request.getPageSize(), request.getPageToken());
         StreamObserver<GetStatusResponse> orLastKnown = new Passing<>(out) {
             @Override
             public void onError(Throwable failure) {
-                answer(cluster.lastKnown(), out);
+                answer(cluster.lastKnown().thenApply(paging::of), out);
             }
         };
         if (cluster.coordinates()) {
-            answer(cluster.status(), orLastKnown);
+            answer(cluster.status().thenApply(paging::of), orLastKnown);
         } else if (Forwarding.isForwarded() || cluster.coordinator().isEmpty()) {
-            answer(cluster.lastKnown(), out);
+            answer(cluster.lastKnown().thenApply(paging::of), out);
         } else {
             stub(cluster.coordinator().get())
                     .withDeadlineAfter(3, TimeUnit.SECONDS)
@@ -194,6 +195,8 @@ public final class ClusterServiceServer extends ClusterAdministration {
 
     @Override
     public void listOperations(ListOperationsRequest request, StreamObserver<ListOperationsResponse> out) {
+        Paging paging = new Paging(request.getPageSize(), request.getPageToken());
+
         coordinate(
                 out,
                 () -> cluster.operations()
@@ -202,7 +205,8 @@ public final class ClusterServiceServer extends ClusterAdministration {
                                         .filter(operation -> !request.getRunningOnly()
                                                 || operation.getState() == OperationState.OPERATION_STATE_RUNNING)
                                         .toList())
-                                .build()),
+                                .build())
+                        .thenApply(paging::of),
                 (stub, to) -> stub.listOperations(request, to));
     }
 
@@ -273,7 +277,8 @@ public final class ClusterServiceServer extends ClusterAdministration {
 
     @Override
     public void listEvents(ListEventsRequest request, StreamObserver<ListEventsResponse> out) {
-        answer(events.list(request, cluster.peers()), out);
+        Paging paging = new Paging(request.getPageSize(), request.getPageToken());
+        answer(events.list(request, cluster.peers()).thenApply(paging::of), out);
     }
 
     @Override

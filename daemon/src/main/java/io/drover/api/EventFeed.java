@@ -19,8 +19,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -79,28 +82,35 @@ public final class EventFeed {
     }
 
     private CompletionStage<ListEventsResponse> gather(int limit, Map<NodeId, Channel> peers) {
-        ListEventsResponse.Builder answer = ListEventsResponse.newBuilder();
+
         ListEventsRequest question = ListEventsRequest.newBuilder()
                 .setLimit(limit)
                 .setLocalOnly(true)
                 .build();
-        CompletionStage<List<Event>> all = CompletableFuture.completedFuture(own(limit));
-        for (Map.Entry<NodeId, Channel> peer : peers.entrySet()) {
-            all = all.thenCombine(ask(peer.getValue(), question), (before, theirs) -> {
-                if (theirs == null) {
-                    answer.addSilentNodes(peer.getKey().value());
-                    return before;
-                }
-                List<Event> both = new ArrayList<>(before);
-                both.addAll(theirs.getEventsList());
-                return both;
-            });
-        }
-        return all.thenApply(events -> answer.addAllEvents(events.stream()
-                        .sorted(OLDEST_FIRST)
-                        .skip(Math.max(0, events.size() - limit))
-                        .toList())
-                .build());
+        // Each answer is merged as it comes, so that only the newest events are held, however many nodes there are.
+        PriorityQueue<Event> newest = new PriorityQueue<>(OLDEST_FIRST);
+        newest.addAll(own(limit));
+        Set<String> silent = new ConcurrentSkipListSet<>();
+        List<CompletableFuture<Void>> merged = new ArrayList<>();
+        peers.forEach((node, peer) -> merged.add(ask(peer, question)
+                .thenAccept(theirs -> {
+                    if (theirs == null) {
+                        silent.add(node.value());
+                        return;
+                    }
+                    synchronized (newest) {
+                        newest.addAll(theirs.getEventsList());
+                        while (newest.size() > limit) {
+                            newest.remove();
+                        }
+                    }
+                })
+                .toCompletableFuture()));
+        return CompletableFuture.allOf(merged.toArray(CompletableFuture<?>[]::new))
+                .thenApply(all -> ListEventsResponse.newBuilder()
+                        .addAllSilentNodes(silent)
+                        .addAllEvents(newest.stream().sorted(OLDEST_FIRST).toList())
+                        .build());
     }
 
     /** One node's answer; null if it does not answer in time. */

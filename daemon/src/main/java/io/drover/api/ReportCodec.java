@@ -74,7 +74,8 @@ public final class ReportCodec {
                 .setLeaving(report.isLeaving())
                 .setHighestEpoch(report.highestEpoch())
                 .setRemembersOtherRecords(report.remembersOtherRecords())
-                .setQueuesStarts(report.queuesStarts());
+                .setQueuesStarts(report.queuesStarts())
+                .setReadsStepPages(report.readsStepPages());
         message.addAllClosedFor(report.closedFor());
         if (!report.clockAhead().isZero()) {
             message.setClockAhead(Times.toProto(report.clockAhead()));
@@ -154,7 +155,8 @@ public final class ReportCodec {
                 Times.fromProto(message.getClockAhead()),
                 message.getHighestEpoch(),
                 message.getRemembersOtherRecords(),
-                message.getQueuesStarts());
+                message.getQueuesStarts(),
+                message.getReadsStepPages());
     }
 
     private static GuestReport fromProto(io.drover.proto.v1.GuestReport message) {

@@ -51,7 +51,9 @@ public record Candidate(NodeRecord first, boolean isSameRun, Optional<String> re
         OTHER_MAY_BE_ALIVE,
 
         /** The node has no record, and the configuration names another one. */
-        REMOVED
+        REMOVED,
+        /** The node has no record, and the cluster has as many nodes as it may. */
+        CLUSTER_IS_FULL
     }
 
     /**

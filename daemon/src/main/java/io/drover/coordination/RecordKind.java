@@ -5,6 +5,7 @@ import io.drover.model.ClusterSettings;
 import io.drover.model.LiveNode;
 import io.drover.model.NodeRecord;
 import io.drover.model.Operation;
+import io.drover.model.StepPage;
 import io.drover.model.VmRecord;
 import io.drover.model.VoterSet;
 
@@ -30,6 +31,9 @@ public record RecordKind<T>(String folder, Class<T> type) {
 
     /** {@code operations/<id>}. */
     public static final RecordKind<Operation> OPERATIONS = new RecordKind<>("operations", Operation.class);
+
+    /** {@code steps/<operation>.<page>}. */
+    public static final RecordKind<StepPage> STEPS = new RecordKind<>("steps", StepPage.class);
 
     /** {@code config}: one record. */
     public static final RecordKind<ClusterSettings> CONFIG = new RecordKind<>("config", ClusterSettings.class);

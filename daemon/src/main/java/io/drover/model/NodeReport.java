@@ -35,6 +35,7 @@ import java.util.Optional;
  * @param remembersOtherRecords the present records are not the ones that it went by first: those were lost
  * @param queuesStarts whatever it is given, it starts no more VMs at a time than {@code failover.startsPerNode} says; older
  *     agents start all of them at once
+ * @param readsStepPages as a coordinator it would read {@link StepPage}s; older agents do not
  */
 @RecordBuilder
 public record NodeReport(
@@ -61,7 +62,8 @@ public record NodeReport(
         Duration clockAhead,
         long highestEpoch,
         boolean remembersOtherRecords,
-        boolean queuesStarts) {
+        boolean queuesStarts,
+        boolean readsStepPages) {
 
     /** Copies the lists. */
     public NodeReport {

@@ -27,6 +27,7 @@ import java.util.function.UnaryOperator;
  * @param steps one for each VM, in the order in which they are tried
  * @param message how it ended, in one sentence; empty while it runs
  * @param requestId repeats of one request carry the same; empty if the request named none
+ * @param stepPages of a stored record: how many {@link StepPage}s hold its steps; 0 once they have been joined with it
  */
 @RecordBuilder
 public record Operation(
@@ -46,7 +47,8 @@ public record Operation(
         boolean cancelRequested,
         List<OperationStep> steps,
         String message,
-        String requestId) {
+        String requestId,
+        int stepPages) {
 
     /** The actor of what the cluster does by itself. */
     public static final String SELF = "drover";

@@ -1,6 +1,7 @@
 package io.drover.node;
 
 import io.drover.coordination.Candidate;
+import io.drover.model.Limits;
 import io.drover.model.Problem;
 import io.drover.model.ProblemKind;
 
@@ -30,6 +31,13 @@ final class JoinProblems {
                         "add the line 'replaces: " + refused.folder() + "' to "
                                 + self.folder().file() + " and start this agent again, if that host is off for good and"
                                 + " no node is left to coordinate");
+            case CLUSTER_IS_FULL ->
+                Problem.of(
+                        ProblemKind.REFUSED,
+                        what,
+                        "the cluster has reached its limit of " + Limits.NODES + " nodes",
+                        "remove a node that is gone with 'drover node remove'",
+                        "join another cluster");
             case REMOVED ->
                 Problem.of(
                         ProblemKind.REFUSED,

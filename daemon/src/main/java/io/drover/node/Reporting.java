@@ -193,6 +193,7 @@ final class Reporting {
                 lease.keeper().clockAhead(),
                 lease.desk().highestEpoch(),
                 lease.desk().remembersOtherRecords(),
+                true,
                 true);
     }
 }

@@ -136,8 +136,9 @@ final class Agent implements AutoCloseable {
                 new StateWatch(reasons),
                 coordination.records(),
                 channels::to);
-        serve(config, access, new EventFeed(config.node(), journal, clock), node, lease);
-        closing.add("http", StatusPages.open(config, access, metrics, loop, node));
+        ClusterServiceServer service = new ClusterServiceServer(access, new EventFeed(config.node(), journal, clock));
+        serve(config, service, node, lease);
+        closing.add("http", StatusPages.open(config, access, service, metrics, loop, node));
         supervise(config, configFile, data, clock, node);
         coordination.start();
         closing.add("node", node);
@@ -176,7 +177,7 @@ final class Agent implements AutoCloseable {
         throw new AssertionError("unhandled hypervisor: " + config.hypervisor());
     }
 
-    private void serve(AgentConfig config, AgentAccess access, EventFeed feed, AgentNode node, LeaseRoom lease) {
+    private void serve(AgentConfig config, ClusterServiceServer operators, AgentNode node, LeaseRoom lease) {
         HealthStatusManager health = new HealthStatusManager();
         NettyServerBuilder builder = Channels.accept(NettyServerBuilder.forAddress(new InetSocketAddress(
                 OwnName.listeningFor(config.grpc().host()), config.grpc().port())));
@@ -185,7 +186,7 @@ final class Agent implements AutoCloseable {
         }
         Server server = builder.intercept(Forwarding.noticing())
                 .intercept(Callers.noticing())
-                .addService(new ClusterServiceServer(access, feed))
+                .addService(operators)
                 .addService(new ReportServer(node))
                 .addService(new LeaseServer(lease.desk(), InstantSource.system()))
                 .addService(new HostServer(node))

@@ -3,8 +3,10 @@ package io.drover.runtime;
 import io.drover.api.ClusterAccess;
 import io.drover.api.ConfigPicture;
 import io.drover.api.Picture;
+import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.coordination.RecordStore;
+import io.drover.coordination.StepPages;
 import io.drover.coordination.Versioned;
 import io.drover.coordination.codec.OperationCodec;
 import io.drover.engine.coordinator.ClusterView;
@@ -19,6 +21,7 @@ import io.drover.model.OperationId;
 import io.drover.model.Problem;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
+import io.drover.model.StepPage;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VoterSet;
@@ -44,6 +47,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Answers the API from the coordinator's seat, or from the records where there is no coordinator. */
 final class AgentAccess implements ClusterAccess {
@@ -148,14 +152,25 @@ final class AgentAccess implements ClusterAccess {
     public CompletionStage<GetStatusResponse> lastKnown() {
         CompletionStage<List<Versioned<NodeRecord>>> nodes = store.list(RecordKind.NODES);
         CompletionStage<List<Versioned<VmRecord>>> vms = store.list(RecordKind.VMS);
-        CompletionStage<List<Versioned<Operation>>> operations = store.list(RecordKind.OPERATIONS);
+        CompletionStage<SortedMap<OperationId, Operation>> operations =
+                store.list(RecordKind.OPERATIONS).thenCombine(store.list(RecordKind.STEPS), AgentAccess::withSteps);
         CompletionStage<List<Versioned<LiveNode>>> live = store.list(RecordKind.LIVE);
         return nodes.thenCombine(live, AgentAccess::nodeViews)
                 .thenCombine(vms, (known, stored) -> unjudged(known, byKey(stored, VmRecord::id)))
-                .thenCombine(operations, (view, stored) -> view.withOperations(byKey(stored, Operation::id)))
+                .thenCombine(operations, ClusterView::withOperations)
                 .toCompletableFuture()
                 .orTimeout(READ_SECONDS, TimeUnit.SECONDS)
                 .handle((view, failure) -> failure == null ? stale(view) : unread(failure));
+    }
+
+    private static SortedMap<OperationId, Operation> withSteps(
+            List<Versioned<Operation>> heads, List<Versioned<StepPage>> pages) {
+        Map<RecordKey<StepPage>, StepPage> byKey =
+                pages.stream().collect(Collectors.toMap(Versioned::key, Versioned::value));
+        SortedMap<OperationId, Operation> operations = new TreeMap<>();
+        heads.forEach(head -> StepPages.join(head.value(), key -> Optional.ofNullable(byKey.get(key)))
+                .ifPresent(whole -> operations.put(whole.id(), whole)));
+        return operations;
     }
 
     private static SortedMap<NodeId, NodeView> nodeViews(

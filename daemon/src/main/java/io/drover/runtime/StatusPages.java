@@ -1,22 +1,29 @@
 package io.drover.runtime;
 
+import io.drover.api.ClusterServiceServer;
+import io.drover.api.ProblemTrailer;
 import io.drover.api.http.PageServer;
 import io.drover.api.http.Pages;
+import io.drover.api.http.Query;
 import io.drover.api.json.ProtoJson;
 import io.drover.config.AgentConfig;
 import io.drover.config.OwnName;
+import io.drover.coordination.codec.Enums;
 import io.drover.metrics.DroverMetrics;
-import io.drover.proto.v1.ClusterServiceGrpc;
+import io.drover.model.Problem;
+import io.drover.model.ProblemException;
 import io.drover.proto.v1.GetStatusRequest;
 import io.drover.proto.v1.GetStatusResponse;
-import io.grpc.Channel;
-import io.grpc.StatusRuntimeException;
+import io.drover.proto.v1.ListEventsRequest;
+import io.drover.proto.v1.ListOperationsRequest;
+import io.grpc.stub.StreamObserver;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /** What the agent's HTTP pages say. Any thread. */
@@ -24,16 +31,17 @@ final class StatusPages implements Pages {
     /** An event loop that has not turned for this long is stuck. */
     private static final Duration LOOP_LIMIT = Duration.ofSeconds(5);
 
-    private static final long STATUS_SECONDS = 3;
+    /** Enough to ask the coordinator in vain, and to read the records then. */
+    private static final long ANSWER_SECONDS = 6;
 
-    private final AgentAccess access;
+    private final ClusterServiceServer service;
     private final DroverMetrics metrics;
     private final EventLoop loop;
     private final Supplier<Optional<String>> notReady;
 
     private StatusPages(
-            AgentAccess access, DroverMetrics metrics, EventLoop loop, Supplier<Optional<String>> notReady) {
-        this.access = access;
+            ClusterServiceServer service, DroverMetrics metrics, EventLoop loop, Supplier<Optional<String>> notReady) {
+        this.service = service;
         this.metrics = metrics;
         this.loop = loop;
         this.notReady = notReady;
@@ -41,10 +49,17 @@ final class StatusPages implements Pages {
 
     /** Begins to serve the pages. */
     static PageServer open(
-            AgentConfig config, AgentAccess access, DroverMetrics metrics, EventLoop loop, AgentNode node) {
-        StatusPages pages = new StatusPages(access, metrics, loop, node::notReady);
+            AgentConfig config,
+            AgentAccess access,
+            ClusterServiceServer service,
+            DroverMetrics metrics,
+            EventLoop loop,
+            AgentNode node) {
+        StatusPages pages = new StatusPages(service, metrics, loop, node::notReady);
         // Gauges of the whole cluster come from one agent only, the one that knows: the coordinator.
-        metrics.statusFrom(() -> access.coordinates() ? pages.status() : GetStatusResponse.getDefaultInstance());
+        metrics.statusFrom(() -> access.coordinates()
+                ? call(service::getStatus, GetStatusRequest.getDefaultInstance())
+                : GetStatusResponse.getDefaultInstance());
         return PageServer.start(
                 new InetSocketAddress(
                         OwnName.listeningFor(config.http().host()),
@@ -58,32 +73,60 @@ final class StatusPages implements Pages {
     }
 
     @Override
-    public byte[] statusJson() {
-        return ProtoJson.pretty(ProtoJson.tree(status())).getBytes(StandardCharsets.UTF_8);
+    public byte[] statusJson(Query query) {
+        return ProtoJson.prettyBytes(call(
+                service::getStatus,
+                GetStatusRequest.newBuilder()
+                        .setPageSize(query.pageSize())
+                        .setPageToken(query.pageToken())
+                        .build()));
     }
 
-    private GetStatusResponse status() {
-        Optional<Channel> coordinator = access.coordinates() ? Optional.empty() : access.coordinator();
-        if (coordinator.isPresent()) {
-            try {
-                return ClusterServiceGrpc.newBlockingStub(coordinator.get())
-                        .withDeadlineAfter(STATUS_SECONDS, TimeUnit.SECONDS)
-                        .getStatus(GetStatusRequest.getDefaultInstance());
-            } catch (StatusRuntimeException e) {
-                return await(access::lastKnown);
+    @Override
+    public byte[] operationsJson(Query query) {
+        return ProtoJson.prettyBytes(call(
+                service::listOperations,
+                ListOperationsRequest.newBuilder()
+                        .setPageSize(query.pageSize())
+                        .setPageToken(query.pageToken())
+                        .build()));
+    }
+
+    @Override
+    public byte[] eventsJson(Query query) {
+        return ProtoJson.prettyBytes(call(
+                service::listEvents,
+                ListEventsRequest.newBuilder()
+                        .setLimit(query.limit())
+                        .setPageSize(query.pageSize())
+                        .setPageToken(query.pageToken())
+                        .build()));
+    }
+
+    /** Calls the gRPC service in this process, so that HTTP and gRPC give the same answers. */
+    private static <Q, R> R call(BiConsumer<Q, StreamObserver<R>> method, Q request) {
+        CompletableFuture<R> answer = new CompletableFuture<>();
+        method.accept(request, new StreamObserver<>() {
+            @Override
+            public void onNext(R value) {
+                answer.complete(value);
             }
-        }
-        return await(access.coordinates() ? access::status : access::lastKnown);
-    }
 
-    private static GetStatusResponse await(Supplier<java.util.concurrent.CompletionStage<GetStatusResponse>> question) {
+            @Override
+            public void onError(Throwable failure) {
+                answer.completeExceptionally(failure);
+            }
+
+            @Override
+            public void onCompleted() {}
+        });
         try {
-            return question.get().toCompletableFuture().get(STATUS_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while the status was read", e);
-        } catch (java.util.concurrent.ExecutionException | TimeoutException e) {
-            throw new IllegalStateException("the status could not be read: " + e, e);
+            return answer.orTimeout(ANSWER_SECONDS, TimeUnit.SECONDS).join();
+        } catch (CompletionException e) {
+            throw ProblemTrailer.of(e)
+                    .<RuntimeException>map(told -> new ProblemException(
+                            Problem.of(Enums.PROBLEM_KIND.fromProto(told.getKind()), told.getWhat(), told.getWhy())))
+                    .orElse(e);
         }
     }
 

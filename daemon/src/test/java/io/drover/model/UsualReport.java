@@ -36,6 +36,7 @@ public final class UsualReport {
                 Duration.ZERO,
                 0,
                 false,
+                true,
                 true));
     }
 }

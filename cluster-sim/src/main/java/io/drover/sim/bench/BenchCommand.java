@@ -16,7 +16,8 @@ import picocli.CommandLine.Command;
             AgentBench.class,
             HypervPollBench.class,
             SimBench.class,
-            ScaleBench.class
+            ScaleBench.class,
+            DrainBench.class
         },
         synopsisSubcommandLabel = "NAME")
 public final class BenchCommand implements Runnable {

@@ -2,17 +2,10 @@ package io.drover.sim.bench;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.cli.output.Format;
-import io.drover.coordination.RecordKey;
-import io.drover.coordination.RecordKind;
 import io.drover.engine.coordinator.Request;
-import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
-import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
 import io.drover.sim.shell.Cluster;
-import io.drover.sim.shell.ClusterPlan;
-import io.drover.sim.shell.Defects;
+import io.drover.sim.shell.LargeCluster;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -41,8 +34,6 @@ final class ScaleBench extends Bench {
     /** By then all nodes have joined and reported. */
     private static final int SETTLED = 20;
 
-    private static final long MEMORY = 1L << 30;
-    private static final int DRIFT_PPM = 100;
     private static final Request.Context ADMIN = new Request.Context("bench", "", false, "");
     private static final Request.Context DRY = new Request.Context("bench", "", true, "");
 
@@ -80,41 +71,15 @@ final class ScaleBench extends Bench {
         Run(Size size) {
             this.size = size;
             this.hosts = IntStream.rangeClosed(1, size.hosts)
-                    .mapToObj(number -> new NodeId("node" + number))
+                    .mapToObj(LargeCluster::host)
                     .toList();
-            this.cluster = new Cluster(plan(), 1, Defects.NONE, 0);
+            this.cluster =
+                    new LargeCluster().hosts(size.hosts, size.vms, size.vms).start(1);
             cluster.leaps(false);
-            cluster.world().ensemble().groupsWrites();
-            claimAll();
+
             cluster.onDecision(() -> hasDecided = true);
             cluster.world().ensemble().observe((writer, epoch, changed) -> writes++);
             cluster.world().kernel().afterEach(this::stepDone);
-        }
-
-        private ClusterPlan plan() {
-            List<ClusterPlan.Vm> vms = new ArrayList<>();
-            for (NodeId host : hosts) {
-                for (int number = 1; number <= size.vms; number++) {
-                    vms.add(new ClusterPlan.Vm(VmSpec.of(vm(host, number), MEMORY), Optional.of(host), true));
-                }
-            }
-            List<ClusterPlan.Node> nodes = hosts.stream()
-                    .map(host -> new ClusterPlan.Node(host, 2L * size.vms * MEMORY, 32, true, false, false))
-                    .toList();
-            int servers = ClusterPlan.usualServers(size.hosts);
-            return new ClusterPlan(nodes, vms, ClusterSettings.DEFAULTS, servers, DRIFT_PPM, false);
-        }
-
-        /** The agents are about to join; without this, all of them would claim all their VMs again at once. */
-        private void claimAll() {
-            for (VmRecord vm : cluster.world().ensemble().truth(RecordKind.VMS)) {
-                NodeId owner = vm.phase().node().orElseThrow();
-                cluster.world().ensemble().seed(RecordKey.of(vm.id()), vm.claimedBy(owner, 2));
-            }
-        }
-
-        private static VmId vm(NodeId host, int number) {
-            return new VmId(host + "-vm" + number);
         }
 
         /** A step in which the coordinator has decided is a round of its loop: its view of the records is made in it too. */
@@ -145,7 +110,7 @@ final class ScaleBench extends Bench {
             int all = size.hosts * size.vms;
             for (int number = second % 100; number < all; number += 100) {
                 NodeId host = hosts.get(number / size.vms);
-                cluster.machine(host).hypervisor().crash(vm(host, number % size.vms + 1));
+                cluster.machine(host).hypervisor().crash(LargeCluster.vm(host, number % size.vms + 1));
             }
         }
 

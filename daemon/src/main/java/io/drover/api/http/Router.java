@@ -4,11 +4,15 @@ import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.drover.api.http.Pages.Condition;
+import io.drover.model.ProblemException;
+import io.drover.model.ProblemKind;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,20 +34,35 @@ final class Router implements HttpHandler {
 
     private final Semaphore slowPages = new Semaphore(SLOW_PAGES_MAX);
     private final Semaphore longAnswers = new Semaphore(LONG_ANSWERS_MAX);
-    private final Map<String, Supplier<Page>> routes;
+    private final Map<String, Function<URI, Page>> routes;
 
     Router(Pages pages) {
         Page html = Page.resource("page.html", "text/html; charset=utf-8");
         Page script = Page.resource("page.js", "text/javascript; charset=utf-8");
         Page style = Page.resource("page.css", "text/css; charset=utf-8");
         routes = Map.of(
-                "/", () -> html,
-                "/page.js", () -> script,
-                "/page.css", () -> style,
-                "/healthz", () -> condition(pages.alive()),
-                "/readyz", () -> condition(pages.ready()),
-                "/metrics", () -> slow(() -> new Page(200, METRICS_TYPE, utf8(pages.metrics()))),
-                "/status.json", () -> slow(() -> new Page(200, "application/json", pages.statusJson())));
+                "/",
+                uri -> html,
+                "/page.js",
+                uri -> script,
+                "/page.css",
+                uri -> style,
+                "/healthz",
+                uri -> condition(pages.alive()),
+                "/readyz",
+                uri -> condition(pages.ready()),
+                "/metrics",
+                uri -> slow(() -> new Page(200, METRICS_TYPE, utf8(pages.metrics()))),
+                "/status.json",
+                json(pages::statusJson),
+                "/operations.json",
+                json(pages::operationsJson),
+                "/events.json",
+                json(pages::eventsJson));
+    }
+
+    private Function<URI, Page> json(Function<Query, byte[]> answer) {
+        return uri -> slow(() -> new Page(200, "application/json", answer.apply(Query.of(uri))));
     }
 
     @Override
@@ -71,12 +90,18 @@ final class Router implements HttpHandler {
             return Page.text(405, "method " + printable(method) + " is not allowed (expected: " + ALLOWED + ")");
         }
         String path = exchange.getRequestURI().getPath();
-        Supplier<Page> route = routes.get(path == null ? "" : path);
+        Function<URI, Page> route = routes.get(path == null ? "" : path);
         if (route == null) {
-            return Page.text(404, "there is no such page (expected: /, /status.json, /metrics, /healthz or /readyz)");
+            return Page.text(
+                    404,
+                    "there is no such page (expected: /, /status.json, /operations.json, /events.json, /metrics, /healthz or /readyz)");
         }
         try {
-            return route.get();
+            return route.apply(exchange.getRequestURI());
+        } catch (ProblemException e) {
+            return Page.text(
+                    e.problem().kind() == ProblemKind.USAGE ? 400 : 503,
+                    e.problem().what() + ": " + e.problem().why());
         } catch (RuntimeException e) {
             LOG.warn("page {} failed", path, e);
             return Page.text(500, "the page failed; the agent's log says why");

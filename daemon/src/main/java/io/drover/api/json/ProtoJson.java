@@ -2,6 +2,7 @@ package io.drover.api.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
@@ -48,8 +49,8 @@ public final class ProtoJson {
         for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
             if (field.isRepeated()) {
                 object.set(field.getJsonName(), list(field, (List<?>) message.getField(field)));
-            } else if (!field.hasPresence() || message.hasField(field)) {
-                value(field, message.getField(field)).ifPresent(node -> object.set(field.getJsonName(), node));
+            } else {
+                single(message, field).ifPresent(node -> object.set(field.getJsonName(), node));
             }
         }
         return object;
@@ -72,6 +73,39 @@ public final class ProtoJson {
     /** The tree as indented text without a newline at its end. */
     public static String pretty(JsonNode tree) {
         return text(tree, true);
+    }
+
+    /** The message as indented UTF-8. The items of its lists are written one by one: a tree of them all would fill the heap. */
+    public static byte[] prettyBytes(Message message) {
+        ByteArrayBuilder bytes = new ByteArrayBuilder();
+        try (JsonGenerator generator = JSON.createGenerator(bytes).useDefaultPrettyPrinter()) {
+            generator.writeStartObject();
+            for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
+                if (field.isRepeated()) {
+                    generator.writeArrayFieldStart(field.getJsonName());
+                    for (Object item : (List<?>) message.getField(field)) {
+                        write(value(field, item).orElseGet(NODES::nullNode), generator);
+                    }
+                    generator.writeEndArray();
+                } else {
+                    Optional<JsonNode> value = single(message, field);
+                    if (value.isPresent()) {
+                        generator.writeFieldName(field.getJsonName());
+                        write(value.get(), generator);
+                    }
+                }
+            }
+            generator.writeEndObject();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toByteArray();
+    }
+
+    private static Optional<JsonNode> single(Message message, FieldDescriptor field) {
+        return !field.hasPresence() || message.hasField(field)
+                ? value(field, message.getField(field))
+                : Optional.empty();
     }
 
     private static String text(JsonNode tree, boolean indented) {

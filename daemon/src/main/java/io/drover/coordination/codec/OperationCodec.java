@@ -4,9 +4,11 @@ import io.drover.model.MigrationFigures;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
 import io.drover.model.OperationStep;
+import io.drover.model.StepPage;
 import io.drover.model.VmId;
 import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.Provenance;
+import io.drover.proto.v1.StepPageRecord;
 import java.util.Optional;
 
 /**
@@ -38,6 +40,9 @@ public final class OperationCodec {
                 .setCancelRequested(operation.cancelRequested())
                 .setMessage(operation.message())
                 .setRequestId(operation.requestId());
+        if (operation.stepPages() > 0) {
+            message.setStepPages(operation.stepPages());
+        }
         operation.deadline().ifPresent(at -> message.setDeadline(Times.toProto(at)));
         operation.finishedAt().ifPresent(at -> message.setFinishedAt(Times.toProto(at)));
         operation.steps().forEach(step -> message.addSteps(toProto(step)));
@@ -63,7 +68,21 @@ public final class OperationCodec {
                 message.getCancelRequested(),
                 message.getStepsList().stream().map(OperationCodec::fromProto).toList(),
                 message.getMessage(),
-                message.getRequestId());
+                message.getRequestId(),
+                message.getStepPages());
+    }
+
+    /** A page of steps as it is stored. */
+    static StepPageRecord pageToProto(StepPage page, Provenance provenance) {
+        StepPageRecord.Builder message = StepPageRecord.newBuilder().setProvenance(provenance);
+        page.steps().forEach(step -> message.addSteps(toProto(step)));
+        return message.build();
+    }
+
+    /** A page of steps from its stored form. */
+    static StepPage pageFromProto(StepPageRecord message) {
+        return new StepPage(
+                message.getStepsList().stream().map(OperationCodec::fromProto).toList());
     }
 
     /** A step for the wire. */

@@ -14,6 +14,7 @@ import io.drover.proto.v1.LiveRecord;
 import io.drover.proto.v1.NodeRecord;
 import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.Provenance;
+import io.drover.proto.v1.StepPageRecord;
 import io.drover.proto.v1.VmRecord;
 import io.drover.proto.v1.VoterSetRecord;
 import java.util.Map;
@@ -33,6 +34,11 @@ public final class RecordCodec {
             format(RecordKind.VMS, VmRecord.parser(), VmCodec::toProto, VmCodec::fromProto),
             format(RecordKind.ASSIGNMENTS, AssignmentsRecord.parser(), NodeCodec::toProto, NodeCodec::fromProto),
             format(RecordKind.OPERATIONS, OperationRecord.parser(), OperationCodec::toProto, OperationCodec::fromProto),
+            format(
+                    RecordKind.STEPS,
+                    StepPageRecord.parser(),
+                    OperationCodec::pageToProto,
+                    OperationCodec::pageFromProto),
             format(RecordKind.CONFIG, ClusterSettingsRecord.parser(), SettingsCodec::toProto, SettingsCodec::fromProto),
             Map.entry(
                     RecordKind.EPOCH,

@@ -14,8 +14,13 @@ import java.util.regex.Pattern;
 record Layout(String root) {
     private static final Pattern CLUSTER = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
 
-    private static final List<RecordKind<?>> FOLDERS =
-            List.of(RecordKind.NODES, RecordKind.LIVE, RecordKind.VMS, RecordKind.ASSIGNMENTS, RecordKind.OPERATIONS);
+    private static final List<RecordKind<?>> FOLDERS = List.of(
+            RecordKind.NODES,
+            RecordKind.LIVE,
+            RecordKind.VMS,
+            RecordKind.ASSIGNMENTS,
+            RecordKind.OPERATIONS,
+            RecordKind.STEPS);
     private static final List<RecordKey<?>> SINGLES = List.of(RecordKey.CONFIG, RecordKey.VOTERS, RecordKey.EPOCH);
 
     /**

@@ -8,6 +8,9 @@ import org.apache.zookeeper.client.ZKClientConfig;
  * tenth of a second of each start.
  */
 final class PlainClientConfig extends ZKClientConfig {
+    /** The names of all VMs come in one answer, of 2.7 MB at the limit. By default the client hangs up above 1 MiB. */
+    private static final int ANSWER_BYTES_MAX = 8 << 20;
+
     PlainClientConfig() {
         setProperty(ENABLE_CLIENT_SASL_KEY, "false");
     }
@@ -15,9 +18,6 @@ final class PlainClientConfig extends ZKClientConfig {
     /** Called by the superclass's constructor; takes over the one system property that such a client knows. */
     @Override
     protected void handleBackwardCompatibility() {
-        String most = System.getProperty(JUTE_MAXBUFFER);
-        if (most != null) {
-            setProperty(JUTE_MAXBUFFER, most);
-        }
+        setProperty(JUTE_MAXBUFFER, System.getProperty(JUTE_MAXBUFFER, Integer.toString(ANSWER_BYTES_MAX)));
     }
 }

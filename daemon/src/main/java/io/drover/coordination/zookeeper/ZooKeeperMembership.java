@@ -9,6 +9,7 @@ import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.coordination.Versioned;
 import io.drover.model.FencingState;
+import io.drover.model.Limits;
 import io.drover.model.LiveNode;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
@@ -117,7 +118,9 @@ final class ZooKeeperMembership implements Membership {
         Optional<LiveNode> other = found.live()
                 .filter(stored -> !isOwn(stored))
                 .map(stored -> ZooKeeperRecordStore.versioned(liveKey, stored).value());
-        Candidate.Entry entry = candidate.enter(seen.map(Versioned::value), other, found.announcements());
+        Candidate.Entry entry = seen.isEmpty() && found.nodes() >= Limits.NODES
+                ? new Candidate.Entry.Refused(Candidate.Refusal.CLUSTER_IS_FULL, "", "")
+                : candidate.enter(seen.map(Versioned::value), other, found.announcements());
         if (entry instanceof Candidate.Entry.Refused refused) {
             return CompletableFuture.failedFuture(new NotAdmittedException(refused));
         }

@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Versioned records in ZooKeeper. */
 final class ZooKeeperRecordStore implements RecordStore {
+    /** A session is answered in order: a write should not wait behind the reading of every VM. */
+    private static final int READS_AT_ONCE = 500;
+
     private final AsyncClient client;
     private final Layout layout;
     private final Committer committer;
@@ -104,8 +107,20 @@ final class ZooKeeperRecordStore implements RecordStore {
 
     private <T> CompletableFuture<Listing<T>> fetchAll(RecordKind<T> kind, List<String> names) {
         SortedMap<String, String> unreadable = new TreeMap<>();
+        List<Versioned<T>> records = new ArrayList<>();
+        List<String> sorted = names.stream().sorted().toList();
+        CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+        for (int from = 0; from < sorted.size(); from += READS_AT_ONCE) {
+            List<String> batch = sorted.subList(from, Math.min(sorted.size(), from + READS_AT_ONCE));
+            done = done.thenCompose(previous -> fetchBatch(kind, batch, unreadable))
+                    .thenAccept(records::addAll);
+        }
+        return done.thenApply(all -> new Listing<>(records, unreadable));
+    }
+
+    private <T> CompletableFuture<List<Versioned<T>>> fetchBatch(
+            RecordKind<T> kind, List<String> names, SortedMap<String, String> unreadable) {
         List<CompletableFuture<Optional<Versioned<T>>>> reads = names.stream()
-                .sorted()
                 .map(name -> fetch(new RecordKey<>(kind, name)).exceptionally(failure -> {
                     if (AdapterThread.cause(failure) instanceof UnreadableRecordException known) {
                         unreadable.put(name, String.valueOf(known.getMessage()));
@@ -119,7 +134,7 @@ final class ZooKeeperRecordStore implements RecordStore {
                     List<Versioned<T>> records = new ArrayList<>();
                     // One that has gone since the folder was listed is left out.
                     reads.forEach(read -> read.join().ifPresent(records::add));
-                    return new Listing<>(records, unreadable);
+                    return records;
                 });
     }
 

@@ -2,6 +2,7 @@ package io.drover.engine.coordinator;
 
 import io.drover.engine.placement.Placement;
 import io.drover.model.FailbackMode;
+import io.drover.model.Limits;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
@@ -23,6 +24,9 @@ import java.util.Set;
 public final class Coordinator {
     /** Finished operations that are kept at most, whatever their age. */
     public static final int OPERATIONS_KEPT = 500;
+
+    /** Steps of finished operations that are kept at most: some twenty drains of the largest node. */
+    static final int STEPS_KEPT = 20_000;
 
     private Coordinator() {}
 
@@ -91,9 +95,11 @@ public final class Coordinator {
                 .sorted(Comparator.comparing(Coordinator::endOf).reversed())
                 .toList());
         Instant oldest = draft.view().now().minus(draft.view().settings().operationsKept());
+        int steps = 0;
         for (int i = 0; i < finished.size(); i++) {
+            steps += finished.get(i).steps().size();
             boolean old = endOf(finished.get(i)).isBefore(oldest);
-            if ((old || i >= OPERATIONS_KEPT) && !isNewest(draft, finished.get(i))) {
+            if ((old || i >= OPERATIONS_KEPT || steps > STEPS_KEPT) && !isNewest(draft, finished.get(i))) {
                 draft.forget(finished.get(i).id());
             }
         }
@@ -122,6 +128,7 @@ public final class Coordinator {
                         .isEmpty())
                 .toList();
         return Moves.inOrder(draft, back).stream()
+                .limit(Limits.VMS_PER_NODE)
                 .map(vm -> OperationStep.waiting(vm.id(), MoveKind.LIVE, destination(vm.phase()), Operations.ITS_TURN))
                 .toList();
     }

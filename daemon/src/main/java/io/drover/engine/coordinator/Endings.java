@@ -5,14 +5,20 @@ import io.drover.model.OperationKind;
 import io.drover.model.OperationState;
 import io.drover.model.OperationStep;
 import io.drover.model.StepState;
+import io.drover.model.Summaries;
 import io.drover.model.VmId;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Computes an operation's final state from its steps. */
 final class Endings {
+    /** Characters of reasons in the last sentence. The steps have all of them. */
+    private static final int LONGEST = 2_000;
+
     private Endings() {}
 
     /**
@@ -47,16 +53,19 @@ final class Endings {
 
     private static String failure(
             Operation operation, long done, List<OperationStep> left, List<VmId> onTheirWay, List<VmId> unreadable) {
-        String reasons = Stream.of(
-                        left.stream().map(step -> step.vm() + " (" + step.message() + ")"),
-                        onTheirWay.stream().map(vm -> vm + " (the deadline passed while it was on its way)"),
-                        unreadable.stream().map(vm -> vm + " (" + Intake.TOO_OLD + ")"))
-                .flatMap(texts -> texts)
+        Map<String, List<VmId>> byReason = new LinkedHashMap<>();
+        left.forEach(step -> byReason.computeIfAbsent(step.message(), unused -> new ArrayList<>())
+                .add(step.vm()));
+        byReason.put("the deadline passed while it was on its way", onTheirWay);
+        byReason.computeIfAbsent(Intake.TOO_OLD, unused -> new ArrayList<>()).addAll(unreadable);
+        String reasons = byReason.entrySet().stream()
+                .filter(reason -> !reason.getValue().isEmpty())
+                .map(reason -> Summaries.names(reason.getValue()) + " (" + reason.getKey() + ")")
                 .collect(Collectors.joining(", "));
         return operation.vm().isPresent()
                 ? left.get(0).message()
                 : done + " of " + (total(operation) + onTheirWay.size() + unreadable.size()) + " moved; left: "
-                        + reasons;
+                        + Summaries.cut(reasons, LONGEST);
     }
 
     private static String success(Operation operation, long done) {

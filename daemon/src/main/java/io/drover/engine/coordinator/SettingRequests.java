@@ -2,6 +2,7 @@ package io.drover.engine.coordinator;
 
 import io.drover.model.ClusterSettings;
 import io.drover.model.FencingState;
+import io.drover.model.Limits;
 import io.drover.model.Problem;
 import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
@@ -31,6 +32,13 @@ final class SettingRequests {
             return new Verdict.Refused(Problem.of(
                     ProblemKind.USAGE, what, String.valueOf(e.getMessage()), "drover config get", "drover rules list"));
         }
+        Optional<String> excess = excess(
+                        "rules", view.settings().rules().size(), next.rules().size(), Limits.RULES)
+                .or(() -> excess(
+                        "names of VMs in all rules", names(view.settings()), names(next), Limits.NAMES_IN_RULES));
+        if (excess.isPresent()) {
+            return Intake.refused(what, excess.get(), "remove a rule first", "drover rules list");
+        }
         Optional<String> hindrance = hindrance(view, next);
         if (hindrance.isPresent()) {
             return Intake.refused(
@@ -56,6 +64,17 @@ final class SettingRequests {
                 new Proposal(Optional.empty(), List.of(new Proposal.Put.Settings(next)), List.of(reason)),
                 Optional.empty(),
                 Plan.EMPTY);
+    }
+
+    /** Only growth is refused: settings that an earlier version stored may exceed a limit already. */
+    private static Optional<String> excess(String what, int before, int after, int limit) {
+        return after > Math.max(before, limit)
+                ? Optional.of(what + ": " + after + " (expected: at most " + limit + ")")
+                : Optional.empty();
+    }
+
+    private static int names(ClusterSettings settings) {
+        return settings.rules().stream().mapToInt(rule -> rule.vms().size()).sum();
     }
 
     private static Optional<String> hindrance(ClusterView view, ClusterSettings next) {

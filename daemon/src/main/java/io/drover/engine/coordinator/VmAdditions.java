@@ -2,6 +2,7 @@ package io.drover.engine.coordinator;
 
 import io.drover.engine.placement.Choice;
 import io.drover.model.DesiredState;
+import io.drover.model.Limits;
 import io.drover.model.NodeId;
 import io.drover.model.Problem;
 import io.drover.model.ProblemKind;
@@ -33,6 +34,12 @@ final class VmAdditions {
         }
         if (view.isUnreadable(id)) {
             return Intake.unreadable("VM '" + id + "'");
+        }
+        if (view.vms().size() >= Limits.VMS) {
+            return Intake.refused(
+                    what,
+                    "the cluster has reached its limit of " + Limits.VMS + " VMs",
+                    "remove a VM, or add this one to another cluster");
         }
         if (request.node().isPresent()
                 && !view.nodes().containsKey(request.node().get())) {

@@ -4,6 +4,7 @@ import io.drover.engine.placement.Choice.Chosen;
 import io.drover.engine.placement.Choice.Nowhere;
 import io.drover.engine.placement.Choice.Refusal;
 import io.drover.model.ByteCount;
+import io.drover.model.Limits;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
@@ -54,12 +55,7 @@ public final class Placement {
             if (wanted.isPresent() && !wanted.get().equals(host.id())) {
                 continue;
             }
-            Optional<String> objection = objection(party, host, affinity, barred);
-            if (objection.isPresent()) {
-                refusals.add(new Refusal(host.id(), objection.get()));
-            } else {
-                open.add(host);
-            }
+            refusal(party, host, affinity, barred).ifPresentOrElse(refusals::add, () -> open.add(host));
         }
         Optional<Host> best = open.stream().min(preference(party, affinity));
         if (best.isEmpty()) {
@@ -75,13 +71,22 @@ public final class Placement {
 
     /** Why a host may not have VMs that go there together; empty if it may. */
     public static Optional<String> objection(Party party, Host host, Affinity affinity, Set<NodeId> barred) {
+        return refusal(party, host, affinity, barred).map(Refusal::why);
+    }
+
+    private static Optional<Refusal> refusal(Party party, Host host, Affinity affinity, Set<NodeId> barred) {
+        return hindrance(party, host, affinity, barred)
+                .map(why -> new Refusal(host.id(), why))
+                .or(() -> lackOfMemory(party, host));
+    }
+
+    private static Optional<String> hindrance(Party party, Host host, Affinity affinity, Set<NodeId> barred) {
         if (host.closed().isPresent()) {
             return host.closed();
         }
         if (barred.contains(host.id())) {
             return Optional.of("refused it, or has it already");
         }
-        long needed = 0;
         for (VmSpec vm : party.movers()) {
             if (host.vms().contains(vm.id())) {
                 continue;
@@ -90,15 +95,26 @@ public final class Placement {
             if (objection.isPresent()) {
                 return party.movers().size() == 1 ? objection : objection.map(text -> "for " + vm.id() + ": " + text);
             }
-            needed += vm.memory();
         }
+        int newcomers = newcomers(party, host);
+        return newcomers > 0 && host.guests() + newcomers > Limits.VMS_PER_NODE
+                ? Optional.of("would have more than " + Limits.VMS_PER_NODE + " VMs, the limit of a node")
+                : Optional.empty();
+    }
+
+    private static Optional<Refusal> lackOfMemory(Party party, Host host) {
+        long needed = memoryNeeded(party, host);
         if (needed == 0 && host.memoryFree() < 0) {
-            return Optional.of("has promised " + ByteCount.text(-host.memoryFree()) + " of memory more than it has");
+            return Optional.of(new Refusal(
+                    host.id(), "has promised " + ByteCount.text(-host.memoryFree()) + " of memory more than it has"));
         }
         if (host.memoryFree() < needed) {
             String whom = party.movers().size() == 1 ? "" : " for " + party.names() + ", which belong together";
-            return Optional.of("has " + ByteCount.text(Math.max(0, host.memoryFree())) + " of memory free, "
-                    + ByteCount.text(needed) + " needed" + whom);
+            String need = " memory free, " + ByteCount.text(needed) + " needed" + whom;
+            return Optional.of(new Refusal(
+                    host.id(),
+                    "has " + ByteCount.text(Math.max(0, host.memoryFree())) + " of" + need,
+                    "has too little" + need));
         }
         return Optional.empty();
     }
@@ -180,12 +196,16 @@ public final class Placement {
         return sum;
     }
 
-    private static double freeShareAfter(Party party, Host host) {
+    private static long memoryNeeded(Party party, Host host) {
         long needed = 0;
         for (VmSpec vm : party.movers()) {
             needed += host.vms().contains(vm.id()) ? 0 : vm.memory();
         }
-        return (double) (host.memoryFree() - needed) / Math.max(1, host.memoryTotal());
+        return needed;
+    }
+
+    private static double freeShareAfter(Party party, Host host) {
+        return (double) (host.memoryFree() - memoryNeeded(party, host)) / Math.max(1, host.memoryTotal());
     }
 
     private static String why(Party party, Host host, int candidates, boolean asked) {

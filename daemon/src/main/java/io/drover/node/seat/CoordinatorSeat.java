@@ -465,7 +465,8 @@ public final class CoordinatorSeat implements Election.Listener {
             return;
         }
         Epoch mine = epoch.get();
-        Optional<Transaction> transaction = mirror.records().transaction(mine.number(), proposal);
+        Optional<Transaction> transaction =
+                mirror.records().transaction(mine.number(), proposal, this::allReadStepPages);
         if (transaction.isEmpty()) {
             then.accept(new CommitOutcome.Conflict("a record has changed"));
             return;
@@ -485,6 +486,10 @@ public final class CoordinatorSeat implements Election.Listener {
                 changed();
             }
         });
+    }
+
+    private boolean allReadStepPages() {
+        return heard.values().stream().allMatch(last -> last.report().readsStepPages());
     }
 
     private void stored(Proposal proposal, Transaction transaction, CommitOutcome outcome) {

@@ -5,6 +5,7 @@ import io.drover.coordination.CommitOutcome;
 import io.drover.coordination.Listing;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
+import io.drover.coordination.StepPages;
 import io.drover.coordination.Transaction;
 import io.drover.coordination.Versioned;
 import io.drover.engine.coordinator.CancelOrder;
@@ -17,6 +18,7 @@ import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
+import io.drover.model.StepPage;
 import io.drover.model.VmRecord;
 import io.drover.model.VoterSet;
 import java.time.Instant;
@@ -29,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The records as the coordinator knows them, with the versions upon which it writes. On the node's loop. */
@@ -63,6 +66,9 @@ final class KnownRecords {
     void putUnreadable(RecordKey<?> key, String why) {
         remove(key);
         unreadable.put(key.path(), why);
+        if (key.kind().equals(RecordKind.STEPS)) {
+            value(StepPages.operationOf(key)).ifPresent(head -> operations.remove(head.id()));
+        }
     }
 
     /** Takes one record as it was read. */
@@ -86,11 +92,11 @@ final class KnownRecords {
     /** A reading that began before a commit of ours may arrive after it: the newer version stays. */
     private <T> void putNewer(Versioned<T> record) {
         if (find(record.key()).filter(record::isOlderThan).isEmpty()) {
-            Optional<T> same = find(record.key()).map(Versioned::value).filter(record.value()::equals);
+            Optional<T> same = value(record.key()).filter(record.value()::equals);
             // Most readings bring nothing new. The indexes then keep the instance that they have.
             records.put(record.key(), same.map(record::withValue).orElse(record));
             if (same.isEmpty()) {
-                index(record.value(), record.value());
+                index(record.key(), record.value(), record.value());
             }
         }
     }
@@ -98,19 +104,28 @@ final class KnownRecords {
     private void remove(RecordKey<?> key) {
         Versioned<?> gone = records.remove(key);
         if (gone != null) {
-            index(gone.value(), null);
+            index(key, gone.value(), null);
         }
     }
 
     /** Keeps the record of a node, VM or operation where views find it, or takes it out if there is none any more. */
-    private void index(Object known, @Nullable Object next) {
+    private void index(RecordKey<?> key, Object known, @Nullable Object next) {
         if (known instanceof NodeRecord node) {
             nodes.compute(node.id(), (id, before) -> (NodeRecord) next);
         } else if (known instanceof VmRecord vm) {
             vms = next == null ? vms.without(vm.id()) : vms.with(vm);
+        } else if (known instanceof Operation operation && next == null) {
+            operations.remove(operation.id());
         } else if (known instanceof Operation operation) {
-            operations.compute(operation.id(), (id, before) -> (Operation) next);
+            indexOnceWhole(operation);
+        } else if (known instanceof StepPage) {
+            value(StepPages.operationOf(key)).ifPresent(this::indexOnceWhole);
         }
+    }
+
+    /** An operation and its pages are read one by one. Views keep the last whole operation until all are here. */
+    private void indexOnceWhole(Operation head) {
+        StepPages.join(head, this::value).ifPresent(whole -> operations.put(whole.id(), whole));
     }
 
     /** The nodes, by name. Changes with what is known. */
@@ -130,10 +145,10 @@ final class KnownRecords {
                 id,
                 new NodeView(
                         node,
-                        find(new RecordKey<>(RecordKind.LIVE, id.value())).map(Versioned::value),
+                        value(new RecordKey<>(RecordKind.LIVE, id.value())),
                         Optional.ofNullable(heard.get(id)))));
-        ClusterSettings settings = find(RecordKey.CONFIG).map(Versioned::value).orElse(ClusterSettings.DEFAULTS);
-        VoterSet voters = find(RecordKey.VOTERS).map(Versioned::value).orElse(VoterSet.NONE);
+        ClusterSettings settings = value(RecordKey.CONFIG).orElse(ClusterSettings.DEFAULTS);
+        VoterSet voters = value(RecordKey.VOTERS).orElse(VoterSet.NONE);
         ClusterView view =
                 new ClusterView(epoch, since, now, settings, views, vms, operations, voters, new TreeMap<>());
         // The next view then indexes only the reports that have changed.
@@ -141,17 +156,61 @@ final class KnownRecords {
         return view.withUnreadable(unreadable);
     }
 
-    /** The transaction that a proposal becomes; empty if a record that it changes has gone. */
-    Optional<Transaction> transaction(long epoch, Proposal proposal) {
+    /**
+     * The transaction that a proposal becomes; empty if a record that it changes has gone, or is known only in part.
+     *
+     * @param mayUsePages whether every agent that could coordinate next reads pages of steps
+     */
+    Optional<Transaction> transaction(long epoch, Proposal proposal, BooleanSupplier mayUsePages) {
         List<Change> changes = new ArrayList<>();
         for (Proposal.Put put : proposal.puts()) {
-            Optional<Change> change = change(put);
-            if (change.isEmpty()) {
+            List<Change> more = changes(put, mayUsePages);
+            if (more.isEmpty()) {
                 return Optional.empty();
             }
-            changes.add(change.get());
+            changes.addAll(more);
         }
         return Optional.of(new Transaction(Optional.of(epoch), proposal.operation(), changes));
+    }
+
+    private List<Change> changes(Proposal.Put put, BooleanSupplier mayUsePages) {
+        if (put instanceof Proposal.Put.Op operation) {
+            return writeOperation(operation.next(), mayUsePages.getAsBoolean());
+        } else if (put instanceof Proposal.Put.ForgetOp forget) {
+            List<Change> changes = deletePages(forget.operation(), 0);
+            find(RecordKey.of(forget.operation())).ifPresent(seen -> changes.add(0, new Change.Delete<>(seen)));
+            return changes;
+        }
+        return change(put).stream().toList();
+    }
+
+    private List<Change> writeOperation(Operation next, boolean mayUsePages) {
+        RecordKey<Operation> key = RecordKey.of(next.id());
+        if (value(key)
+                .filter(head -> StepPages.join(head, this::value).isEmpty())
+                .isPresent()) {
+            return List.of();
+        }
+        List<StepPage> pages = mayUsePages ? StepPages.split(next) : List.of();
+        // The operation's own record is always written: its version guards the pages that are not.
+        List<Change> changes = new ArrayList<>(List.of(write(key, StepPages.head(next, pages))));
+        for (int number = 0; number < pages.size(); number++) {
+            RecordKey<StepPage> page = StepPages.key(next.id(), number);
+            if (!value(page).equals(Optional.of(pages.get(number)))) {
+                changes.add(write(page, pages.get(number)));
+            }
+        }
+        changes.addAll(deletePages(next.id(), pages.size()));
+        return changes;
+    }
+
+    private List<Change> deletePages(OperationId operation, int from) {
+        List<Change> changes = new ArrayList<>();
+        int stored = value(RecordKey.of(operation)).map(Operation::stepPages).orElse(0);
+        for (int number = from; number < stored; number++) {
+            find(StepPages.key(operation, number)).ifPresent(seen -> changes.add(new Change.Delete<>(seen)));
+        }
+        return changes;
     }
 
     private Optional<Change> change(Proposal.Put put) {
@@ -159,12 +218,10 @@ final class KnownRecords {
             return Optional.of(write(RecordKey.of(vm.next().id()), vm.next()));
         } else if (put instanceof Proposal.Put.Node node) {
             return Optional.of(write(RecordKey.of(node.next().id()), node.next()));
-        } else if (put instanceof Proposal.Put.Op operation) {
-            return Optional.of(write(RecordKey.of(operation.next().id()), operation.next()));
+
         } else if (put instanceof Proposal.Put.ForgetVm forget) {
             return find(RecordKey.of(forget.vm())).map(seen -> new Change.Delete<>(seen));
-        } else if (put instanceof Proposal.Put.ForgetOp forget) {
-            return find(RecordKey.of(forget.operation())).map(seen -> new Change.Delete<>(seen));
+
         } else if (put instanceof Proposal.Put.ForgetNode forget) {
             return find(RecordKey.of(forget.node())).map(seen -> new Change.Delete<>(seen));
         } else if (put instanceof Proposal.Put.Unchanged same) {
@@ -181,6 +238,10 @@ final class KnownRecords {
         return find(key)
                 .<Change>map(seen -> new Change.Update<>(seen, next))
                 .orElseGet(() -> new Change.Create<>(key, next));
+    }
+
+    private <T> Optional<T> value(RecordKey<T> key) {
+        return find(key).map(Versioned::value);
     }
 
     @SuppressWarnings("unchecked") // a key's kind fixes the type of its record

@@ -25,7 +25,7 @@ final class RecordMirror {
     private static final Duration READ_AGAIN = Duration.ofSeconds(1);
 
     private static final List<RecordKind<?>> KINDS =
-            List.of(RecordKind.NODES, RecordKind.LIVE, RecordKind.VMS, RecordKind.OPERATIONS);
+            List.of(RecordKind.NODES, RecordKind.LIVE, RecordKind.VMS, RecordKind.OPERATIONS, RecordKind.STEPS);
 
     private static final List<RecordKey<?>> SINGLES = List.of(RecordKey.CONFIG, RecordKey.VOTERS);
 

@@ -84,6 +84,16 @@ class PageServerTest {
     }
 
     @Test
+    void parametersOfPagesArePassedOnAndMalformedOnesNamed() throws Exception {
+        assertThat(get("/operations.json?pageSize=5&pageToken=a.b").body())
+                .isEqualTo("operations " + new Query(5, "a.b", 0));
+        assertThat(get("/events.json?limit=7").body()).isEqualTo("events " + new Query(0, "", 7));
+        HttpResponse<String> refused = get("/status.json?pageSize=-1");
+        assertThat(refused.statusCode()).isEqualTo(400);
+        assertThat(refused.body()).contains("pageSize is not valid");
+    }
+
+    @Test
     void pageLoadsNothingFromElsewhereAndHasNoScriptInItsText() throws Exception {
         String html = get("/").body();
 
@@ -271,7 +281,17 @@ class PageServerTest {
         }
 
         @Override
-        public byte[] statusJson() {
+        public byte[] operationsJson(Query query) {
+            return ("operations " + query).getBytes(StandardCharsets.UTF_8);
+        }
+
+        @Override
+        public byte[] eventsJson(Query query) {
+            return ("events " + query).getBytes(StandardCharsets.UTF_8);
+        }
+
+        @Override
+        public byte[] statusJson(Query query) {
             if (!failure.isEmpty()) {
                 throw new IllegalStateException(failure);
             }

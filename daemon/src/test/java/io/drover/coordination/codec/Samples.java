@@ -220,7 +220,8 @@ final class Samples {
                 true,
                 List.of(step()),
                 "1 VM is left",
-                "request-1");
+                "request-1",
+                2);
     }
 
     static Operation bareOperation() {
@@ -241,7 +242,8 @@ final class Samples {
                 false,
                 List.of(OperationStep.waiting(new VmId("web1"), MoveKind.LIVE, Optional.empty(), "for a slot")),
                 "",
-                "");
+                "",
+                0);
     }
 
     private static OperationStep step() {

@@ -20,8 +20,10 @@ import io.drover.coordination.ensemble.TestEnsemble;
 import io.drover.coordination.zookeeper.ClusterFixture.Proxied;
 import io.drover.model.DrainStatus;
 import io.drover.model.FencingState;
+import io.drover.model.Limits;
 import io.drover.model.LiveNode;
 import io.drover.model.NodeHome;
+import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
 import io.drover.model.NodeRecordBuilder;
@@ -31,6 +33,7 @@ import java.util.TreeSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -227,6 +230,26 @@ class ZooKeeperMembershipTest {
                 .isInstanceOf(CommitOutcome.Committed.class);
 
         assertThat(join(fixture.connect("hv1"), "folder-1", true).incarnation()).isGreaterThan(4);
+    }
+
+    @Test
+    void aFullClusterTakesItsOwnNodesBackAndNoNewOne() {
+        Change[] others = IntStream.range(1, Limits.NODES)
+                .mapToObj(i -> new NodeId("other" + i))
+                .map(id -> new Change.Create<>(RecordKey.of(id), NodeRecord.unseen(id, false)))
+                .toArray(Change[]::new);
+        get(observer.commit(Transaction.ofAgent(others)));
+        join(fixture.connect("hv1"), "folder-1", true);
+        assertThat(join(fixture.connect("hv1"), "folder-1", true).incarnation()).isEqualTo(2);
+
+        NodeId last = new NodeId("last");
+        get(observer.commit(Transaction.ofAgent(
+                new Change.Delete<>(observed(NODE)),
+                new Change.Create<>(RecordKey.of(last), NodeRecord.unseen(last, false)))));
+        assertThat(ask(fixture.connect("hv1"), "folder-1", true))
+                .failsWithin(ClusterFixture.LIMIT)
+                .withThrowableThat()
+                .withMessageContaining("CLUSTER_IS_FULL");
     }
 
     private void assertRefused(ZooKeeperCoordination coordination, String folder, Candidate.Refusal why) {

@@ -32,6 +32,7 @@ import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.OperationId;
 import io.drover.model.Phase;
+import io.drover.model.StepPage;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
@@ -48,6 +49,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
@@ -464,5 +466,18 @@ class ZooKeeperRecordStoreTest {
                 assignments -> assignments.byVm().get(vm);
         return find.apply(
                 read(records, RecordKey.assignmentsOf(node)).orElseThrow().value());
+    }
+
+    @Test
+    void aFolderWhoseNamesTakeMoreThanOneMebibyteIsListed() {
+        RecordStore store = fixture.connect("hv9").records();
+        for (int batch = 0; batch < 5; batch++) {
+            String prefix = "x".repeat(1_000) + batch;
+            get(store.commit(Transaction.ofAgent(IntStream.range(0, 250)
+                    .mapToObj(i ->
+                            new Change.Create<>(new RecordKey<>(RecordKind.STEPS, prefix + i), new StepPage(List.of())))
+                    .toArray(Change[]::new))));
+        }
+        assertThat(get(store.list(RecordKind.STEPS))).hasSize(1_250);
     }
 }

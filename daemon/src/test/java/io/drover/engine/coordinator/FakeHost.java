@@ -344,7 +344,8 @@ final class FakeHost {
                 Duration.ZERO,
                 highestEpoch,
                 remembersOtherRecords,
-                queuesStarts);
+                queuesStarts,
+                true);
     }
 
     /** Whether a move of the VM from this host is under way. */

@@ -8,15 +8,18 @@ import io.drover.model.FailbackMode;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.GuestState;
 import io.drover.model.LeaseTerms;
+import io.drover.model.MoveKind;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationState;
+import io.drover.model.OperationStep;
 import io.drover.model.Phase;
 import io.drover.model.StepState;
 import io.drover.model.VmId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -41,7 +44,8 @@ class HousekeepingTest {
                 false,
                 List.of(),
                 "1 of 1 moved",
-                "");
+                "",
+                0);
     }
 
     private static boolean touchesOperation(Proposal proposal) {
@@ -90,6 +94,18 @@ class HousekeepingTest {
         assertThat(cluster.operations()).hasSize(Coordinator.OPERATIONS_KEPT);
         assertThat(cluster.operations())
                 .doesNotContainKeys(new OperationId("0-1"), new OperationId("0-2"), new OperationId("0-3"));
+    }
+
+    @Test
+    void fewerOperationsAreKeptIfTheyHaveManySteps() {
+        ClusterModel cluster = ClusterModel.of(2);
+        OperationStep step = OperationStep.waiting(new VmId("vm1"), MoveKind.LIVE, Optional.empty(), "");
+        for (int i = 1; i <= 3; i++) {
+            cluster.put(finished("0-" + i, cluster.now().minusSeconds(1_000 - i))
+                    .withSteps(Collections.nCopies(Coordinator.STEPS_KEPT / 2, step)));
+        }
+        cluster.round();
+        assertThat(cluster.operations()).containsOnlyKeys(new OperationId("0-2"), new OperationId("0-3"));
     }
 
     @Test

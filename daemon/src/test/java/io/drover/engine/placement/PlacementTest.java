@@ -138,15 +138,14 @@ class PlacementTest {
 
     /** The text is kept in the record of each operation, for each VM that waits. */
     @Test
-    void ofManyHostsOnlyTheFirstAreNamed() {
+    void aReasonThatManyHostsShareIsToldOnce() {
         String many = IntStream.rangeClosed(10, 70)
                 .mapToObj(number -> "node" + number + " 64 3")
                 .collect(Collectors.joining("; "));
         Choice choice = Placement.choose(vm(4, "", "", ""), hosts(many), Set.of(), Optional.empty());
 
         assertThat(((Choice.Nowhere) choice).text())
-                .startsWith("node10: has 3 GiB of memory free, 4 GiB needed; node11: ")
-                .endsWith("; and 53 more nodes cannot have it either");
+                .isEqualTo("node10, node11, node12 and 58 more: each has too little memory free, 4 GiB needed");
     }
 
     @Test
@@ -155,8 +154,10 @@ class PlacementTest {
         VmSpec vm = vm(4, "", "b", "");
 
         assertThat(Placement.choose(vm, hosts, Set.of(), Optional.of(new NodeId("a"))))
-                .isEqualTo(new Choice.Nowhere(
-                        List.of(new Choice.Refusal(new NodeId("a"), "has 3 GiB of memory free, 4 GiB needed"))));
+                .isEqualTo(new Choice.Nowhere(List.of(new Choice.Refusal(
+                        new NodeId("a"),
+                        "has 3 GiB of memory free, 4 GiB needed",
+                        "has too little memory free, 4 GiB needed"))));
     }
 
     @Test

@@ -1,0 +1,69 @@
+package io.drover.sim.shell;
+
+import io.drover.coordination.RecordKey;
+import io.drover.coordination.RecordKind;
+import io.drover.model.ClusterSettings;
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
+import io.drover.sim.world.Ensemble;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Builds simulated clusters with many running VMs of 1 GiB each, for benchmarks and tests of size. */
+public final class LargeCluster {
+    private static final long MEMORY = 1L << 30;
+    private static final int DRIFT_PPM = 100;
+
+    private final List<ClusterPlan.Node> nodes = new ArrayList<>();
+    private final List<ClusterPlan.Vm> vms = new ArrayList<>();
+
+    /** Starts without hosts. */
+    public LargeCluster() {}
+
+    /** Returns the name of a host. Hosts are numbered from 1 in the order in which they were added. */
+    public static NodeId host(int number) {
+        return new NodeId("node" + number);
+    }
+
+    /** Returns the name of a VM that starts on a host. VMs are numbered from 1 on each host. */
+    public static VmId vm(NodeId host, int number) {
+        return new VmId(host + "-vm" + number);
+    }
+
+    /**
+     * Adds equal hosts.
+     *
+     * @param running VMs on each
+     * @param room further VMs that each has memory for
+     */
+    public LargeCluster hosts(int count, int running, int room) {
+        for (int i = 0; i < count; i++) {
+            NodeId host = host(nodes.size() + 1);
+            nodes.add(new ClusterPlan.Node(host, (running + room) * MEMORY, 32, true, false, false));
+            for (int number = 1; number <= running; number++) {
+                vms.add(new ClusterPlan.Vm(VmSpec.of(vm(host, number), MEMORY), Optional.of(host), true));
+            }
+        }
+        return this;
+    }
+
+    /** Returns the cluster at time zero. Its agents are about to join. */
+    public Cluster start(long seed) {
+        int servers = ClusterPlan.usualServers(nodes.size());
+        Cluster cluster = new Cluster(
+                new ClusterPlan(nodes, vms, ClusterSettings.DEFAULTS, servers, DRIFT_PPM, false),
+                seed,
+                Defects.NONE,
+                0);
+        Ensemble ensemble = cluster.world().ensemble();
+        ensemble.groupsWrites();
+        // Otherwise every agent would claim all its VMs again as it joins.
+        for (VmRecord vm : ensemble.truth(RecordKind.VMS)) {
+            ensemble.seed(RecordKey.of(vm.id()), vm.claimedBy(vm.phase().node().orElseThrow(), 2));
+        }
+        return cluster;
+    }
+}

@@ -1,0 +1,83 @@
+package io.drover.sim.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.coordination.RecordKey;
+import io.drover.coordination.RecordKind;
+import io.drover.engine.coordinator.ClusterView;
+import io.drover.engine.coordinator.Request;
+import io.drover.model.FencingState;
+import io.drover.model.NodeId;
+import io.drover.model.Operation;
+import io.drover.sim.checks.Checks;
+import io.drover.sim.shell.Cluster;
+import io.drover.sim.shell.LargeCluster;
+import io.drover.sim.world.Ensemble;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Hosts with hundreds of VMs in the simulator, with every invariant checked. */
+class LargeHostTest {
+    private static final long SECOND = 1_000_000_000L;
+    private static final NodeId LARGE = LargeCluster.host(5);
+
+    @ParameterizedTest
+    @CsvSource({"200, 2", "1000, 5"})
+    void allVmsOfADeadHostAreGivenAwayWithinSecondsOfTheProof(int vms, int seconds) {
+        Cluster cluster = new LargeCluster().hosts(4, 0, vms).hosts(1, vms, 0).start(1);
+        Checks checks = Checks.of(cluster);
+        Ensemble records = cluster.world().ensemble();
+        pass(cluster, 20 * SECOND);
+
+        cluster.machine(LARGE).powerOff("the test says so");
+        cluster.runUntil(
+                120 * SECOND,
+                () -> records.truth(RecordKey.of(LARGE)).orElseThrow().fencing() == FencingState.FENCED);
+        pass(cluster, seconds * SECOND);
+
+        assertThat(records.truth(RecordKind.VMS))
+                .hasSize(vms)
+                .allSatisfy(vm -> assertThat(vm.phase().nodes()).hasSize(1).doesNotContain(LARGE));
+        assertThat(checks.violations()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5})
+    void aDrainThatIsStoredInPagesOutlivesItsCoordinators(long seed) {
+        Cluster cluster = new LargeCluster().hosts(4, 0, 40).hosts(1, 80, 0).start(seed);
+        Checks checks = Checks.of(cluster);
+        SplittableRandom random = new SplittableRandom(seed);
+        pass(cluster, 20 * SECOND);
+
+        cluster.submit(
+                new Request.Drain(
+                        new Request.Context("admin", "", false, ""),
+                        LARGE,
+                        Optional.empty(),
+                        Optional.of(Duration.ofHours(1)),
+                        false),
+                refusal -> {});
+        for (int i = 0; i < 3; i++) {
+            pass(cluster, SECOND + random.nextLong(10 * SECOND));
+            cluster.coordinator()
+                    .ifPresent(agent -> cluster.restart(agent.machine().id()));
+        }
+        pass(cluster, 600 * SECOND);
+
+        ClusterView view =
+                cluster.coordinator().orElseThrow().node().seat().view().orElseThrow();
+        assertThat(view.epoch()).isGreaterThan(1);
+        assertThat(view.operations().values()).extracting(Operation::message).containsExactly("80 of 80 moved");
+        assertThat(view.vms().on(LARGE)).isEmpty();
+        assertThat(cluster.world().ensemble().truth(RecordKind.STEPS)).hasSize(3);
+        assertThat(checks.violations()).isEmpty();
+    }
+
+    private static void pass(Cluster cluster, long nanos) {
+        cluster.runUntil(cluster.world().kernel().now() + nanos);
+    }
+}

@@ -1,0 +1,37 @@
+package io.drover.api.http;
+
+import io.drover.model.Problem;
+import io.drover.model.ProblemException;
+import io.drover.model.ProblemKind;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The parameters of a request for JSON. Unknown parameters are ignored.
+ *
+ * @param pageSize items in a page; 0 if not given
+ * @param pageToken from the previous page; empty if not given
+ * @param limit how many of the newest events; 0 if not given
+ */
+public record Query(int pageSize, String pageToken, int limit) {
+    /** Throws {@link ProblemException} if a number is malformed. */
+    static Query of(URI uri) {
+        Map<String, String> values = new HashMap<>();
+        for (String pair : Objects.requireNonNullElse(uri.getQuery(), "").split("&", -1)) {
+            String[] parts = pair.split("=", 2);
+            values.put(parts[0], parts.length == 2 ? parts[1] : "");
+        }
+        return new Query(number(values, "pageSize"), values.getOrDefault("pageToken", ""), number(values, "limit"));
+    }
+
+    private static int number(Map<String, String> values, String name) {
+        String text = values.getOrDefault(name, "0");
+        if (!text.matches("[0-9]{1,9}")) {
+            throw new ProblemException(
+                    Problem.of(ProblemKind.USAGE, name + " is not valid", "expected a number of at most nine digits"));
+        }
+        return Integer.parseInt(text);
+    }
+}

@@ -1,0 +1,21 @@
+package io.drover.model;
+
+/** The size of the largest cluster. Records, messages and heaps are sized for it, and growth beyond it is refused. */
+public final class Limits {
+    /** Nodes in a cluster, witnesses included. */
+    public static final int NODES = 1_000;
+
+    /** VMs in a cluster. */
+    public static final int VMS = 40_000;
+
+    /** VMs that are given to one node: as many as Hyper-V runs on a host. */
+    public static final int VMS_PER_NODE = 1_024;
+
+    /** Affinity rules in a cluster. */
+    public static final int RULES = 1_000;
+
+    /** Names of VMs in all rules together. They share one record. */
+    public static final int NAMES_IN_RULES = 8_000;
+
+    private Limits() {}
+}

@@ -1,0 +1,11 @@
+package io.drover.model;
+
+import java.util.List;
+
+/** Consecutive steps of a large operation, stored as one record. */
+public record StepPage(List<OperationStep> steps) {
+    /** Copies the list. */
+    public StepPage {
+        steps = List.copyOf(steps);
+    }
+}

@@ -1,0 +1,23 @@
+package io.drover.model;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Shortens lists for messages, so that no record grows with the cluster. */
+public final class Summaries {
+    /** Names that are listed before the rest is only counted. */
+    public static final int NAMES_LISTED = 3;
+
+    private Summaries() {}
+
+    /** Lists the first names and counts the rest: {@code a, b, c and 61 more}. */
+    public static String names(List<?> names) {
+        String first = names.stream().limit(NAMES_LISTED).map(Object::toString).collect(Collectors.joining(", "));
+        return names.size() <= NAMES_LISTED ? first : first + " and " + (names.size() - NAMES_LISTED) + " more";
+    }
+
+    /** Cuts a text that has more characters than the limit, and marks the cut. */
+    public static String cut(String text, int limit) {
+        return text.length() <= limit ? text : text.substring(0, limit) + " ...";
+    }
+}
