@@ -1,7 +1,5 @@
 package io.drover.model;
 
-import java.util.Locale;
-
 /** Byte counts in words, for reasons and tables. */
 public final class ByteCount {
     private static final String[] UNITS = {"bytes", "KiB", "MiB", "GiB", "TiB", "PiB"};
@@ -16,7 +14,8 @@ public final class ByteCount {
             value /= 1024;
             unit++;
         }
-        String digits = String.format(Locale.ROOT, "%.1f", value);
-        return (digits.endsWith(".0") ? digits.substring(0, digits.length() - 2) : digits) + " " + UNITS[unit];
+        // Not String.format: a full cluster asks for this once for every waiting VM and node.
+        long tenths = Math.round(Math.abs(value) * 10);
+        return (bytes < 0 ? "-" : "") + tenths / 10 + (tenths % 10 == 0 ? "" : "." + tenths % 10) + " " + UNITS[unit];
     }
 }

@@ -69,6 +69,9 @@ final class Sabotage {
         if (defects.has(Defect.SUSPECTED_IS_FENCED)) {
             return proposals.stream().map(Sabotage::fencedAtOnce).toList();
         }
+        if (!defects.has(Defect.TAKEN_BEFORE_PROOF) && !defects.has(Defect.PAIR_TAKEN_WITH_ONE_GONE)) {
+            return proposals;
+        }
         List<Proposal> more = new ArrayList<>(proposals);
         for (VmRecord vm : view.vms().values()) {
             boolean isTaken = vm.phase() instanceof Phase.Placed placed

@@ -77,7 +77,8 @@ final class ClusteredGuests {
 
     /** The same, and for long enough that its record can be written on the strength of that. */
     boolean isExpectedForLong(VmId vm) {
-        return core.now.plus(EXPECTED.dividedBy(2)).isBefore(expected.getOrDefault(vm, Instant.MIN));
+        Instant until = expected.get(vm);
+        return until != null && core.now.plus(EXPECTED.dividedBy(2)).isBefore(until);
     }
 
     /** It has no record. */

@@ -91,7 +91,7 @@ final class Looks {
             if (!isSame) {
                 changes(vm, before);
             }
-            noteUnexplainedPause(vm, isFirst || !isSame);
+            noteUnexplainedPause(vm, !isSame);
             if (isFirst || wasBlind || !isSame || vm.isWaiting) {
                 core.changed(vm);
             }

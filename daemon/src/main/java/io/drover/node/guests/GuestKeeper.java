@@ -23,10 +23,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Brings a {@link NodeCore} its events, one at a time, and has its decisions carried out. Decides nothing. For one
@@ -244,7 +244,7 @@ public final class GuestKeeper {
 
     /** Bytes that each guest holds. */
     public Map<VmId, Long> memoryTaken() {
-        Map<VmId, Long> taken = new TreeMap<>();
+        Map<VmId, Long> taken = new HashMap<>();
         core.guests().forEach(guest -> taken.put(guest.vm(), guest.memory()));
         return taken;
     }
