@@ -17,6 +17,7 @@ import io.drover.model.VmFailure;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
+import io.drover.model.VmSpecBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -479,5 +480,23 @@ class DutiesTest {
             VmRecord record = record(phase("placed"));
             assertThat(next(record, guest)).isEqualTo(next(record, guest));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"placed elsewhere, true, HandOver", "placed elsewhere, false, -", "assigned elsewhere, true, -"})
+    void savedMemoryGoesOnlyToTheVeryNextOwnerOnceThatHasClaimedTheVm(String phase, boolean isLastHere, String duty) {
+        assertThat(name(DUTIES.handOver(record(phase(phase)), guest(GuestState.SAVED), isLastHere)))
+                .isEqualTo(duty);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, OFF", "true, RUNNING"})
+    void aGuestThatItsUserShutDownStaysOffUnlessItsSettingSaysOtherwise(boolean restarts, DesiredState desired) {
+        VmRecord vm = ADDED.withSpec(VmSpecBuilder.builder(ADDED.spec())
+                .restartAfterShutdown(restarts)
+                .build());
+        Duty duty = next(record(vm, phase("placed")), guest(GuestState.OFF).shutDown(true))
+                .orElseThrow();
+        assertThat(((Duty.Store) duty).next().desired()).isEqualTo(desired);
     }
 }

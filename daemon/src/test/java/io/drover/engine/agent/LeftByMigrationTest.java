@@ -194,4 +194,12 @@ class LeftByMigrationTest {
         assertThat(world.record(VM).failures()).isEmpty();
         assertThat(world.guest(VM)).contains(GuestState.RUNNING);
     }
+
+    @Test
+    void aTargetWithoutALeaseStillNotesThatItHoldsNothing() {
+        world.write(migrating(OTHER, SELF, 1));
+        world.start(Optional.empty());
+        world.pass(Duration.ofSeconds(5));
+        assertThat(world.record(VM).lastMigration()).isPresent();
+    }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.model.AffinityRule;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
+import io.drover.model.FailoverPolicy;
 import io.drover.model.FencingState;
 import io.drover.model.GuestState;
 import io.drover.model.LeaseState;
@@ -877,5 +878,26 @@ class NodeCoreTest {
         world.settle();
 
         assertThat(world.core.settings()).isEqualTo(world.settings);
+    }
+
+    @Test
+    void aVmThatHasLeftForGoodIsForgotten() {
+        isRunningHere();
+        world.guests.remove(VM);
+        world.change(record().assignedTo(OTHER).claimedBy(OTHER, 1));
+        world.pass(Duration.ofSeconds(30));
+        assertThat(world.core.record(VM)).isEmpty();
+    }
+
+    @Test
+    void aGuestThatEndedWhileDisarmedStartsWhenThatTimeIsOver() {
+        world.settings = world.settings.withFailover(
+                FailoverPolicy.DEFAULTS.disarmed(Optional.of(world.now.plusSeconds(15)), ""));
+        isRunningHere();
+        world.guests.put(VM, GuestState.OFF);
+        world.pass(Duration.ofSeconds(14));
+        assertThat(world.guest(VM)).contains(GuestState.OFF);
+        world.pass(Duration.ofSeconds(11));
+        assertThat(world.guest(VM)).contains(GuestState.RUNNING);
     }
 }

@@ -108,4 +108,23 @@ class StartQueueTest {
         begin();
         assertThat(world.phase(arrived)).isIn(new Phase.Placed(SELF, 1));
     }
+
+    @Test
+    void aStartThatFailsFreesItsSlot() {
+        begin();
+        NodeDecision.Start start = world.next(NodeDecision.Start.class);
+        world.give(new NodeEvent.Failed(start.vm(), start.id(), FailureKind.OTHER, "no disk", ""));
+        begin();
+        assertThat(starting()).hasSize(4).doesNotContain(start.vm());
+    }
+
+    @Test
+    void aWaitingVmThatIsGivenToAnotherHostTakesNoSlot() {
+        begin();
+        world.change(world.record(NodeWorld.vm(6)).assignedTo(NodeWorld.OTHER));
+        begin();
+        world.give(world.act(world.next(NodeDecision.Start.class)));
+        begin();
+        assertThat(starting()).contains(NodeWorld.vm(5));
+    }
 }

@@ -133,4 +133,17 @@ class TrackedVmTest {
         vm.see(List.of(guest("A", GuestState.OFF)));
         assertThat(vm.isOver(later)).as("the hypervisor has it").isFalse();
     }
+
+    @Test
+    void aVmWasLastHereIfItStoppedHereButNotIfItWasOnlyAssigned() {
+        VmRecord assigned = ownedBy(OTHER).assignedTo(SELF);
+        vm.keep(new ReadRecord(assigned), SELF);
+        vm.keep(new ReadRecord(assigned.assignedTo(OTHER)), SELF);
+        assertThat(vm.isLastHere()).isFalse();
+
+        VmRecord stopped = assigned.claimedBy(SELF, 1).stopped(SELF);
+        vm.keep(new ReadRecord(stopped), SELF);
+        vm.keep(new ReadRecord(stopped.assignedTo(OTHER)), SELF);
+        assertThat(vm.isLastHere()).isTrue();
+    }
 }

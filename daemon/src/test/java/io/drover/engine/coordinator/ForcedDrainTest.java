@@ -2,6 +2,7 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.model.FailoverPolicy;
 import io.drover.model.GuestState;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
@@ -10,8 +11,12 @@ import io.drover.model.OperationId;
 import io.drover.model.OperationState;
 import io.drover.model.OperationStep;
 import io.drover.model.Phase;
+import io.drover.model.StepState;
+import io.drover.model.StopRequest;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** VMs that cannot move live are stopped and started elsewhere. */
 class ForcedDrainTest {
@@ -134,5 +139,31 @@ class ForcedDrainTest {
         assertThat(cluster.step(drain, "vm1").message()).isEqualTo("it is off");
         cluster.ticks(3);
         assertThat(cluster.vm("vm1").phase()).isEqualTo(new Phase.Stopped(Optional.of(new NodeId("hv1"))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"QUICK, SAVE", "RESTART, SHUT_DOWN"})
+    void onlyAQuickMoveSavesTheGuest(MoveKind kind, StopRequest.Way way) {
+        ClusterModel cluster = ClusterModel.of(2).running("vm1", "hv1", 4);
+        OperationId move = cluster.begin(Requests.migrateTo("vm1", "hv2", kind));
+        cluster.round();
+        assertThat(cluster.vm("vm1").stopRequest()).contains(new StopRequest(move, way));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, FAILED, it has not shut down", "false, RUNNING, ''"})
+    void aSlowRestartIsGivenUpOnlyWhileItsNodeIsInContact(boolean inContact, StepState state, String message) {
+        ClusterModel cluster = ClusterModel.of(3)
+                .running(Specs.fixed(Specs.of("vm1", 4)), "hv1")
+                .deaf("vm1")
+                .unstoppable("vm1", true);
+        cluster.settings(cluster.settings().withFailover(FailoverPolicy.DEFAULTS.disarmed(Optional.empty(), "")));
+        OperationId drain = cluster.begin(Requests.forcedDrain("hv1"));
+        cluster.tick();
+        cluster.host("hv1").inContact(inContact);
+        cluster.ticks(200);
+        assertThat(cluster.step(drain, "vm1"))
+                .extracting(OperationStep::state, OperationStep::message)
+                .containsExactly(state, message);
     }
 }

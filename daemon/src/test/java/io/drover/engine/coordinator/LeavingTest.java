@@ -278,4 +278,12 @@ class LeavingTest {
         assertThat(cluster.nodeOf("vm2")).as("nothing but the name decides").isEqualTo("hv1");
         assertThat(cluster.vm("vm2").drainedFrom()).contains(former);
     }
+
+    @Test
+    void aVmThatFitsNowhereWaitsForRoomBeforeItIsShutDownWithItsHost() {
+        ClusterModel cluster = ClusterModel.of(2).running("vm1", "hv1", 40).running("vm2", "hv2", 40);
+        cluster.host("hv1").leaving(true);
+        assertThat(cluster.ticks(10).host("hv1").guest("vm1")).contains(GuestState.RUNNING);
+        assertThat(cluster.ticks(10).told()).anyMatch(line -> line.startsWith("vm1 is shut down with its host"));
+    }
 }

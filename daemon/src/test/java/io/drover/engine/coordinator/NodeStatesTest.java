@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.model.ClusterSettings;
 import io.drover.model.FencingState;
 import io.drover.model.HealthLevel;
+import io.drover.model.LeaseState;
 import io.drover.model.LiveNode;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
@@ -179,5 +180,36 @@ class NodeStatesTest {
             assertThat(view.nodes().values()).allMatch(node -> NodeStates.of(node, view) == NodeState.JOINING);
             assertThat(cluster.round()).isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "NONE, JOINING, holds no lease",
+        "GIVEN_UP, JOINING, holds no lease",
+        "ENDING, UP, is about to lose its lease"
+    })
+    void aNodeWithoutASafeLeaseIsGivenNoVms(LeaseState lease, NodeState state, String why) {
+        NodeReport report = UsualReport.of(NODE, 1).lease(lease).build();
+        NodeView node = new NodeView(
+                NodeRecord.unseen(NODE, true).joined(), Optional.empty(), Optional.of(new NodeView.Heard(report, NOW)));
+        ClusterView view = view(node, Duration.ofHours(1));
+        assertThat(NodeStates.of(node, view)).isEqualTo(state);
+        assertThat(NodeStates.closed(node, view)).contains(why);
+    }
+
+    @Test
+    void aNodeWhoseAgentIsStoppingIsGivenNoVms() {
+        NodeView node = new NodeView(
+                NodeRecord.unseen(NODE, true).joined().stopping(NOW.plusSeconds(30)), Optional.empty(), heard("1s", 1));
+        assertThat(NodeStates.closed(node, view(node, Duration.ofHours(1))))
+                .contains("has an agent that is being stopped");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, CLEAR, never, true", "4, CLEAR, 1s, false", "4, FENCED, never, false", "0, CLEAR, never, false"})
+    void aNewCoordinatorWaitsOnlyForNodesThatMayLiveAndHaveNotReported(
+            long incarnation, FencingState fencing, String heard, boolean waits) {
+        NodeView node = node(incarnation, fencing, NodeMode.ACTIVE, true, heard);
+        assertThat(NodeStates.isSettling(view(node, Duration.ofSeconds(1)))).isEqualTo(waits);
     }
 }

@@ -3,10 +3,12 @@ package io.drover.engine.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.ClusterSettings;
+import io.drover.model.FailoverPolicy;
 import io.drover.model.FencingState;
 import io.drover.model.LeaseTerms;
 import io.drover.model.UsualTerms;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Leases are made shorter: what was promised before, and who has not heard of it, goes by the longer ones. */
@@ -59,5 +61,12 @@ class ShorterLeasesTest {
 
         assertThat(next.longestLease().killTime()).isEqualTo(slow.killTime());
         assertThat(next.leaseKnown().longestLease()).isEqualTo(LeaseTerms.DEFAULTS);
+    }
+
+    @Test
+    void theShorterOnesComeToCountInADisarmedClusterToo() {
+        cluster.settings(cluster.settings().withFailover(FailoverPolicy.DEFAULTS.disarmed(Optional.empty(), "")));
+        cluster.ticks(25);
+        assertThat(longest()).isEqualTo(LeaseTerms.DEFAULTS.duration());
     }
 }

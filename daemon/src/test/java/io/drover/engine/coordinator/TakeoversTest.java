@@ -254,4 +254,12 @@ class TakeoversTest {
         takeovers.announced(ONE, VOTERS, 0);
         assertThat(fencing(7).findings().isRevoked(ONE, DEAD, 2)).isFalse();
     }
+
+    @Test
+    void anOrderToSwitchOffIsRememberedFromWhenItIsSent() {
+        NodeId node = new NodeId("hv9");
+        assertThat(takeovers.isOrderedOff(node)).isFalse();
+        takeovers.offSent(node, ClusterModel.START);
+        assertThat(takeovers.isOrderedOff(node)).isTrue();
+    }
 }

@@ -197,4 +197,36 @@ class VotersKnownTest {
                 .contains(new FencingDuty.Announce(
                         THREE.with(D), new TreeMap<>(Map.of(C, gone.incarnation())), new TreeSet<>(List.of(A, B, D))));
     }
+
+    @Test
+    void aSilentVoterGoesBeforeOneThatLeavesInOrder() {
+        put(nodes.get(B).record().stopping(ClusterModel.START.plusSeconds(30)));
+        confirm(THREE, A, B);
+        assertThat(next(THREE)).contains(new TreeSet<>(List.of(A, B)));
+        VoterSet two = voters(A, B);
+        assertThat(next(two)).contains(new TreeSet<>(List.of(A)));
+    }
+
+    @Test
+    void ofTooManyVotersADeadOneGoes() {
+        NodeId[] six = {A, B, C, D, new NodeId("e"), new NodeId("f")};
+        List.of(six).forEach(node -> put(NodeRecord.unseen(node, true).joined()));
+        put(nodes.get(C).record().withFencing(FencingState.FENCED, "it has no power"));
+        view(voters(six));
+        confirm(voters(six), six);
+        assertThat(next(voters(six)).orElseThrow()).hasSize(5).doesNotContain(C);
+    }
+
+    @Test
+    void aNodeThatHasNeverJoinedDoesNotRaiseTheNumberOfVoters() {
+        put(NodeRecord.unseen(D, true));
+        assertThat(VoterChoice.wanted(view(THREE))).isEqualTo(3);
+    }
+
+    private void confirm(VoterSet voters, NodeId... living) {
+        for (NodeId voter : living) {
+            reports(voter, voters.version());
+            takeovers.announced(voter, voters, voters.version());
+        }
+    }
 }

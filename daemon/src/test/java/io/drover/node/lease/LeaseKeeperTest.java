@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.disk.BootMark;
 import io.drover.disk.DeadlineFile;
 import io.drover.disk.NodeDisk;
+import io.drover.engine.agent.NodeCore;
 import io.drover.engine.guard.Deadlines;
 import io.drover.engine.lease.Drift;
 import io.drover.model.LeaseState;
@@ -63,6 +64,8 @@ class LeaseKeeperTest {
     private final Map<NodeId, String> addresses = new TreeMap<>();
     private final Set<NodeId> silent = new HashSet<>();
     private final Told told = new Told();
+    private final List<VoterCalls.Request> requests = new ArrayList<>();
+    private Duration othersBehind = Duration.ZERO;
 
     @TempDir
     private Path folder;
@@ -398,6 +401,47 @@ class LeaseKeeperTest {
                 .isBetween(loop.instant(), loop.instant().plus(TERMS.duration()));
     }
 
+    @Test
+    void earlierPromisesAreGivenUpOnlyOnceTheNewIncarnationHoldsItsOwnLease() throws Exception {
+        held(4);
+        restart(BOOT);
+        requests.clear();
+        LeaseKeeper keeper = keeper();
+        loop.pass(TERMS.duration());
+        assertThat(keeper.lastIncarnation()).isEqualTo(4);
+        assertThat(requests).isNotEmpty().noneMatch(VoterCalls.Request::isEarlierOver);
+
+        keeper.joined(5);
+        loop.pass(TERMS.renewEvery());
+        assertThat(requests.get(requests.size() - 1).isEarlierOver()).isTrue();
+    }
+
+    @Test
+    void aClockThatIsAheadOfMostVotersIsNoticed() {
+        othersBehind = Duration.ofDays(1);
+        LeaseKeeper keeper = held(1);
+        assertThat(keeper.clockAhead()).isEqualTo(Duration.ofDays(1));
+
+        othersBehind = Duration.ZERO;
+        loop.pass(TERMS.renewEvery());
+        assertThat(keeper.clockAhead()).isZero();
+    }
+
+    @Test
+    void theGuardLeavesTimeToSaveGuestsOnceTheLeaseIsGivenUp() {
+        announce(voters.without(A));
+        LeaseKeeper keeper = held(1);
+        List<LeaseState> heard = new ArrayList<>();
+        new NodeLease(keeper, 1, disk).onChange(() -> heard.add(keeper.state()));
+        silent.addAll(List.of(B, C));
+        Deadlines before = deadlines();
+
+        loop.pass(TERMS.duration().multipliedBy(2));
+
+        assertThat(heard).endsWith(LeaseState.GIVEN_UP);
+        assertThat(deadlines()).isEqualTo(before.clearingLater(NodeCore.SAVING));
+    }
+
     /** Other voters, as they are reached from here. One that is silent does not answer within the deadline. */
     private final class Wire implements VoterCalls {
         private <T> CompletionStage<T> ask(
@@ -413,10 +457,12 @@ class LeaseKeeperTest {
 
         @Override
         public CompletionStage<Renewed> renew(String address, Request request, Duration deadline) {
+            requests.add(request);
             return ask(
                     address,
                     deadline,
-                    desk -> CompletableFuture.completedStage(desk.renew(request).toRenewed()));
+                    desk -> CompletableFuture.completedStage(
+                            desk.renew(request).toRenewed().at(loop.instant().minus(othersBehind))));
         }
 
         @Override

@@ -1,0 +1,183 @@
+package io.drover.engine.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.model.ClusterSettings;
+import io.drover.model.FailoverPolicy;
+import io.drover.model.GuestState;
+import io.drover.model.LeaseState;
+import io.drover.model.VmId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A node acts on news at once, without waiting for its periodic check of everything. */
+class PromptReactionsTest {
+    private static final VmId VM = NodeWorld.vm(1);
+
+    private final NodeWorld world = new NodeWorld();
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aGuestThatHasJustBegunToExecuteIsPausedWithoutWaitingForALook(boolean isResumed) {
+        if (isResumed) {
+            world.runsHere(VM);
+            world.become(LeaseState.ENDING);
+            world.settle();
+            world.become(LeaseState.HELD);
+        } else {
+            world.started().change(world.added(VM).assignedTo(NodeWorld.SELF));
+        }
+        while (world.guests.get(VM) != GuestState.RUNNING) {
+            world.give(world.act(world.asked.removeFirst()));
+        }
+
+        world.become(LeaseState.ENDING);
+
+        assertThat(world.next(NodeDecision.Control.class).action()).isEqualTo(GuestAction.PAUSE);
+    }
+
+    @Test
+    void aGuestThatSomebodyResumedIsFoundWhenTheLeaseEnds() {
+        world.runsHere(VM);
+        world.become(LeaseState.ENDING);
+        world.settle();
+        world.guests.put(VM, GuestState.RUNNING);
+
+        world.become(LeaseState.NONE);
+        world.settle();
+
+        assertThat(world.guest(VM)).contains(GuestState.PAUSED);
+    }
+
+    @Test
+    void aPauseThatFailsAfterTheEndOfTheLeaseIsFollowedByATurnOffWithoutALook() {
+        world.runsHere(VM);
+        world.failing.put(GuestAction.PAUSE, 9);
+        world.become(LeaseState.NONE);
+
+        world.give(world.act(world.next(NodeDecision.Control.class)));
+
+        assertThat(world.isAsked(NodeDecision.Stop.class)).isTrue();
+        assertThat(told()).anyMatch(text -> text.startsWith("is turned off on hv1: its lease has ended"));
+    }
+
+    @Test
+    void recordsAreReadAgainWhenTheLeaseReturns() {
+        world.runsHere(VM);
+        world.become(LeaseState.ENDING);
+        world.become(LeaseState.HELD);
+        assertThat(world.next(NodeDecision.ReadRecord.class).vm()).isEqualTo(VM);
+    }
+
+    @Test
+    void aMigrationHearsOfItsRecordAndTheRecordIsReadWhenItEnds() {
+        world.runsHere(VM);
+        world.give(new NodeEvent.MigrationBegan(VM));
+        world.give(new NodeEvent.RecordHinted(VM));
+        world.settle();
+        assertThat(world.told).contains(new NodeDecision.HintMigration(VM));
+
+        world.give(new NodeEvent.MigrationEnded(VM));
+        assertThat(world.next(NodeDecision.ReadRecord.class).vm()).isEqualTo(VM);
+    }
+
+    @Test
+    void aWriteThatIsAnsweredAfterItWasGivenUpLeadsToAReading() {
+        world.runsHere(VM);
+        world.give(new NodeEvent.Committed(VM, -1, world.store.get(VM)));
+        assertThat(world.next(NodeDecision.ReadRecord.class).vm()).isEqualTo(VM);
+    }
+
+    @Test
+    void armingTheClusterRestartsAGuestThatEndedMeanwhile() {
+        world.settings = world.settings.withFailover(FailoverPolicy.DEFAULTS.disarmed(Optional.empty(), ""));
+        world.runsHere(VM);
+        sees(GuestState.OFF);
+        assertThat(world.guest(VM)).contains(GuestState.OFF);
+
+        world.settings = ClusterSettings.DEFAULTS;
+        world.give(new NodeEvent.Hinted(Subject.SETTINGS));
+        world.settle();
+
+        assertThat(world.guest(VM)).contains(GuestState.RUNNING);
+        assertThat(world.record(VM).failures()).hasSize(1);
+        assertThat(told()).contains("starts on hv1").anyMatch(text -> text.contains("was found not running"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aGuestThatTheGuardTurnedOffStartsAgainAndHasNotFailed(boolean wasPaused) {
+        world.runsHere(VM);
+        if (wasPaused) {
+            world.become(LeaseState.ENDING);
+            world.settle();
+        }
+        world.guests.put(VM, GuestState.OFF);
+        world.isMarked = true;
+
+        world.give(new NodeEvent.HoldMarkChanged(true));
+        world.settle();
+        world.become(LeaseState.HELD);
+        world.settle();
+
+        assertThat(world.guest(VM)).contains(GuestState.RUNNING);
+        assertThat(world.record(VM).failures()).isEmpty();
+    }
+
+    @Test
+    void aPauseThatAForgottenProcessMayHaveAskedForIsUndone() {
+        world.runsHere(VM);
+        sees(GuestState.PAUSED);
+        assertThat(world.guest(VM)).contains(GuestState.RUNNING);
+    }
+
+    @Test
+    void aNodeThatAnotherAgentHasReplacedReceivesNoGuests() {
+        world.started().joinElsewhere();
+        world.give(new NodeEvent.Revoked());
+        world.settle();
+        assertThat(world.core.notReceiving()).contains("it is about to join anew");
+    }
+
+    @Test
+    void aGuestLeavesTheGuardsListWithItsRecord() {
+        world.runsHere(VM);
+        world.removed(VM);
+        world.settle();
+        assertThat(world.clustered.orElseThrow()).isEmpty();
+    }
+
+    @Test
+    void aLostListIsMadeAgainOnlyOnceAssignmentsAndGuestsAreKnown() {
+        for (Class<? extends NodeDecision> slow : List.of(NodeDecision.Look.class, NodeDecision.Read.class)) {
+            NodeWorld node = new NodeWorld();
+            node.rejoin(Optional.empty());
+            List<NodeDecision> held =
+                    node.asked.stream().filter(slow::isInstance).toList();
+            node.asked.removeAll(held);
+            node.settle();
+            assertThat(node.clustered).isEmpty();
+
+            node.asked.addAll(held);
+            node.settle();
+            assertThat(node.clustered).isPresent();
+        }
+    }
+
+    /** Lets just enough time pass for one look. */
+    private void sees(GuestState state) {
+        world.guests.put(VM, state);
+        world.pass(Duration.ofSeconds(1));
+    }
+
+    private List<String> told() {
+        return world.told.stream()
+                .filter(NodeDecision.Tell.class::isInstance)
+                .map(tell -> ((NodeDecision.Tell) tell).reason().text())
+                .toList();
+    }
+}

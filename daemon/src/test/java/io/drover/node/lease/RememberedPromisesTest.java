@@ -1,0 +1,86 @@
+package io.drover.node.lease;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.coordination.Epoch;
+import io.drover.engine.lease.LongPromise;
+import io.drover.model.LeaseTerms;
+import io.drover.model.NodeId;
+import io.drover.model.VoterSet;
+import io.drover.node.TestDisk;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+/** A voter's disk covers every promise that may still live, and no longer than that. */
+class RememberedPromisesTest {
+    private static final NodeId A = new NodeId("a");
+    private static final NodeId B = new NodeId("b");
+    private static final Duration LEASE = LeaseTerms.DEFAULTS.duration();
+    private static final Duration LONG = Duration.ofSeconds(30);
+
+    private final AtomicLong clock = new AtomicLong(Duration.ofDays(3).toNanos());
+    private final TestDisk disk = new TestDisk();
+
+    @Test
+    void aLongPromiseIsKeptUntilItHasEndedCountedFromTheLastRestart() {
+        VoterDesk desk = member();
+        desk.renew(B, 1, 1, LONG);
+        tidyAfter(desk, LONG);
+        assertThat(disk.voter().memory().longer()).containsKey(B);
+
+        VoterDesk restarted = open();
+        tidyAfter(restarted, LONG);
+        assertThat(disk.voter().memory().longer()).containsKey(B);
+        tidyAfter(restarted, Duration.ofSeconds(2));
+        assertThat(disk.voter().memory().longer()).isEmpty();
+    }
+
+    @Test
+    void aLongPromiseIsWrittenAgainForTheNextIncarnation() {
+        VoterDesk desk = member();
+        desk.renew(B, 1, 1, LONG);
+        desk.renew(B, 2, 1, LONG);
+        assertThat(disk.voter().memory().longer().values())
+                .extracting(LongPromise::incarnation)
+                .containsExactly(2L);
+    }
+
+    @Test
+    void whatALostDiskMayHavePromisedIsKeptUntilItHasEnded() {
+        VoterDesk desk = open();
+        desk.longestLeaseIs(LONG);
+        Duration most = LONG.plus(VoterDesk.LONGER_MOST);
+
+        tidyAfter(desk, most);
+        assertThat(disk.voter().longestPromise()).isEqualTo(most);
+        tidyAfter(desk, Duration.ofNanos(1));
+        assertThat(disk.voter().longestPromise()).isEqualTo(LEASE);
+    }
+
+    @Test
+    void theHighestEpochSurvivesARestart() {
+        member().epochIs(new Epoch(7, B, Instant.EPOCH, Instant.EPOCH));
+        assertThat(open().highestEpoch()).isEqualTo(7);
+    }
+
+    private void tidyAfter(VoterDesk desk, Duration time) {
+        clock.addAndGet(time.toNanos());
+        assertThat(desk.tidy()).isCompleted();
+    }
+
+    private VoterDesk member() {
+        VoterDesk desk = open();
+        desk.isNew();
+        assertThat(desk.announce(VoterSet.NONE.with(A), Map.of(), 1)).isCompleted();
+        return desk;
+    }
+
+    private VoterDesk open() {
+        VoterDesk desk = new VoterDesk(A, LeaseTerms.DEFAULTS, disk.voter(), disk, clock::get);
+        assertThat(desk.open()).isCompleted();
+        return desk;
+    }
+}
