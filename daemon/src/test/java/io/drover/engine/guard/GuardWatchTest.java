@@ -178,4 +178,10 @@ class GuardWatchTest {
 
         assertThat(watch.allStand()).isFalse();
     }
+
+    @Test
+    void timeForSavingPutsOffOnlyTheLastDeadline() {
+        assertThat(new Deadlines(1, 10, 20, 30).clearingLater(Duration.ofNanos(5)))
+                .isEqualTo(new Deadlines(1, 10, 20, 35));
+    }
 }

@@ -147,4 +147,20 @@ class AtomicMigrationTest {
     private static MigrationEvent.GuestSeen seen(GuestState state) {
         return new MigrationEvent.GuestSeen(Optional.of(state), false);
     }
+
+    @Test
+    void anAtomicTargetDoesNotWaitForACopyThatIsOff() {
+        Target target =
+                new Target(true).on(new MigrationEvent.Prepared("b:1")).on(new MigrationEvent.StreamBroken("gone"));
+        assertThat(target.on(seen(GuestState.OFF)).last).containsExactly(act(GuestAct.DISCARD));
+    }
+
+    @Test
+    void aDepartureThatIsReportedWhileTheSourceLooksCounts() {
+        Source source = new Source(true)
+                .on(new MigrationEvent.Accepted("b:1", Duration.ofSeconds(30)))
+                .on(new MigrationEvent.Unclear("no answer"))
+                .on(new MigrationEvent.GuestDeparted(Duration.ZERO, 0));
+        assertThat(source.machine.state()).isEqualTo(SourceMigration.State.HANDED_OVER);
+    }
 }

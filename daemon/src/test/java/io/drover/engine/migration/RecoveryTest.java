@@ -188,4 +188,11 @@ class RecoveryTest {
                 MIGRATING,
                 new Recovery.Situation(Optional.of(guest), false, false, Duration.ofSeconds(seconds), true));
     }
+
+    @Test
+    void aDepartedCopyIsDestroyedIfTheMoveThatFailedLastLeftFromAnotherNode() {
+        VmRecord placedOnB = Fixture.TAKEN_BACK.assignedTo(B).claimedBy(B, 7);
+        assertThat(placedOnB.lastMigration()).isPresent();
+        assertThat(restarted(B, placedOnB, GuestState.DEPARTED, false)).isInstanceOf(Recovery.Destroy.class);
+    }
 }

@@ -285,4 +285,22 @@ class TargetMigrationTest {
     private static MigrationEvent.GuestSeen seen(GuestState state) {
         return new MigrationEvent.GuestSeen(Optional.of(state), false);
     }
+
+    @Test
+    void aTargetThatGivesUpSaysWhy() {
+        assertThat(afterDiscarding(Target.receiving().after(30_000).on(new MigrationEvent.Timer())))
+                .contains("nothing heard from node a");
+        assertThat(afterDiscarding(Target.receiving().on(new MigrationEvent.LeaseLost())))
+                .contains(" lease");
+        assertThat(afterDiscarding(
+                        new Target(false).on(new MigrationEvent.LeaseLost()).on(new MigrationEvent.Prepared("b:1"))))
+                .contains(" lease");
+        Target cutOff = Target.receiving().on(BROKEN).on(new MigrationEvent.ActDone(GuestAct.DISCARD));
+        assertThat(cutOff.on(new MigrationEvent.RecordSeen(MIGRATING)).last.toString())
+                .contains("the stream from node a broke");
+    }
+
+    private static String afterDiscarding(Target target) {
+        return target.on(new MigrationEvent.ActDone(GuestAct.DISCARD)).last.toString();
+    }
 }

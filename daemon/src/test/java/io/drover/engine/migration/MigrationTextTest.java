@@ -1,0 +1,31 @@
+package io.drover.engine.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.drover.model.MigrationResult;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import java.time.Duration;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MigrationTextTest {
+    @ParameterizedTest
+    @CsvSource({"CANCELLED, '', INFO, 'cancelled: no route'", "FAILED, check it, WARNING, 'no route; check it'"})
+    void aFailedMoveIsAWarningAndACancelledOneIsNot(
+            MigrationResult.Outcome outcome, String remedy, Severity severity, String text) {
+        Reason told = MigrationText.ended(
+                Fixture.AT_SOURCE,
+                MigrationResult.notMoved(Fixture.AT_SOURCE.migrating(), outcome, "no route", remedy, true));
+        assertThat(told.severity()).isEqualTo(severity);
+        assertThat(told.text()).endsWith("did not move from a to b: " + text);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PT0S, PT1S, PT1S, offerTimeout", "PT1S, PT0S, PT1S, promiseExpiry", "PT1S, PT1S, PT0S, copyTimeout"})
+    void aTimeLimitOfZeroIsRefusedByName(Duration offer, Duration promise, Duration copy, String name) {
+        assertThatThrownBy(() -> new MigrationTerms(false, offer, promise, copy))
+                .hasMessageContaining(name);
+    }
+}
