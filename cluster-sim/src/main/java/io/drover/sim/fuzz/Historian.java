@@ -61,8 +61,8 @@ final class Historian {
         ClusterPlan plan = plan(nodeCount, vmCount);
         List<Trouble> momentary = profile.troubles().stream()
                 .filter(Historian::isMomentary)
-                // A disarmed cluster mends nothing until it is armed again.
-                .filter(trouble -> trouble != Trouble.DISARM)
+                // These two last until the end of a history, so the cluster would never come to rest again.
+                .filter(trouble -> trouble != Trouble.DISARM && trouble != Trouble.NAMESAKE)
                 .toList();
         Acts acts = new Acts(new Chance(dice.of("acts"), nodes, this.vms));
         List<Scenario.Moment> moments = new ArrayList<>();
