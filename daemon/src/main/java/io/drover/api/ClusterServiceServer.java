@@ -38,6 +38,7 @@ import io.drover.proto.v1.WatchEventsRequest;
 import io.drover.proto.v1.WatchEventsResponse;
 import io.drover.proto.v1.WatchOperationRequest;
 import io.drover.proto.v1.WatchOperationResponse;
+import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.TimeUnit;
@@ -63,7 +64,11 @@ public final class ClusterServiceServer extends ClusterAdministration {
         StreamObserver<GetStatusResponse> orLastKnown = new Passing<>(out) {
             @Override
             public void onError(Throwable failure) {
-                answer(cluster.lastKnown().thenApply(paging::of), out);
+                if (Status.fromThrowable(failure).getCode() == Status.Code.INVALID_ARGUMENT) {
+                    out.onError(failure);
+                } else {
+                    answer(cluster.lastKnown().thenApply(paging::of), out);
+                }
             }
         };
         if (cluster.coordinates()) {

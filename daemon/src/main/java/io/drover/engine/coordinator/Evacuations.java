@@ -40,7 +40,7 @@ final class Evacuations {
     /** One round. */
     static void advance(Draft draft) {
         ClusterView view = draft.view();
-        if (!draft.isArmed()) {
+        if (!draft.isArmed() || NodeStates.isSettling(view)) {
             return;
         }
         for (NodeView node : view.nodes().values()) {
@@ -143,14 +143,13 @@ final class Evacuations {
     /** Whether a node says that nothing is wrong with it for which it would be emptied. */
     private static boolean isWell(NodeView node, ClusterView view) {
         NodeState state = NodeStates.of(node, view);
-        return !NodeStates.isSettling(view)
-                && (state == NodeState.UP || state == NodeState.PAUSED)
+        return (state == NodeState.UP || state == NodeState.PAUSED)
                 && node.health().compareTo(HealthLevel.CRITICAL) < 0;
     }
 
     /** Why a node is to be emptied, in words; empty if it is not, or if it cannot be asked to send anything. */
-    static Optional<String> cause(NodeView node, ClusterView view) {
-        if (NodeStates.isSettling(view) || node.record().witness()) {
+    private static Optional<String> cause(NodeView node, ClusterView view) {
+        if (node.record().witness()) {
             return Optional.empty();
         }
         NodeState state = NodeStates.of(node, view);
