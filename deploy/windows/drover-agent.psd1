@@ -43,6 +43,7 @@
         '-Xms5m'
         '-Xmx512m'
         '-XX:NewSize=1m'
+        '-XX:NewRatio=8'
         '-XX:MaxNewSize=64m'
         '-XX:MinHeapFreeRatio=10'
         '-XX:MaxHeapFreeRatio=30'
