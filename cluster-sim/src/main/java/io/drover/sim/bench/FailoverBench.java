@@ -251,7 +251,7 @@ final class FailoverBench extends Bench {
                     LIMIT,
                     () -> ledger.executes(vm, LOOK).filter(dies::equals).isPresent());
         }
-        long atNanos = end(lab, dies);
+        long atNanos = crash == Crash.SYSTEM ? lab.crash(dies) : lab.losePower(dies);
         double deadAfter = (System.nanoTime() - atNanos) / 1e6;
         Instant at = Instant.now().minusNanos(System.nanoTime() - atNanos);
         List<Double> back = new ArrayList<>();
@@ -272,16 +272,6 @@ final class FailoverBench extends Bench {
         awaitAll(lab);
         // Nothing says that this is over, and it would be counted to the next crash.
         Waits.pass(REST);
-    }
-
-    /** Ends everything of a host, and says when it began to. */
-    private long end(LabCluster lab, String dies) {
-        if (crash == Crash.SYSTEM) {
-            return lab.crash(dies);
-        }
-        long before = System.nanoTime();
-        lab.powerOff(dies);
-        return before;
     }
 
     /** When the guest's first tick after a moment, started anew, was heard. */

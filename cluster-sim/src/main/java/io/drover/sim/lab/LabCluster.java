@@ -337,6 +337,18 @@ public final class LabCluster implements AutoCloseable {
         return node(node).crash();
     }
 
+    /**
+     * A node's host loses its power: everything dies at once, and its fencing device says that it is off.
+     *
+     * @return the moment before, by {@link System#nanoTime()}
+     */
+    public long losePower(String node) {
+        long before = System.nanoTime();
+        Optional.ofNullable(switches.get(node)).ifPresent(PowerSwitch::fail);
+        crash(node);
+        return before;
+    }
+
     /** Kills a node's agent, and nothing else. */
     public void killAgent(String node) {
         if (node(node).agentRuns()) {

@@ -197,14 +197,22 @@ final class PowerSwitch implements AutoCloseable {
     public void close() {
         controller.destroyForcibly();
         controller.onExit().join();
+        host().ifPresent(ProcessHandle::destroyForcibly);
+    }
+
+    /** The power fails: no order goes to the controller, which notices by itself. */
+    void fail() {
+        host().ifPresent(ProcessHandle::destroy);
+    }
+
+    private Optional<ProcessHandle> host() {
         try {
             long pid =
                     Long.parseLong(Files.readString(folder.resolve("host.pid")).strip());
-            ProcessHandle.of(pid)
-                    .filter(host -> host.info().commandLine().orElse("").contains(folder.toString()))
-                    .ifPresent(ProcessHandle::destroyForcibly);
+            return ProcessHandle.of(pid)
+                    .filter(host -> host.info().commandLine().orElse("").contains(folder.toString()));
         } catch (IOException | NumberFormatException e) {
-            // It never got so far.
+            return Optional.empty(); // It never got so far.
         }
     }
 }
