@@ -36,6 +36,8 @@ import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.VmStatus;
 import io.drover.proto.v1.WatchOperationResponse;
 import io.grpc.Channel;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +56,14 @@ final class AgentAccess implements ClusterAccess {
     /** A coordination service that has not answered for so long is shown as not answering. */
     private static final long READ_SECONDS = 2;
 
+    /** A status waits this long for a busy loop, and is then drawn from the last round. */
+    private static final Duration LOOP_PATIENCE = Duration.ofMillis(10);
+
+    /** Rounds come twice a second. An older view is that of a loop that is stuck, and is not shown. */
+    private static final Duration VIEW_AGE_MAX = Duration.ofSeconds(1);
+
+    private record Published(ClusterView view, Instant at) {}
+
     private final String cluster;
     private final NodeId self;
     private final EventLoop loop;
@@ -63,6 +73,7 @@ final class AgentAccess implements ClusterAccess {
     private final RecordStore store;
     private final Function<String, Channel> channels;
     private volatile boolean coordinates;
+    private volatile Optional<Published> published = Optional.empty();
     private volatile GetStatusResponse lastRead = GetStatusResponse.getDefaultInstance();
 
     AgentAccess(
@@ -83,8 +94,14 @@ final class AgentAccess implements ClusterAccess {
         this.channels = channels;
         seat.onChange(() -> {
             coordinates = seat.isSeated();
-            seat.view().ifPresentOrElse(states::look, states::clear);
+            publishView().ifPresentOrElse(states::look, states::clear);
         });
+    }
+
+    private Optional<ClusterView> publishView() {
+        Optional<ClusterView> view = seat.view();
+        published = view.map(known -> new Published(known, loop.instant()));
+        return view;
     }
 
     @Override
@@ -120,7 +137,12 @@ final class AgentAccess implements ClusterAccess {
 
     @Override
     public CompletionStage<GetStatusResponse> status() {
-        return here(this::picture);
+        CompletableFuture<ClusterView> view = view().toCompletableFuture();
+        return published
+                .filter(last -> last.at.plus(VIEW_AGE_MAX).isAfter(loop.instant()))
+                .map(last -> view.completeOnTimeout(last.view, LOOP_PATIENCE.toNanos(), TimeUnit.NANOSECONDS))
+                .orElse(view)
+                .thenApplyAsync(this::picture);
     }
 
     private GetStatusResponse picture(ClusterView view) {
@@ -133,10 +155,13 @@ final class AgentAccess implements ClusterAccess {
 
     /** Answers beside the loop: that of a large cluster takes long, and the loop has to decide. */
     private <T> CompletionStage<T> here(Function<ClusterView, T> answer) {
-        return loop.<ClusterView>ask(() -> seat.view()
-                        .map(CompletableFuture::completedFuture)
-                        .orElseGet(() -> CompletableFuture.failedFuture(notHere())))
-                .thenApplyAsync(answer);
+        return view().thenApplyAsync(answer);
+    }
+
+    private CompletionStage<ClusterView> view() {
+        return loop.ask(() -> seat.view()
+                .map(CompletableFuture::completedFuture)
+                .orElseGet(() -> CompletableFuture.failedFuture(notHere())));
     }
 
     private static ProblemException notHere() {
@@ -237,13 +262,14 @@ final class AgentAccess implements ClusterAccess {
 
     @Override
     public CompletionStage<Submitted> submit(Request request) {
-        return loop.ask(() -> seat.submit(request)
-                .thenApply(answer ->
-                        new Submitted(answer.operation().flatMap(this::record), answer.plan(), answer.effects())));
+        return loop.ask(() -> seat.submit(request).thenApply(this::submitted));
     }
 
-    private Optional<OperationRecord> record(OperationId id) {
-        return seat.view().map(view -> view.operations().get(id)).map(OperationCodec::toProto);
+    private Submitted submitted(CoordinatorSeat.Answer answer) {
+        // The caller's next status must show what the request has changed.
+        Optional<Operation> operation =
+                publishView().flatMap(view -> answer.operation().map(view.operations()::get));
+        return new Submitted(operation.map(OperationCodec::toProto), answer.plan(), answer.effects());
     }
 
     @Override

@@ -25,6 +25,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,9 @@ final class SharedFolder {
     private final Path root;
     private final Path disks;
     private final ReentrantLock inProcess;
+
+    /** The guests of the last listing by the text of their files, since few change between two. Guarded by the lock. */
+    private Map<String, SimulatedGuest> parsed = Map.of();
 
     SharedFolder(Path directory) {
         this.root = directory.toAbsolutePath().normalize();
@@ -94,14 +98,18 @@ final class SharedFolder {
         }
         List<Path> files;
         try (Stream<Path> all = Files.list(folder)) {
-            files = all.filter(file -> file.toString().endsWith(ENDING))
-                    .sorted()
-                    .toList();
+            files = all.filter(file -> file.toString().endsWith(ENDING)).toList();
         }
         List<SimulatedGuest> guests = new ArrayList<>();
+        Map<String, SimulatedGuest> next = new HashMap<>();
         for (Path file : files) {
-            guests.add(JSON.readValue(Files.readAllBytes(file), SimulatedGuest.class));
+            String text = Files.readString(file);
+            SimulatedGuest known = parsed.get(text);
+            SimulatedGuest guest = known == null ? JSON.readValue(text, SimulatedGuest.class) : known;
+            next.put(text, guest);
+            guests.add(guest);
         }
+        parsed = next;
         guests.sort(Comparator.comparing(guest -> guest.spec().id()));
         return guests;
     }
