@@ -72,7 +72,7 @@ public final class LeaseKeeper {
 
     private volatile LeaseCount count;
     private volatile boolean isSlow;
-    private volatile boolean isVoteNeeded;
+    private volatile boolean completesMajority;
     private volatile Duration clockAhead = Duration.ZERO;
     private volatile LeaseTerms terms;
     private volatile Runnable onChange = () -> {};
@@ -318,9 +318,12 @@ public final class LeaseKeeper {
     }
 
     private void judgeOwnVote() {
-        Duration lately = Duration.ofNanos(3 * holder.terms().renewEvery().toNanos());
-        isVoteNeeded =
-                holder.needs(access.self(), loop.nanos() - lately.toNanos()) && desk.isNeeded(lately, ABSENCE_LEFT);
+        completesMajority = holder.needs(
+                access.self(), loop.nanos() - lately(holder.terms()).toNanos());
+    }
+
+    private static Duration lately(LeaseTerms terms) {
+        return Duration.ofNanos(3 * terms.renewEvery().toNanos());
     }
 
     private void ask(NodeId voter) {
@@ -436,7 +439,8 @@ public final class LeaseKeeper {
 
     /** Whether the voters that live would be no majority without this node, and another node counts on one. */
     public boolean isVoteNeeded() {
-        return isVoteNeeded;
+        // The desk is asked now: another node may have renewed there since this one last did.
+        return completesMajority && desk.isNeeded(lately(terms), ABSENCE_LEFT);
     }
 
     /**
