@@ -23,7 +23,7 @@ grpc: 0.0.0.0:7443
 # The same, as the others reach it. Default: the value of grpc, with the machine's own name in place of a wildcard.
 advertisedGrpc: hv1.example:7443
 
-# Where the page, /metrics, /healthz, /readyz and /status.json are served, without a password. Default: 127.0.0.1:7480
+# Where the page, /metrics, /healthz, /readyz and the JSON pages are served, without a password. Default: 127.0.0.1:7480
 http: 127.0.0.1:7480
 
 # The same, as the others reach it. Default: as for advertisedGrpc.
