@@ -1,6 +1,7 @@
 # Configuration of one Drover agent. Read once, at the start of the agent.
 #
 # A mistake is reported with its line, its column and what would be right; the agent then does not start.
+# Change the names and it works. Lines that begin with ## need something that not every host has: remove the ## to use them.
 # Relative paths start from the folder of this file.
 # Lengths of time: 500ms, 6s, 30m, 1h30m, 7d. Sizes: 512MiB, 64GiB (powers of 1024) or 64GB (powers of 1000).
 
@@ -57,11 +58,11 @@ hypervisor:
   # Where the guests' sockets, logs and definitions of this node are kept. Required.
   directory: /var/lib/drover/qemu
   # tcg (works everywhere) or kvm (fast). Default: tcg
-  accelerator: kvm
+##  accelerator: kvm
   # The address on which migrations arrive. Default: the host of advertisedGrpc
   migrationHost: hv1.example
   # What guests may have together. Default: the memory of the machine
-  memory: 64GiB
+##  memory: 64GiB
   #
   # With type: simulated the keys are directory (required; shared by the simulated hosts), memory (required) and
   # cpus (default 4).
@@ -103,23 +104,24 @@ builtInProbes: true
 # window    1 to 100; default 4; 1 of settings
 # holdOff   for so long every check must be better before the verdict gets better, 0s to 1d; default 30s; 0s of settings
 # worst     of disk and switches, what they say at most: critical (default), which empties the node, or warning
-probes:
+##probes:
   # A program: exit code 0 healthy, 1 warning, 2 critical, 3 fatal. Its first line of output is shown as the evidence.
   # No shell is involved.
-  - name: raid
-    type: command
-    command: [/usr/lib/drover/raid-check, --quick]
-    interval: 10s
-    timeout: 5s
-    failures: 2
-    window: 3
-    holdOff: 30s
+##  - name: raid
+##    type: command
+##    command: [/usr/lib/drover/raid-check, --quick]
+##    interval: 10s
+##    timeout: 5s
+##    failures: 2
+##    window: 3
+##    holdOff: 30s
 
   # Whether a file can be written in a folder, and the free share of its volume. Defaults: 10% and 5%
-  - {name: data, type: disk, path: /data, warningBelow: 10%, criticalBelow: 5%}
+  # Under systemd the folder has to be in the unit's ReadWritePaths=.
+##  - {name: data, type: disk, path: /data, warningBelow: 10%, criticalBelow: 5%}
 
   # Free memory of the host; here in place of the built-in probe. Defaults: 5% and 2%
-  - {name: memory, type: memory, warningBelow: 4%, criticalBelow: 1%}
+##  - {name: memory, type: memory, warningBelow: 4%, criticalBelow: 1%}
 
 # A timer outside of the operating system that resets this host when its guard hangs. How long it may be, and how it is
 # set up, is in docs/safety.md. Default: none
@@ -132,10 +134,10 @@ probes:
 # How the other nodes are switched off when they have failed. A node whose devices say that it is off is proved dead at
 # once; without that, its lease is waited for. The section may be the same on all nodes: a node never switches itself.
 # Default: no devices
-fencing:
+##fencing:
   # How long the devices of one level may take to say that the node is off, before the next level is tried: 1s to 5m.
   # Default: 30s
-  offTimeout: 30s
+##  offTimeout: 30s
 
   # The devices of each node.
   #
@@ -143,42 +145,42 @@ fencing:
   #          off, as the outlets of two power supplies. The next level follows when one of them fails. Default: 1
   # type     redfish or fenceagent; required
   # timeout  how long one request to the device may take, 1s to 5m. Default: 10s with redfish, 30s with fenceagent
-  nodes:
-    node2:
+##  nodes:
+##    node2:
       # A baseboard controller with Redfish.
-      - level: 1
-        type: redfish
-        timeout: 10s
+##      - level: 1
+##        type: redfish
+##        timeout: 10s
         # https, a host and perhaps a port. Required.
-        url: https://node2-bmc.example
+##        url: https://node2-bmc.example
         # The path of the system. Default: the one system that says that it is the enrolled one
-        system: /redfish/v1/Systems/1
+##        system: /redfish/v1/Systems/1
         # What the system must say of itself before its state is believed or changed: its UUID, its SerialNumber, or
         # both. Required: at least one of them.
-        uuid: 4c4c4544-0042-3510-8056-b7c04f4d4a32
-        serial: 7B5VMJ2
+##        uuid: 4c4c4544-0042-3510-8056-b7c04f4d4a32
+##        serial: 7B5VMJ2
         # A user that may log in and switch the power, and needs to do nothing else. Required.
-        user: drover
+##        user: drover
         # A file whose only line is the password; only its owner may have permissions (0600). Read for each request, so
         # that a new password needs no restart. Required.
-        passwordFile: node2-bmc.password
+##        passwordFile: node2-bmc.password
         # How the controller proves who it is. Required: one of
         #   caFile       certificates in PEM; the controller's own must lead to one of them and be for the host of url
         #   fingerprint  SHA-256 of the controller's certificate, with or without colons, whatever its names and dates
-        caFile: bmc-ca.pem
+##        caFile: bmc-ca.pem
         # fingerprint: 3A:5B:...
 
       # Any program that follows the contract of fence-agents (https://github.com/ClusterLabs/fence-agents). No shell is
       # involved. Some agents, fence_ipmilan among them, hand the password on in the arguments of another program, where
       # all users of this machine can read it for a moment.
-      - level: 2
-        type: fenceagent
-        timeout: 30s
+##      - level: 2
+##        type: fenceagent
+##        timeout: 30s
         # Its absolute path. Required.
-        program: /usr/sbin/fence_apc_snmp
+##        program: /usr/sbin/fence_apc_snmp
         # What it is told, by the names that its manual page has for its standard input; not action and password.
         # Drover asks until the device says off, so that an agent's own pause after the order only costs time:
         # power_wait: 0 takes away the two seconds of fence_ipmilan. Default: nothing
-        options: {ip: pdu1.example, port: 7, snmp_version: 3, username: drover}
+##        options: {ip: pdu1.example, port: 7, snmp_version: 3, username: drover}
         # As with redfish. Default: the program is given no password
-        passwordFile: pdu.password
+##        passwordFile: pdu.password

@@ -24,7 +24,7 @@ final class CommandsDocument {
 
             The first of these that exists names the agents: `--agents`; the environment variable `DROVER_AGENTS`; the
             file named by `DROVER_CLIENT_CONFIG`; `.drover/client.yaml` in the home folder, written by you
-            (`agents: [hv1:7101, hv2:7101]`); `.drover/local.yaml` there, written by `drover local up`; else an agent on
+            (`agents: [hv1:7443, hv2:7443]`); `.drover/local.yaml` there, written by `drover local up`; else an agent on
             this host. They are tried in turn, two seconds each; any agent answers any question.
 
             ## Exit codes

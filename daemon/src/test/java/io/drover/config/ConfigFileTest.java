@@ -181,10 +181,20 @@ class ConfigFileTest {
     }
 
     @Test
-    void exampleFileIsCorrectAndShowsEveryKey() {
+    void exampleFileNeedsNothingThatAPlainHostLacks() {
+        AgentConfig config = ConfigFile.read(Path.of("..", "deploy", "agent.example.yaml"));
+        assertThat(((HypervisorConfig.Qemu) config.hypervisor()).accelerator()).isEqualTo("tcg");
+        assertThat(config.probes()).extracting(ProbeConfig::name).containsExactly("hypervisor", "memory", "disk");
+        assertThat(config.fencing().nodes()).isEmpty();
+    }
+
+    @Test
+    void exampleFileIsCorrectAndShowsEveryKey() throws IOException {
         AgentConfig witness = ConfigFile.read(Path.of("..", "deploy", "witness.example.yaml"));
         assertThat(witness.isWitness()).isTrue();
-        AgentConfig config = ConfigFile.read(Path.of("..", "deploy", "agent.example.yaml"));
+        String everything =
+                Files.readString(Path.of("..", "deploy", "agent.example.yaml")).replace("\n##", "\n");
+        AgentConfig config = ConfigFile.read(Files.writeString(folder.resolve("everything.yaml"), everything));
 
         assertThat(config.advertisedGrpc()).isEqualTo(new HostPort("hv1.example", 7443));
         assertThat(config.zookeeper().connect()).isEqualTo("hv1.example:2181,hv2.example:2181,hv3.example:2181");

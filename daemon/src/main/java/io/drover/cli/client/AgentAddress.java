@@ -15,6 +15,9 @@ public record AgentAddress(String host, int port) {
     /** The port where none is named. */
     public static final int DEFAULT_PORT = 7101;
 
+    /** Where an agent listens unless its configuration says otherwise. */
+    static final int INSTALLED_PORT = 7443;
+
     private static final Pattern WRITTEN =
             Pattern.compile("(?:\\[([0-9A-Fa-f:.%]+)]|([^\\s:\\[\\]]+))(?::(\\d{1,5}))?");
     private static final int GREATEST_PORT = 65_535;

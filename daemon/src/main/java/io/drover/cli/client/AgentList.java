@@ -19,7 +19,7 @@ import java.util.Set;
  *   <li>the file named by the environment variable {@value #FILE_VARIABLE};
  *   <li>{@code .drover/client.yaml} in the home folder, written by hand;
  *   <li>{@code .drover/local.yaml} in the home folder, written by {@code drover local up};
- *   <li>an agent on this host, at the default port.
+ *   <li>an agent on this host, at the port of a local cluster or at that of an installed agent.
  * </ol>
  *
  * @param agents in the order in which they are tried; never empty
@@ -70,7 +70,9 @@ public record AgentList(List<AgentAddress> agents, String origin) {
             }
         }
         return new AgentList(
-                List.of(new AgentAddress("127.0.0.1", AgentAddress.DEFAULT_PORT)),
+                List.of(
+                        new AgentAddress("127.0.0.1", AgentAddress.DEFAULT_PORT),
+                        new AgentAddress("127.0.0.1", AgentAddress.INSTALLED_PORT)),
                 "the default, an agent on this host");
     }
 

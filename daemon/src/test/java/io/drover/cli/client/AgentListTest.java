@@ -25,7 +25,7 @@ class AgentListTest {
 
     @Test
     void theFirstPlaceThatNamesAgentsIsTaken() throws IOException {
-        assertThat(found()).isEqualTo("127.0.0.1:7101");
+        assertThat(found()).isEqualTo("127.0.0.1:7101,127.0.0.1:7443");
         write(".drover/local.yaml", "agents: [local:1]\ndirectory: /x\n");
         assertThat(found()).isEqualTo("local:1");
         write(".drover/client.yaml", "agents:\n  - own:2\n  - second\n");
