@@ -70,9 +70,14 @@ final class VotersAreTold extends Invariant {
     private boolean isNotNeeded(VoterSet set) {
         return stillGone()
                 .allMatch(gone -> set.members().stream()
-                                .filter(member -> !isRevoked(member, gone))
+                                .filter(member -> !isRevoked(member, gone) && !hasLostItsDisk(member, set))
                                 .count()
                         < set.majority());
+    }
+
+    /** Such a voter grants nothing until it is added again, and is then told who is gone. */
+    private boolean hasLostItsDisk(NodeId voter, VoterSet set) {
+        return set.previous().contains(voter) && onDisk(voter) == 0;
     }
 
     private Stream<Map.Entry<NodeId, Long>> stillGone() {

@@ -44,4 +44,13 @@ class FuzzTest {
         assertThat(fuzz.run(11, 0).fingerprint()).isEqualTo(fuzz.run(11, 0).fingerprint());
         assertThat(fuzz.run(11, 0).fingerprint()).isNotEqualTo(fuzz.run(12, 0).fingerprint());
     }
+
+    /** A voter loses its disk just before another one is added that cannot be reached. */
+    @Test
+    void aVoterWithAnEmptyDiskIsNotCountedAsOneThatMayGrant() {
+        assertThat(new Fuzz(OptionalInt.empty(), Profile.SWARM, Defects.NONE)
+                        .run(6_300_001_018L, 0)
+                        .failure())
+                .isEmpty();
+    }
 }
