@@ -267,8 +267,8 @@ final class AgentAccess implements ClusterAccess {
 
     private Submitted submitted(CoordinatorSeat.Answer answer) {
         // The caller's next status must show what the request has changed.
-        Optional<Operation> operation =
-                publishView().flatMap(view -> answer.operation().map(view.operations()::get));
+        Optional<Operation> operation = publishView()
+                .flatMap(view -> answer.operation().map(id -> view.operations().get(id)));
         return new Submitted(operation.map(OperationCodec::toProto), answer.plan(), answer.effects());
     }
 

@@ -48,9 +48,6 @@ class FuzzTest {
     /** A voter loses its disk just before another one is added that cannot be reached. */
     @Test
     void aVoterWithAnEmptyDiskIsNotCountedAsOneThatMayGrant() {
-        assertThat(new Fuzz(OptionalInt.empty(), Profile.SWARM, Defects.NONE)
-                        .run(6_300_001_018L, 0)
-                        .failure())
-                .isEmpty();
+        play(6_300_001_018L, 1);
     }
 }
