@@ -1,5 +1,6 @@
 package io.drover.runtime;
 
+import org.apache.zookeeper.ZooKeeper;
 import io.drover.api.ClusterAccess;
 import io.drover.api.ConfigPicture;
 import io.drover.api.Picture;
@@ -56,13 +57,16 @@ final class AgentAccess implements ClusterAccess {
     /** A coordination service that has not answered for so long is shown as not answering. */
     private static final long READ_SECONDS = 2;
 
-    /** A status waits this long for a busy loop, and is then drawn from the last round. */
-    private static final Duration LOOP_PATIENCE = Duration.ofMillis(10);
+    /** A status waits this long for a busy loop or for ZooKeeper, and is then drawn from the last round. */
+    private static final Duration PATIENCE = Duration.ofMillis(10);
 
     /** Rounds come twice a second. An older view is that of a loop that is stuck, and is not shown. */
     private static final Duration VIEW_AGE_MAX = Duration.ofSeconds(1);
 
-    private record Published(ClusterView view, Instant at) {}
+    /** ZooKeeper elects a leader within about this time, and answers no read meanwhile. */
+private static final Duration ELECTION = Duration.ofSeconds(2);
+
+private record Published(ClusterView view, Instant at) {}
 
     private final String cluster;
     private final NodeId self;
@@ -100,7 +104,7 @@ final class AgentAccess implements ClusterAccess {
 
     private Optional<ClusterView> publishView() {
         Optional<ClusterView> view = seat.view();
-        published = view.map(known -> new Published(known, loop.instant()));
+        view.ifPresent(known -> published = Optional.of(new Published(known, loop.instant())));
         return view;
     }
 
@@ -137,13 +141,15 @@ final class AgentAccess implements ClusterAccess {
 
     @Override
     public CompletionStage<GetStatusResponse> status() {
-        CompletableFuture<ClusterView> view = view().toCompletableFuture();
-        return published
-                .filter(last -> last.at.plus(VIEW_AGE_MAX).isAfter(loop.instant()))
-                .map(last -> view.completeOnTimeout(last.view, LOOP_PATIENCE.toNanos(), TimeUnit.NANOSECONDS))
-                .orElse(view)
-                .thenApplyAsync(this::picture);
-    }
+        return orLastRound(view(), VIEW_AGE_MAX).thenApplyAsync(this::picture);
+}
+
+/** Falls back on the view of this node's last round if the fresh view is late and that round is recent. */
+private CompletableFuture<ClusterView> orLastRound(CompletionStage<ClusterView> fresh, Duration maxAge) {
+CompletableFuture<ClusterView> view = fresh.toCompletableFuture();
+return published.filter(last -> last.at.plus(maxAge).isAfter(loop.instant()))
+.map(last -> view.completeOnTimeout(last.view, PATIENCE.toNanos(), TimeUnit.NANOSECONDS)).orElse(view);
+}
 
     private GetStatusResponse picture(ClusterView view) {
         return Picture.of(view, states::since)
@@ -180,12 +186,12 @@ final class AgentAccess implements ClusterAccess {
         CompletionStage<SortedMap<OperationId, Operation>> operations =
                 store.list(RecordKind.OPERATIONS).thenCombine(store.list(RecordKind.STEPS), AgentAccess::withSteps);
         CompletionStage<List<Versioned<LiveNode>>> live = store.list(RecordKind.LIVE);
-        return nodes.thenCombine(live, AgentAccess::nodeViews)
+        CompletionStage<ClusterView> read = nodes.thenCombine(live, AgentAccess::nodeViews)
                 .thenCombine(vms, (known, stored) -> unjudged(known, byKey(stored, VmRecord::id)))
-                .thenCombine(operations, ClusterView::withOperations)
-                .toCompletableFuture()
+                .thenCombine(operations, ClusterView::withOperations);
+return orLastRound(read, ELECTION)
                 .orTimeout(READ_SECONDS, TimeUnit.SECONDS)
-                .handle((view, failure) -> failure == null ? stale(view) : unread(failure));
+                .handleAsync((view, failure) -> failure == null ? stale(view) : unread(failure));
     }
 
     private static SortedMap<OperationId, Operation> withSteps(
