@@ -1,6 +1,5 @@
 package io.drover.runtime;
 
-import org.apache.zookeeper.ZooKeeper;
 import io.drover.api.ClusterAccess;
 import io.drover.api.ConfigPicture;
 import io.drover.api.Picture;
@@ -64,9 +63,9 @@ final class AgentAccess implements ClusterAccess {
     private static final Duration VIEW_AGE_MAX = Duration.ofSeconds(1);
 
     /** ZooKeeper elects a leader within about this time, and answers no read meanwhile. */
-private static final Duration ELECTION = Duration.ofSeconds(2);
+    private static final Duration ELECTION = Duration.ofSeconds(2);
 
-private record Published(ClusterView view, Instant at) {}
+    private record Published(ClusterView view, Instant at) {}
 
     private final String cluster;
     private final NodeId self;
@@ -142,14 +141,16 @@ private record Published(ClusterView view, Instant at) {}
     @Override
     public CompletionStage<GetStatusResponse> status() {
         return orLastRound(view(), VIEW_AGE_MAX).thenApplyAsync(this::picture);
-}
+    }
 
-/** Falls back on the view of this node's last round if the fresh view is late and that round is recent. */
-private CompletableFuture<ClusterView> orLastRound(CompletionStage<ClusterView> fresh, Duration maxAge) {
-CompletableFuture<ClusterView> view = fresh.toCompletableFuture();
-return published.filter(last -> last.at.plus(maxAge).isAfter(loop.instant()))
-.map(last -> view.completeOnTimeout(last.view, PATIENCE.toNanos(), TimeUnit.NANOSECONDS)).orElse(view);
-}
+    /** Falls back on the view of this node's last round if the fresh view is late and that round is recent. */
+    private CompletableFuture<ClusterView> orLastRound(CompletionStage<ClusterView> fresh, Duration maxAge) {
+        CompletableFuture<ClusterView> view = fresh.toCompletableFuture();
+        return published
+                .filter(last -> last.at.plus(maxAge).isAfter(loop.instant()))
+                .map(last -> view.completeOnTimeout(last.view, PATIENCE.toNanos(), TimeUnit.NANOSECONDS))
+                .orElse(view);
+    }
 
     private GetStatusResponse picture(ClusterView view) {
         return Picture.of(view, states::since)
@@ -189,7 +190,7 @@ return published.filter(last -> last.at.plus(maxAge).isAfter(loop.instant()))
         CompletionStage<ClusterView> read = nodes.thenCombine(live, AgentAccess::nodeViews)
                 .thenCombine(vms, (known, stored) -> unjudged(known, byKey(stored, VmRecord::id)))
                 .thenCombine(operations, ClusterView::withOperations);
-return orLastRound(read, ELECTION)
+        return orLastRound(read, ELECTION)
                 .orTimeout(READ_SECONDS, TimeUnit.SECONDS)
                 .handleAsync((view, failure) -> failure == null ? stale(view) : unread(failure));
     }

@@ -1,8 +1,13 @@
 package io.drover.engine.coordinator;
 
+import io.drover.engine.placement.Host;
 import io.drover.engine.placement.PlanChecker;
+import io.drover.model.AffinityRule;
+import io.drover.model.NodeId;
+import io.drover.model.VmRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Lets a plan out only after the independent checker has seen it. */
 final class CheckedPlan {
@@ -33,5 +38,15 @@ final class CheckedPlan {
         }
         vetoes.forEach(veto -> all.add(new Plan.Blocked(veto.move().vm().id(), veto.why(), DISAGREEMENT)));
         return new Plan(sound, all);
+    }
+
+    /** What the independent checker has against a single move. Of a group it sees only the first of several. */
+    static Optional<String> veto(Draft draft, List<Host> hosts, VmRecord vm, NodeId source, NodeId target) {
+        List<AffinityRule> rules = draft.view().settings().rules().stream()
+                .filter(rule -> rule.kind() == AffinityRule.Kind.SEPARATE)
+                .toList();
+        return PlanChecker.check(hosts, List.of(new PlanChecker.Move(vm.spec(), source, target)), rules).stream()
+                .map(PlanChecker.Veto::why)
+                .findFirst();
     }
 }

@@ -1,20 +1,11 @@
 package io.drover.engine.coordinator;
 
-import io.drover.engine.placement.Placement;
-import io.drover.model.FailbackMode;
-import io.drover.model.Limits;
-import io.drover.model.MoveKind;
-import io.drover.model.NodeId;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
-import io.drover.model.OperationStep;
-import io.drover.model.Phase;
-import io.drover.model.VmRecord;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -117,40 +108,5 @@ public final class Coordinator {
                 .value()
                 .equals(view.epoch() + "-"
                         + lastNumber(view.epoch(), view.operations().keySet()));
-    }
-
-    /** Steps for the VMs that return to a node, in order. */
-    static List<OperationStep> returning(Draft draft, NodeId node, FailbackMode mode) {
-        List<VmRecord> back = draft.vms().values().stream()
-                .filter(vm -> returns(vm, node, mode))
-                .filter(vm -> draft.inHand(vm.id())
-                        .filter(operation -> !operation.node().equals(Optional.of(node)))
-                        .isEmpty())
-                .toList();
-        return Moves.inOrder(draft, back).stream()
-                .limit(Limits.VMS_PER_NODE)
-                .map(vm -> OperationStep.waiting(vm.id(), MoveKind.LIVE, destination(vm.phase()), Operations.ITS_TURN))
-                .toList();
-    }
-
-    /** Where a VM is, or will be once its move has ended well. */
-    private static Optional<NodeId> destination(Phase phase) {
-        return phase instanceof Phase.Migrating migrating ? Optional.of(migrating.target()) : phase.node();
-    }
-
-    private static boolean returns(VmRecord vm, NodeId node, FailbackMode mode) {
-        boolean runs = vm.phase() instanceof Phase.Placed || vm.phase() instanceof Phase.Migrating;
-        Optional<NodeId> there = destination(vm.phase());
-        if (!runs || there.equals(Optional.of(node)) || !vm.spec().liveMigratable()) {
-            return false;
-        }
-        return switch (mode) {
-            case NONE -> false;
-            case IMMEDIATE -> vm.drainedFrom().equals(Optional.of(node));
-            case POLICY ->
-                vm.spec().failback() != FailbackMode.NONE
-                        && Placement.preferenceRank(vm.spec(), node)
-                                < Placement.preferenceRank(vm.spec(), there.orElseThrow());
-        };
     }
 }

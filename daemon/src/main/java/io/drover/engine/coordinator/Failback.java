@@ -93,7 +93,7 @@ final class Failback {
         for (NodeId target : targets) {
             Choice choice = Places.toMove(draft, hosts, first, owner, List.of(), Optional.of(target));
             if (choice instanceof Choice.Chosen) {
-                List<PlanChecker.Move> moves = Moves.inOrder(members).stream()
+                List<PlanChecker.Move> moves = MovePlanner.inOrder(members).stream()
                         .map(member -> new PlanChecker.Move(member.spec(), owner, target))
                         .toList();
                 AutoMoves.begin(draft, moves, Topic.MIGRATION, "it prefers that node to " + owner);

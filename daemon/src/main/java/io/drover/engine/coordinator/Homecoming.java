@@ -53,7 +53,7 @@ final class Homecoming {
             return;
         }
         NodeRecord plain = node.withMode(NodeMode.ACTIVE, DrainStatus.NOT_INITIATED, Optional.empty(), "", "");
-        List<OperationStep> steps = Coordinator.returning(draft, node.id(), FailbackMode.IMMEDIATE).stream()
+        List<OperationStep> steps = MovePlanner.returning(draft, node.id(), FailbackMode.IMMEDIATE).stream()
                 .filter(step -> draft.vm(step.vm())
                         .filter(vm -> Failback.effective(draft.view(), vm) != FailbackMode.NONE)
                         .isPresent())

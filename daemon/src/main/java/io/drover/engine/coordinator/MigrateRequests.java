@@ -1,7 +1,6 @@
 package io.drover.engine.coordinator;
 
 import io.drover.engine.placement.Choice;
-import io.drover.engine.placement.Host;
 import io.drover.model.DesiredState;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
@@ -42,25 +41,6 @@ final class MigrateRequests {
         if (tied.isPresent()) {
             return tied.get();
         }
-        Plan plan = plan(draft, request, movers, target);
-        if (request.context().dryRun()) {
-            return new Verdict.Planned(plan);
-        }
-        if (!plan.blocked().isEmpty()) {
-            Plan.Blocked first = plan.blocked().get(0);
-            String whose = first.vm().equals(vm.id()) ? "" : "for " + first.vm() + ", which moves with it: ";
-            return Intake.refused(what(vm), whose + first.reason(), "choose another target", first.remedy());
-        }
-        return begin(draft, request, vm, movers, target, plan);
-    }
-
-    private static Verdict begin(
-            Draft draft,
-            Request.MigrateVm request,
-            VmRecord vm,
-            List<VmRecord> movers,
-            Optional<NodeId> target,
-            Plan plan) {
         List<OperationStep> steps = movers.stream()
                 .map(member -> OperationStep.waiting(
                                 member.id(),
@@ -71,13 +51,26 @@ final class MigrateRequests {
                 .toList();
         Operation operation = VmRequests.operation(draft.view(), OperationKind.MIGRATE, vm, request.context(), target)
                 .withSteps(steps);
+        Plan plan = MovePlanner.preview(draft, operation);
+        if (request.context().dryRun()) {
+            return new Verdict.Planned(plan);
+        }
+        if (!plan.blocked().isEmpty()) {
+            Plan.Blocked first = plan.blocked().get(0);
+            String whose = first.vm().equals(vm.id()) ? "" : "for " + first.vm() + ", which moves with it: ";
+            return Intake.refused(what(vm), whose + first.reason(), "choose another target", first.remedy());
+        }
+        return begin(draft, operation, plan);
+    }
+
+    private static Verdict begin(Draft draft, Operation operation, Plan plan) {
         draft.put(operation);
-        if (movers.size() > 1) {
+        if (operation.steps().size() > 1) {
             // One transaction touches one VM: the moves begin in the next round.
             return Intake.accepted(draft, operation, plan);
         }
         // The first step begins in the same round: its records are stored together with the operation.
-        Operation begun = Moves.start(draft, operation, target);
+        Operation begun = Moves.start(draft, operation);
         draft.put(begun);
         return Intake.accepted(draft, begun, plan);
     }
@@ -121,23 +114,7 @@ final class MigrateRequests {
                                             && target.equals(Optional.of(placed.owner())))))
                     .ifPresent(movers::add);
         }
-        return Moves.inOrder(movers);
-    }
-
-    private static Plan plan(Draft draft, Request.MigrateVm request, List<VmRecord> movers, Optional<NodeId> target) {
-        List<Host> hosts = new ArrayList<>(draft.hosts());
-        List<Plan.Move> moves = new ArrayList<>();
-        List<Plan.Blocked> blocked = new ArrayList<>();
-        for (VmRecord member : movers) {
-            NodeId source = member.phase().node().orElseThrow();
-            if (member.id().equals(request.vm()) && isStorageOnly(request, source)) {
-                long none = 0;
-                String why = "it stays; " + request.storage().text();
-                return new Plan(List.of(new Plan.Move(member.id(), MoveKind.LIVE, source, source, none, why)), blocked);
-            }
-            NodeRequests.plan(draft, hosts, member, source, target, kind(request, member), moves, blocked);
-        }
-        return CheckedPlan.of(draft, moves, blocked);
+        return MovePlanner.inOrder(movers);
     }
 
     private static Optional<Verdict> refusal(ClusterView view, Request.MigrateVm request, VmRecord vm) {

@@ -1,9 +1,5 @@
 package io.drover.engine.coordinator;
 
-import io.drover.engine.placement.Choice;
-import io.drover.engine.placement.Host;
-import io.drover.engine.placement.PlanChecker;
-import io.drover.model.AffinityRule;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
 import io.drover.model.GuestState;
@@ -20,18 +16,10 @@ import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.StepState;
 import io.drover.model.Topic;
-import io.drover.model.VmId;
 import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Carries out the moves of an operation: starts waiting steps as slots and memory allow, and reads from the VMs' records
@@ -39,7 +27,6 @@ import java.util.Set;
  * coordinator goes on where this one stopped.
  */
 final class Moves {
-    private static final String SLOT_REMEDY = "wait for the end of other moves, or cancel one";
 
     /** A node reports more often. */
     static final Duration NEXT_REPORT = Duration.ofSeconds(1);
@@ -153,13 +140,13 @@ final class Moves {
     }
 
     /** Starts what can be started of an operation's waiting steps, and says of the others what they wait for. */
-    static Operation start(Draft draft, Operation operation, Optional<NodeId> wanted) {
+    static Operation start(Draft draft, Operation operation) {
         return operation.mapSteps(step -> {
             if (step.state() != StepState.WAITING || !isDue(draft, step)) {
                 return step;
             }
             Optional<NodeId> planned = draft.unplan(step.vm());
-            OperationStep next = startStep(draft, operation, step, wanted);
+            OperationStep next = startStep(draft, operation, step);
             if (next.state() == StepState.WAITING) {
                 planned.ifPresent(target -> draft.plan(step.vm(), target));
             }
@@ -167,8 +154,8 @@ final class Moves {
         });
     }
 
-    private static OperationStep startStep(
-            Draft draft, Operation operation, OperationStep step, Optional<NodeId> wanted) {
+    private static OperationStep startStep(Draft draft, Operation operation, OperationStep step) {
+        Optional<NodeId> wanted = MovePlanner.wanted(operation);
         Instant now = draft.view().now();
         Optional<VmRecord> found = draft.vm(step.vm());
         if (found.isEmpty()) {
@@ -205,14 +192,9 @@ final class Moves {
             return Restarts.shutDown(
                     draft, operation, step, vm, placed.owner(), StepState.DONE, "it stays with its host");
         }
-        Optional<String> tied = Operations.leaves(operation)
-                ? Places.tied(draft, vm, placed.owner(), operation.force())
-                : Optional.empty();
-        if (tied.isPresent()) {
-            return step.waitingFor("waiting for its group: " + tied.get(), "drain with --force, or stop that VM");
-        }
+
         return step.kind() == MoveKind.LIVE
-                ? startLive(draft, operation, step, vm, placed, wanted)
+                ? startLive(draft, operation, step, vm, placed)
                 : Restarts.start(draft, operation, step, vm, placed);
     }
 
@@ -228,12 +210,7 @@ final class Moves {
     }
 
     private static OperationStep startLive(
-            Draft draft,
-            Operation operation,
-            OperationStep step,
-            VmRecord vm,
-            Phase.Placed placed,
-            Optional<NodeId> wanted) {
+            Draft draft, Operation operation, OperationStep step, VmRecord vm, Phase.Placed placed) {
         NodeId owner = placed.owner();
         boolean runs = Reports.isRunningOn(draft.view(), vm.id(), owner);
         if (!runs && isAdopted(draft, placed) && Leaving.isOfShutdown(operation) && !isArriving(draft, step, owner)) {
@@ -245,29 +222,15 @@ final class Moves {
         if (operation.actor().equals(Operation.SELF) && Losses.isRecent(draft.view(), vm)) {
             return Losses.refuse(draft, operation, step, vm, placed);
         }
-        Optional<String> full = fullSlots(draft, owner);
-        if (full.isPresent()) {
-            return step.waitingFor(full.get(), SLOT_REMEDY);
+        MovePlanner.Decision decision = MovePlanner.next(draft, operation, step, vm, owner);
+        if (!(decision instanceof MovePlanner.Target chosen)) {
+            return Restarts.waitOrShutDown(draft, operation, step, vm, owner, (MovePlanner.Blocked) decision);
         }
-        List<Host> hosts = draft.hosts();
-        Set<NodeId> refusedBy = Places.refusedBy(draft, operation, step);
-        Choice choice = Places.toMove(draft, hosts, vm, owner, refusedBy, wanted);
-        if (choice instanceof Choice.Nowhere nowhere) {
-            return Restarts.nowhere(draft, operation, step, vm, owner, nowhere);
-        }
-        Choice now = chooseWithSlot(draft, hosts, vm, owner, refusedBy, wanted);
-        if (!(now instanceof Choice.Chosen chosen)) {
-            return step.waitingFor(slotText(((Choice.Chosen) choice).target(), draft), SLOT_REMEDY);
-        }
-        Optional<String> veto = veto(draft, hosts, vm, owner, chosen.target());
-        if (veto.isPresent()) {
-            return step.waitingFor("waiting: the plan is not sound: " + veto.get(), CheckedPlan.DISAGREEMENT);
-        }
-        OperationStep begun = step.begun(chosen.target(), draft.view().now());
+        OperationStep begun = step.begun(chosen.node(), draft.view().now());
         Phase.Migrating phase = new Phase.Migrating(
-                owner, placed.incarnation(), chosen.target(), operation.id(), begun.attempts(), step.storage());
+                owner, placed.incarnation(), chosen.node(), operation.id(), begun.attempts(), step.storage());
         String files = step.storage().isEmpty() ? "" : ", and " + step.storage().text();
-        String text = "moves live from " + owner + " to " + chosen.target() + files + " (" + chosen.why()
+        String text = "moves live from " + owner + " to " + chosen.node() + files + " (" + chosen.why()
                 + (begun.attempts() > 1 ? ", try " + begun.attempts() : "") + ")";
         draft.put(
                 vm.migrating(phase).withDrainedFrom(home(draft, operation, vm, owner)),
@@ -312,7 +275,7 @@ final class Moves {
     }
 
     /** Whether a waiting step will go on by itself, once moves have ended that are under way and in contact. */
-    static boolean isQueued(Draft draft, Operation operation, OperationStep step, Optional<NodeId> wanted) {
+    static boolean isQueued(Draft draft, Operation operation, OperationStep step) {
         Optional<VmRecord> vm = draft.vm(step.vm());
         if (vm.isEmpty() || draft.vms().unsettled().stream().noneMatch(other -> moves(draft, other))) {
             return false;
@@ -324,13 +287,10 @@ final class Moves {
         if (!Reports.isHeard(draft.view(), owner) || !Reports.isRunningOn(draft.view(), step.vm(), owner)) {
             return false;
         }
-        if (fullSlots(draft, owner).isPresent()) {
-            return true;
-        }
-        List<Host> hosts = draft.hosts();
-        Set<NodeId> refusedBy = Places.refusedBy(draft, operation, step);
-        return Places.toMove(draft, hosts, vm.get(), owner, refusedBy, wanted) instanceof Choice.Chosen
-                && chooseWithSlot(draft, hosts, vm.get(), owner, refusedBy, wanted) instanceof Choice.Nowhere;
+        // A restart needs no slot, but it may need the memory that the moves in those slots set free.
+        return MovePlanner.next(draft, operation, step.by(MoveKind.LIVE), vm.get(), owner)
+                        instanceof MovePlanner.Blocked blocked
+                && blocked.obstacle() == MovePlanner.Obstacle.SLOT;
     }
 
     private static boolean moves(Draft draft, VmRecord vm) {
@@ -338,64 +298,7 @@ final class Moves {
                 && migrating.nodes().stream().allMatch(node -> Reports.isHeard(draft.view(), node));
     }
 
-    /** Which slots that the move needs, wherever it goes, are all in use. */
-    private static Optional<String> fullSlots(Draft draft, NodeId source) {
-        int most = draft.view().settings().migrationsPerCluster();
-        if (draft.migrations() >= most) {
-            return Optional.of("waiting for a slot: " + most + " of " + most + " in the cluster are in use");
-        }
-        return draft.hasSlot(source) ? Optional.empty() : Optional.of(slotText(source, draft));
-    }
-
-    /** A target with a free slot. One that refused is not asked again while another is only busy. */
-    private static Choice chooseWithSlot(
-            Draft draft, List<Host> hosts, VmRecord vm, NodeId source, Set<NodeId> refusedBy, Optional<NodeId> wanted) {
-        boolean othersOpen = Places.toMove(draft, hosts, vm, source, refusedBy, wanted) instanceof Choice.Chosen best
-                && !refusedBy.contains(best.target());
-        List<Host> withSlots = hosts.stream()
-                .map(host -> draft.hasSlot(host.id()) ? host : host.closedFor("has no free slot"))
-                .map(host -> othersOpen && refusedBy.contains(host.id()) ? host.closedFor("refused it") : host)
-                .toList();
-        return Places.toMove(draft, withSlots, vm, source, refusedBy, wanted);
-    }
-
-    /** What the independent checker has against a single move. Of a group it sees only the first of several. */
-    private static Optional<String> veto(Draft draft, List<Host> hosts, VmRecord vm, NodeId source, NodeId target) {
-        List<AffinityRule> rules = draft.view().settings().rules().stream()
-                .filter(rule -> rule.kind() == AffinityRule.Kind.SEPARATE)
-                .toList();
-        return PlanChecker.check(hosts, List.of(new PlanChecker.Move(vm.spec(), source, target)), rules).stream()
-                .map(PlanChecker.Veto::why)
-                .findFirst();
-    }
-
-    private static String slotText(NodeId node, Draft draft) {
-        int most = draft.view().settings().migrationsPerNode();
-        return "waiting for a slot: " + most + " of " + most + " on " + node + " are in use";
-    }
-
     private static String remedy(VmRecord vm) {
         return "drover vm show " + vm.id();
-    }
-
-    /** VMs in the order in which they are moved, those that belong together one after the other. */
-    static List<VmRecord> inOrder(Draft draft, List<VmRecord> vms) {
-        List<VmRecord> sorted = inOrder(vms);
-        if (draft.affinity().isFree()) {
-            return sorted;
-        }
-        Map<VmId, List<VmRecord>> groups = new LinkedHashMap<>();
-        for (VmRecord vm : sorted) {
-            VmId first = draft.affinity().group(vm.id()).first();
-            groups.computeIfAbsent(first, unused -> new ArrayList<>()).add(vm);
-        }
-        return groups.values().stream().flatMap(List::stream).toList();
-    }
-
-    /** VMs in the order in which they are moved: by priority, the longest move first, then by name. */
-    static List<VmRecord> inOrder(List<VmRecord> vms) {
-        List<VmRecord> sorted = new ArrayList<>(vms);
-        sorted.sort(Comparator.comparing(VmRecord::spec, VmSpec.MOST_IMPORTANT_FIRST));
-        return sorted;
     }
 }

@@ -1,10 +1,7 @@
 package io.drover.engine.coordinator;
 
-import io.drover.engine.placement.Choice;
-import io.drover.engine.placement.Host;
 import io.drover.model.DrainStatus;
 import io.drover.model.FailbackMode;
-import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
@@ -17,9 +14,7 @@ import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
-import io.drover.model.VmRecord;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -56,7 +51,7 @@ final class NodeRequests {
                         request.context().reason(),
                         request.context().actor());
         draft.put(paused);
-        Plan plan = leaving(draft, request.node(), request.target(), request.force());
+        Plan plan = MovePlanner.preview(draft, operation);
         if (request.context().dryRun()) {
             return new Verdict.Planned(plan);
         }
@@ -156,7 +151,7 @@ final class NodeRequests {
                 Optional.empty(),
                 request.context().reason(),
                 request.context().actor()));
-        List<OperationStep> steps = Coordinator.returning(draft, node.id(), request.failback());
+        List<OperationStep> steps = MovePlanner.returning(draft, node.id(), request.failback());
         Operation operation = operation(
                         view,
                         OperationKind.RESUME,
@@ -167,7 +162,7 @@ final class NodeRequests {
                         Optional.empty(),
                         request.failback())
                 .withSteps(steps);
-        Plan plan = returning(draft, node.id(), steps);
+        Plan plan = MovePlanner.preview(draft, operation);
         if (request.context().dryRun()) {
             return new Verdict.Planned(plan);
         }
@@ -201,10 +196,7 @@ final class NodeRequests {
             return Intake.refused(what, "it is being emptied already", "drover op list");
         }
         Draft draft = new Draft(view);
-        Plan plan = leaving(draft, request.node(), Optional.empty(), false);
-        if (request.context().dryRun()) {
-            return new Verdict.Planned(plan);
-        }
+
         Operation operation = Evacuations.operation(
                 view,
                 Coordinator.nextOperation(view),
@@ -212,62 +204,12 @@ final class NodeRequests {
                 request.context().actor(),
                 request.context().reason(),
                 request.context().requestId());
+        Plan plan = MovePlanner.preview(draft, operation);
+        if (request.context().dryRun()) {
+            return new Verdict.Planned(plan);
+        }
         draft.put(operation, reason(Topic.EVACUATION, operation, "is emptied as asked" + because(request.context())));
         return Intake.accepted(draft, operation, plan);
-    }
-
-    /** Where the VMs of a node would go, each placed after those before it. */
-    static Plan leaving(Draft draft, NodeId node, Optional<NodeId> target, boolean force) {
-        List<VmRecord> here = draft.vms().placedOn(node);
-        List<Host> hosts = new ArrayList<>(draft.hosts());
-        List<Plan.Move> moves = new ArrayList<>();
-        List<Plan.Blocked> blocked = new ArrayList<>();
-        for (VmRecord vm : Moves.inOrder(draft, here)) {
-            Optional<String> tied = Places.tied(draft, vm, node, force);
-            MoveKind kind = vm.spec().liveMigratable() ? MoveKind.LIVE : MoveKind.RESTART;
-            if (kind == MoveKind.RESTART && !force) {
-                blocked.add(
-                        new Plan.Blocked(vm.id(), "it cannot move live", "--force stops it and starts it elsewhere"));
-                continue;
-            }
-            if (tied.isPresent()) {
-                blocked.add(new Plan.Blocked(vm.id(), tied.get(), "--force stops that VM and starts it elsewhere"));
-                continue;
-            }
-            plan(draft, hosts, vm, node, target, kind, moves, blocked);
-        }
-        return CheckedPlan.of(draft, moves, blocked);
-    }
-
-    private static Plan returning(Draft draft, NodeId node, List<OperationStep> steps) {
-        List<Host> hosts = new ArrayList<>(draft.hosts());
-        List<Plan.Move> moves = new ArrayList<>();
-        List<Plan.Blocked> blocked = new ArrayList<>();
-        for (OperationStep step : steps) {
-            VmRecord vm = draft.vm(step.vm()).orElseThrow();
-            plan(draft, hosts, vm, step.source().orElseThrow(), Optional.of(node), MoveKind.LIVE, moves, blocked);
-        }
-        return CheckedPlan.of(draft, moves, blocked);
-    }
-
-    static void plan(
-            Draft draft,
-            List<Host> hosts,
-            VmRecord vm,
-            NodeId source,
-            Optional<NodeId> wanted,
-            MoveKind kind,
-            List<Plan.Move> moves,
-            List<Plan.Blocked> blocked) {
-        Choice choice = Places.toMove(draft, hosts, vm, source, List.of(), wanted);
-        if (choice instanceof Choice.Chosen chosen) {
-            hosts.replaceAll(host -> host.id().equals(chosen.target()) ? host.with(vm.spec()) : host);
-            hosts.replaceAll(host -> host.id().equals(source) ? host.leftBy(vm.spec()) : host);
-            moves.add(new Plan.Move(
-                    vm.id(), kind, source, chosen.target(), vm.spec().memory(), chosen.why()));
-        } else if (choice instanceof Choice.Nowhere nowhere) {
-            blocked.add(new Plan.Blocked(vm.id(), nowhere.text(), "free memory on another node, or add a node"));
-        }
     }
 
     private static Operation operation(

@@ -1,7 +1,6 @@
 package io.drover.engine.coordinator;
 
 import io.drover.model.DrainStatus;
-import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.Operation;
@@ -17,9 +16,7 @@ import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -49,7 +46,7 @@ final class Operations {
     static void advance(Draft draft, Operation operation) {
         Operation current = operation;
         if (leaves(current) && !current.cancelRequested()) {
-            current = withEverybody(draft, current);
+            current = MovePlanner.withLeavingVms(draft, current);
         }
         current = current.mapSteps(step -> settle(draft, operation, step));
         if (isPastDeadline(current, draft.view().now())) {
@@ -79,64 +76,9 @@ final class Operations {
 
     private static Operation begin(Draft draft, Operation operation) {
         return switch (operation.kind()) {
-            case DRAIN, EVACUATE, RESUME, MIGRATE -> Moves.start(draft, operation, wanted(operation));
+            case DRAIN, EVACUATE, RESUME, MIGRATE -> Moves.start(draft, operation);
             case START, STOP -> operation;
         };
-    }
-
-    /** The only node to which the operation may move its VMs; empty: any. */
-    private static Optional<NodeId> wanted(Operation operation) {
-        return operation.kind() == OperationKind.RESUME ? operation.node() : operation.target();
-    }
-
-    /** Adds a step for each VM that is on the node and has none, or has come back to it. */
-    private static Operation withEverybody(Draft draft, Operation operation) {
-        NodeId node = operation.node().orElseThrow();
-        Instant now = draft.view().now();
-        Map<VmId, OperationStep> steps = new LinkedHashMap<>();
-        operation.steps().forEach(step -> steps.put(step.vm(), step));
-        // A move may be in a VM's record although the write of its step was lost.
-        List<VmRecord> newcomers = Stream.concat(
-                        draft.vms().placedOn(node).stream(), draft.vms().movedBy(operation.id()).values().stream())
-                .filter(vm -> !steps.containsKey(vm.id()))
-                .distinct()
-                .toList();
-        // One that has come since is waited for as long as those that were there.
-        boolean isLate = now.isAfter(operation.createdAt().plus(Moves.NEXT_REPORT));
-        for (VmRecord vm : Moves.inOrder(draft, newcomers)) {
-            OperationStep first = firstStep(draft.view(), vm, operation);
-            steps.put(vm.id(), isLate && !first.state().isFinal() ? first.from(now) : first);
-        }
-        for (VmRecord vm : draft.vms().placedOn(node)) {
-            // Its tries are counted on: no two tries of an operation may have the same number.
-            steps.computeIfPresent(
-                    vm.id(),
-                    (id, step) -> step.state() == StepState.DONE
-                            ? step.retry(Optional.empty(), now, "it has come back", "drover vm show " + id)
-                            : step);
-        }
-        return operation.withSteps(List.copyOf(steps.values()));
-    }
-
-    /** The first step for a VM that is to leave the node. */
-    private static OperationStep firstStep(ClusterView view, VmRecord vm, Operation operation) {
-        Optional<NodeId> source = operation.node();
-        if (Leaving.isOfShutdown(operation)) {
-            return OperationStep.waiting(vm.id(), Leaving.kind(view, vm), source, ITS_TURN);
-        }
-        if (vm.spec().liveMigratable()) {
-            return OperationStep.waiting(vm.id(), MoveKind.LIVE, source, ITS_TURN);
-        }
-        if (operation.force()) {
-            return OperationStep.waiting(vm.id(), MoveKind.RESTART, source, ITS_TURN);
-        }
-        return OperationStep.waiting(vm.id(), MoveKind.RESTART, source, "")
-                .ended(
-                        StepState.FAILED,
-                        view.now(),
-                        "it cannot move live",
-                        "drain with --force to stop it and start it elsewhere, or stop it yourself",
-                        Optional.empty());
     }
 
     /** Whether its deadline has come. */
@@ -176,7 +118,7 @@ final class Operations {
         boolean stops = draft.running().stream()
                 .anyMatch(other ->
                         other.kind() == OperationKind.STOP && other.vm().equals(Optional.of(step.vm())));
-        return stops || Moves.isQueued(draft, operation, step, wanted(operation));
+        return stops || Moves.isQueued(draft, operation, step);
     }
 
     static Instant later(Instant one, Instant other) {

@@ -1,6 +1,5 @@
 package io.drover.engine.coordinator;
 
-import io.drover.engine.placement.Choice;
 import io.drover.model.DesiredState;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
@@ -16,7 +15,6 @@ import io.drover.model.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.Set;
 
 /** Moves of VMs that do not move live: stopped or saved here, started or restored there. */
 final class Restarts {
@@ -28,10 +26,9 @@ final class Restarts {
     /** Asks the owner to stop or save the VM; the memory for it is kept on the target until it runs there. */
     static OperationStep start(Draft draft, Operation operation, OperationStep step, VmRecord vm, Phase.Placed placed) {
         NodeId owner = placed.owner();
-        Set<NodeId> refusedBy = Places.refusedBy(draft, operation, step);
-        Choice choice = Places.toMove(draft, draft.hosts(), vm, owner, refusedBy, operation.target());
-        if (!(choice instanceof Choice.Chosen chosen)) {
-            return nowhere(draft, operation, step, vm, owner, (Choice.Nowhere) choice);
+        MovePlanner.Decision decision = MovePlanner.next(draft, operation, step, vm, owner);
+        if (!(decision instanceof MovePlanner.Target chosen)) {
+            return waitOrShutDown(draft, operation, step, vm, owner, (MovePlanner.Blocked) decision);
         }
         String how = operation.force() ? ", as forced" : ", as asked";
         boolean isSaved = step.kind() == MoveKind.QUICK;
@@ -47,15 +44,22 @@ final class Restarts {
                                         + (isSaved ? "restored" : "started") + " on another node"
                                         + (Leaving.isOfShutdown(operation) ? ", for its host shuts down" : how))
                         .in(operation.id()));
-        draft.keepMemory(vm.id(), chosen.target());
-        return step.begun(chosen.target(), draft.view().now());
+        draft.keepMemory(vm.id(), chosen.node());
+        return step.begun(chosen.node(), draft.view().now());
     }
 
-    /** No node can hold it: it waits, unless its host goes without waiting. */
-    static OperationStep nowhere(
-            Draft draft, Operation operation, OperationStep step, VmRecord vm, NodeId owner, Choice.Nowhere nowhere) {
+    /** A blocked VM waits. If no node has room and its host is shutting down, it is shut down too. */
+    static OperationStep waitOrShutDown(
+            Draft draft,
+            Operation operation,
+            OperationStep step,
+            VmRecord vm,
+            NodeId owner,
+            MovePlanner.Blocked blocked) {
         Duration waited = Duration.between(operation.createdAt(), draft.view().now());
-        if (Leaving.isOfShutdown(operation) && waited.compareTo(Operations.PATIENCE) >= 0) {
+        if (blocked.obstacle() == MovePlanner.Obstacle.CAPACITY
+                && Leaving.isOfShutdown(operation)
+                && waited.compareTo(Operations.PATIENCE) >= 0) {
             return shutDown(
                     draft,
                     operation,
@@ -63,9 +67,9 @@ final class Restarts {
                     vm,
                     owner,
                     StepState.FAILED,
-                    "no other node can hold it: " + nowhere.text());
+                    "no other node can hold it: " + blocked.reason());
         }
-        return step.waitingFor("waiting for capacity: " + nowhere.text(), "free memory on another node");
+        return blocked.applyTo(step);
     }
 
     /** The VM goes down with its host. */

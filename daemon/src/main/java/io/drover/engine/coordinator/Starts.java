@@ -50,7 +50,7 @@ final class Starts {
                 .filter(vm ->
                         vm.phase() instanceof Phase.Stopped && vm.desired() == DesiredState.RUNNING && !vm.failed())
                 .toList();
-        for (VmRecord vm : Moves.inOrder(draft, waiting)) {
+        for (VmRecord vm : MovePlanner.inOrder(draft, waiting)) {
             if (Failures.areTooMany(vm, draft.view())) {
                 giveUp(draft, vm);
                 continue;

@@ -7,8 +7,11 @@ import io.drover.model.NodeMode;
 import io.drover.model.NodeState;
 import io.drover.model.OperationId;
 import io.drover.model.OperationState;
+import io.drover.model.OperationStep;
 import io.drover.model.ProblemKind;
+import io.drover.model.StepState;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What becomes of a request to drain: refusals, dry runs and repeats. */
@@ -34,6 +37,28 @@ class DrainRequestsTest {
         assertThat(cluster.operations()).isEmpty();
         assertThat(cluster.node("hv1").mode()).isEqualTo(NodeMode.ACTIVE);
         assertThat(cluster.round()).isEmpty();
+    }
+
+    @Test
+    void theDrainDoesWhatItsDryRunShowed() {
+        ClusterModel cluster = threeWithFour().running(Specs.fixed(Specs.of("vm5", 1)), "hv1");
+        Plan plan = ((Verdict.Planned) cluster.ask(Requests.as(Requests.DRY_RUN, Requests.drain("hv1")))).plan();
+
+        List<OperationStep> steps =
+                cluster.end(cluster.begin(Requests.drain("hv1"))).steps();
+
+        assertThat(steps.stream()
+                        .filter(step -> step.state() == StepState.DONE)
+                        .map(step -> step.vm() + " to " + step.target().orElseThrow()))
+                .hasSize(3)
+                .isEqualTo(plan.moves().stream()
+                        .map(move -> move.vm() + " to " + move.target())
+                        .toList());
+        assertThat(steps.stream()
+                        .filter(step -> step.state() == StepState.FAILED)
+                        .map(step -> new Plan.Blocked(step.vm(), step.message(), step.remedy())))
+                .hasSize(1)
+                .isEqualTo(plan.blocked());
     }
 
     @Test

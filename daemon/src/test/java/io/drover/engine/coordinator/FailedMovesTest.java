@@ -273,7 +273,7 @@ class FailedMovesTest {
         assertThat(ended.message())
                 .isEqualTo("0 of 1 moved; left: "
                         + "vm1 (waiting for capacity: hv2: has 24 GiB of memory free, 60 GiB needed)");
-        assertThat(ended.steps().get(0).remedy()).isEqualTo("free memory on another node");
+        assertThat(ended.steps().get(0).remedy()).isEqualTo("free memory on another node, or add a node");
     }
 
     @Test
