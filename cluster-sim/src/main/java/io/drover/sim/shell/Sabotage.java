@@ -50,8 +50,7 @@ final class Sabotage {
                 && revocations.equals(real.revocations());
         return isSame
                 ? view
-                : view.with(
-                        view.takeovers(),
+                : view.withFindings(
                         new Findings(
                                 real.self(),
                                 real.fenceable(),

@@ -16,8 +16,6 @@ import java.util.Optional;
 
 /** Whether the cluster acts by itself: switched off for planned work, and on again when asked or when the time has come. */
 final class Arming {
-    /** The subject of what concerns the cluster as a whole. */
-    static final String CLUSTER = "cluster";
 
     private Arming() {}
 
@@ -30,7 +28,7 @@ final class Arming {
                     Reason.of(
                                     Severity.INFO,
                                     Topic.OPERATION,
-                                    CLUSTER,
+                                    Reason.CLUSTER,
                                     "is armed again: the time for which it was disarmed is over")
                             .by(Operation.SELF));
         }
@@ -64,7 +62,7 @@ final class Arming {
 
     static Verdict arm(ClusterView view, Request.Arm request) {
         if (view.settings().failover().armed()) {
-            return Intake.refused("the cluster is not armed", "it is armed already", "drover status");
+            return Verdicts.refused("the cluster is not armed", "it is armed already", "drover status");
         }
         FailoverPolicy next = view.settings().failover().rearmed().accepting(SafeMode.accepted(view));
         return changed(view, request.context(), next, Severity.INFO, "is armed again");
@@ -80,7 +78,7 @@ final class Arming {
                 new Proposal(
                         Optional.empty(),
                         List.of(new Proposal.Put.Settings(settings)),
-                        List.of(Reason.of(severity, Topic.OPERATION, CLUSTER, text)
+                        List.of(Reason.of(severity, Topic.OPERATION, Reason.CLUSTER, text)
                                 .by(context.actor()))),
                 Optional.empty(),
                 Plan.EMPTY);

@@ -17,7 +17,7 @@ public final class AwaitedWords {
     public static boolean isAwaited(ClusterView view, Request request) {
         return whereabouts(view, request).filter(Whereabouts::isPassing).isPresent()
                 || (request instanceof Request.RemoveVm remove
-                        && Intake.vm(view, remove.vm())
+                        && view.vm(remove.vm())
                                 .flatMap(record -> VmRequests.unsettled(view, record))
                                 .isPresent());
     }
@@ -39,7 +39,7 @@ public final class AwaitedWords {
     /** What is known of the VM that a request puts into the cluster, or starts; empty if it does something else. */
     private static Optional<Whereabouts> whereabouts(ClusterView view, Request request) {
         Optional<VmId> vm = vm(request).filter(id -> !view.isUnreadable(id));
-        Optional<Phase> phase = vm.flatMap(id -> Intake.vm(view, id)).map(VmRecord::phase);
+        Optional<Phase> phase = vm.flatMap(id -> view.vm(id)).map(VmRecord::phase);
         boolean isNobodys = phase.map(now -> now instanceof Phase.Stopped && request instanceof Request.StartVm)
                 .orElse(request instanceof Request.AddVm);
         return vm.filter(id -> isNobodys).map(id -> Whereabouts.of(view, id, phase.flatMap(Phase::node)));

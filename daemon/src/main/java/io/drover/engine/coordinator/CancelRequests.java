@@ -15,13 +15,13 @@ final class CancelRequests {
     private CancelRequests() {}
 
     static Verdict vm(ClusterView view, Request.CancelVm request) {
-        if (Intake.vm(view, request.vm()).isEmpty()) {
-            return Intake.unknownVm(view, request.vm());
+        if (view.vm(request.vm()).isEmpty()) {
+            return Verdicts.unknownVm(view, request.vm());
         }
         Draft draft = new Draft(view);
         Optional<Operation> found = draft.inHand(request.vm());
         if (found.isEmpty()) {
-            return Intake.refused(
+            return Verdicts.refused(
                     "nothing is cancelled",
                     "VM '" + request.vm() + "' is not being moved, started or stopped",
                     "drover vm show " + request.vm());
@@ -39,7 +39,7 @@ final class CancelRequests {
                 Reason.of(Severity.INFO, Topic.MIGRATION, request.vm(), "its move is to be cancelled")
                         .in(operation.id())
                         .by(request.context().actor()));
-        return Intake.accepted(draft, operation, Plan.EMPTY);
+        return Verdicts.accepted(draft, operation, Plan.EMPTY);
     }
 
     /** Only a move can be cancelled, and in an operation on a node only one that is under way. */
@@ -52,7 +52,7 @@ final class CancelRequests {
         if (operation.vm().isPresent() || (step.state() == StepState.RUNNING && step.kind() == MoveKind.LIVE)) {
             return Optional.empty();
         }
-        return Optional.of(Intake.refused(
+        return Optional.of(Verdicts.refused(
                 what,
                 step.state() == StepState.RUNNING
                         ? "it is being stopped to be started on another node"
@@ -63,7 +63,7 @@ final class CancelRequests {
     /** A start or stop changes what is wanted of the VM: that is not cancelled but asked for otherwise. */
     private static Verdict power(String what, Operation operation) {
         boolean starts = operation.kind() == OperationKind.START;
-        return Intake.refused(
+        return Verdicts.refused(
                 what,
                 "operation " + operation.id() + (starts ? " starts" : " stops") + " it; only moves can be cancelled",
                 "drover vm " + (starts ? "stop " : "start ") + operation.vm().orElseThrow());
@@ -77,10 +77,10 @@ final class CancelRequests {
     static Verdict operation(ClusterView view, Request.CancelOperation request) {
         Operation operation = view.operations().get(request.operation());
         if (operation == null) {
-            return Intake.unknownOperation(request.operation());
+            return Verdicts.unknownOperation(request.operation());
         }
         if (operation.state().isFinal()) {
-            return Intake.refused(
+            return Verdicts.refused(
                     "operation " + operation.id() + " is not cancelled",
                     "it has ended: " + operation.message(),
                     "drover op show " + operation.id());
@@ -97,6 +97,6 @@ final class CancelRequests {
                 Reason.of(Severity.INFO, Topic.OPERATION, operation.id(), "is to be cancelled")
                         .in(operation.id())
                         .by(request.context().actor()));
-        return Intake.accepted(draft, operation, Plan.EMPTY);
+        return Verdicts.accepted(draft, operation, Plan.EMPTY);
     }
 }

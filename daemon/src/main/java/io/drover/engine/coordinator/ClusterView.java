@@ -1,5 +1,7 @@
 package io.drover.engine.coordinator;
 
+import java.util.Optional;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
@@ -30,6 +32,7 @@ import java.util.TreeMap;
  * @param unreadable records that are there and that this version cannot read, by path such as {@code vms/vm1}, with what is
  *     wrong. They are left alone: what they are about is not among the above, and is neither gone nor free
  */
+@RecordBuilder
 public record ClusterView(
         long epoch,
         Instant since,
@@ -41,9 +44,11 @@ public record ClusterView(
         VoterSet voters,
         SortedMap<NodeId, Takeover> takeovers,
         Findings findings,
-        SortedMap<String, String> unreadable) {
+        SortedMap<String, String> unreadable) implements ClusterViewBuilder.With {
+/** Why a record from a newer release is left alone. */
+static final String TOO_OLD = "the coordinator is too old to read its record";
 
-    /** Most views are made of the maps of another one. */
+/** Most views are made of the maps of another one. */
     private static final Class<?> UNMODIFIABLE =
             Collections.unmodifiableSortedMap(new TreeMap<>()).getClass();
 
@@ -81,25 +86,13 @@ public record ClusterView(
                 new TreeMap<>());
     }
 
-    /** The same with other operations. */
-    public ClusterView withOperations(SortedMap<OperationId, Operation> operations) {
-        return new ClusterView(
-                epoch, since, now, settings, nodes, vms, operations, voters, takeovers, findings, unreadable);
-    }
+    /** Looks up a node. */
+Optional<NodeView> node(NodeId node) { return Optional.ofNullable(nodes.get(node)); }
 
-    /** The same with what has been found out. */
-    public ClusterView with(SortedMap<NodeId, Takeover> takeovers, Findings findings) {
-        return new ClusterView(
-                epoch, since, now, settings, nodes, vms, operations, voters, takeovers, findings, unreadable);
-    }
+/** Looks up a VM. */
+Optional<VmRecord> vm(VmId vm) { return Optional.ofNullable(vms.get(vm)); }
 
-    /** The same with records that cannot be read. */
-    public ClusterView withUnreadable(SortedMap<String, String> unreadable) {
-        return new ClusterView(
-                epoch, since, now, settings, nodes, vms, operations, voters, takeovers, findings, unreadable);
-    }
-
-    /** Whether the cluster has a VM whose record cannot be read. */
+/** Whether the cluster has a VM whose record cannot be read. */
     boolean isUnreadable(VmId vm) {
         return unreadable.containsKey("vms/" + vm);
     }

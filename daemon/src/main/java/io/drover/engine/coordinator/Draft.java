@@ -87,7 +87,7 @@ final class Draft {
 
     /** The name of the next operation, those of this round counted. */
     OperationId nextOperation() {
-        return Coordinator.nextOperation(view.epoch(), operations.keySet());
+        return OperationHistory.nextOperation(view.epoch(), operations.keySet());
     }
 
     /** Whether the cluster may act by itself. */
@@ -105,7 +105,7 @@ final class Draft {
     }
 
     Optional<NodeRecord> node(NodeId id) {
-        return Optional.ofNullable(nodes.get(id)).or(() -> Intake.node(view, id).map(NodeView::record));
+        return Optional.ofNullable(nodes.get(id)).or(() -> view.node(id).map(NodeView::record));
     }
 
     /** What is under way, in the order in which it was asked for. */

@@ -70,6 +70,16 @@ final class Failures {
                 .stream()
                 .map(node -> node.getValue() + " on " + node.getKey())
                 .collect(Collectors.joining(", "));
-        return recent.size() + " failures (" + tries + "), the last: " + Restarts.lastFailure(vm);
+        return recent.size() + " failures (" + tries + "), the last: " + lastFailure(vm);
     }
+
+
+
+    /** Why a VM was given up. */
+    static String lastFailure(VmRecord vm) {
+        return vm.failures().isEmpty()
+                ? "it failed"
+                : vm.failures().get(vm.failures().size() - 1).reason();
+    }
+
 }

@@ -103,26 +103,6 @@ final class Fencing {
         return node.withFencing(FencingState.FENCED, proof).departed(now);
     }
 
-    /** How far a node that is being fenced is from the proof, in words. */
-    static String progress(NodeView node, ClusterView view) {
-        Takeover takeover = view.takeovers().get(node.id());
-        if (takeover == null) {
-            return "it has just begun";
-        }
-        Optional<Duration> left = ReleaseProof.at(
-                        view.voters(), takeover.promiseEnds(), view.settings().longestLease())
-                .map(at -> Duration.between(view.now(), at));
-        String power = takeover.power()
-                .map(said ->
-                        "; its fencing device says " + said.state() + (said.offSent() ? ", told to switch off" : ""))
-                .orElse("");
-        return left.map(wait -> "its last promise ends in " + Suspicion.seconds(wait))
-                        .orElse(takeover.promiseEnds().size() + " of "
-                                + view.voters().members().size() + " voters have answered, "
-                                + view.voters().majority() + " are needed")
-                + power;
-    }
-
     private static String time(Instant at) {
         return at.truncatedTo(ChronoUnit.MILLIS).toString();
     }

@@ -19,9 +19,9 @@ final class FencingRequests {
     private FencingRequests() {}
 
     static Verdict fence(ClusterView view, Request.Fence request) {
-        Optional<NodeView> found = Intake.node(view, request.node());
+        Optional<NodeView> found = view.node(request.node());
         if (found.isEmpty()) {
-            return Intake.unknownNode(view, request.node());
+            return Verdicts.unknownNode(view, request.node());
         }
         NodeRecord record = found.get().record();
         String what = "node '" + record.id() + "' is not fenced";
@@ -29,8 +29,8 @@ final class FencingRequests {
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        String who = "asked for by " + request.context().actor() + because(request.context());
-        return put(
+        String who = "asked for by " + request.context().actor() + Verdicts.because(request.context());
+        return Verdicts.put(
                 view,
                 request.context(),
                 record.withFencing(FencingState.FENCING, who),
@@ -39,10 +39,10 @@ final class FencingRequests {
 
     private static Optional<Verdict> settled(NodeRecord record, String what) {
         if (record.incarnation() == 0) {
-            return Optional.of(Intake.refused(what, "it has never joined", "drover node remove " + record.id()));
+            return Optional.of(Verdicts.refused(what, "it has never joined", "drover node remove " + record.id()));
         } else if (NodeStates.isGone(record)) {
             String how = record.fencing() == FencingState.LEFT ? "it has left" : "it is fenced: ";
-            return Optional.of(Intake.refused(what, how + record.fencingProof(), "drover node show " + record.id()));
+            return Optional.of(Verdicts.refused(what, how + record.fencingProof(), "drover node show " + record.id()));
         }
         return Optional.empty();
     }
@@ -50,20 +50,20 @@ final class FencingRequests {
     private static Optional<Verdict> fenceRefusal(ClusterView view, NodeView node, String what) {
         NodeId id = node.id();
         if (node.record().fencing() == FencingState.FENCING) {
-            return Optional.of(Intake.refused(
-                    what, "it is being fenced already: " + Fencing.progress(node, view), "drover node show " + id));
+            return Optional.of(Verdicts.refused(
+                    what, "it is being fenced already: " + NodeStates.fencingProgress(node, view), "drover node show " + id));
         } else if (view.findings().self().equals(Optional.of(id))) {
-            return Optional.of(Intake.refused(
+            return Optional.of(Verdicts.refused(
                     what,
                     "it is the coordinator's own node, which would fence itself in the middle of the work",
                     "stop the agent on " + id + ", and ask again once another node coordinates"));
         } else if (node.record().witness()) {
             return Optional.of(
-                    Intake.refused(what, "it is a witness and runs no VMs", "drover quorum remove-voter " + id));
+                    Verdicts.refused(what, "it is a witness and runs no VMs", "drover quorum remove-voter " + id));
         }
         boolean lives = NodeStates.isHeard(node, view.now());
         return lives && !view.findings().fenceable().contains(id)
-                ? Optional.of(Intake.refused(
+                ? Optional.of(Verdicts.refused(
                         what,
                         "it reports, and has no fencing device: nothing would make it stop, it would only join anew",
                         "drover node drain " + id,
@@ -72,9 +72,9 @@ final class FencingRequests {
     }
 
     static Verdict confirmDead(ClusterView view, Request.ConfirmDead request) {
-        Optional<NodeView> found = Intake.node(view, request.node());
+        Optional<NodeView> found = view.node(request.node());
         if (found.isEmpty()) {
-            return Intake.unknownNode(view, request.node());
+            return Verdicts.unknownNode(view, request.node());
         }
         NodeRecord record = found.get().record();
         String what = "node '" + record.id() + "' is not confirmed dead";
@@ -82,8 +82,8 @@ final class FencingRequests {
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        String proof = "confirmed dead by " + request.context().actor() + because(request.context());
-        return put(
+        String proof = "confirmed dead by " + request.context().actor() + Verdicts.because(request.context());
+        return Verdicts.put(
                 view,
                 request.context(),
                 Fencing.fenced(record, proof, view.now())
@@ -112,7 +112,7 @@ final class FencingRequests {
             String sign = SignsOfLife.last(node, view).isPresent()
                     ? "it lives: it reported or renewed its lease "
                     : "it joined anew, or this coordinator took over, ";
-            return Optional.of(Intake.refused(
+            return Optional.of(Verdicts.refused(
                     what,
                     sign + Suspicion.seconds(age) + " ago",
                     "switch it off, and ask again after " + lease.toSeconds() + " s",
@@ -122,7 +122,7 @@ final class FencingRequests {
             return Optional.empty();
         }
         return doubt(view, node)
-                .map(why -> Intake.refused(what, why, "make sure again that it is off, and add --force"));
+                .map(why -> Verdicts.refused(what, why, "make sure again that it is off, and add --force"));
     }
 
     /** Why it cannot be seen here that the node shows no sign of life. */
@@ -139,18 +139,18 @@ final class FencingRequests {
     }
 
     static Verdict clearQuarantine(ClusterView view, Request.ClearQuarantine request) {
-        Optional<NodeView> found = Intake.node(view, request.node());
+        Optional<NodeView> found = view.node(request.node());
         if (found.isEmpty()) {
-            return Intake.unknownNode(view, request.node());
+            return Verdicts.unknownNode(view, request.node());
         }
         NodeRecord record = found.get().record();
         if (!NodeStates.isQuarantined(record, view.now())) {
-            return Intake.refused(
+            return Verdicts.refused(
                     "node '" + record.id() + "' is not taken out of quarantine",
                     "it is not quarantined; it was lost " + record.departures().size() + " times lately",
                     "drover node show " + record.id());
         }
-        return put(
+        return Verdicts.put(
                 view,
                 request.context(),
                 record.withQuarantine(List.of(), Optional.empty()),
@@ -158,20 +158,6 @@ final class FencingRequests {
                         Severity.INFO,
                         Topic.NODE,
                         record.id(),
-                        "is taken out of quarantine as asked" + because(request.context())));
-    }
-
-    /** What a request about one node's record becomes. */
-    static Verdict put(ClusterView view, Request.Context context, NodeRecord next, Reason reason) {
-        if (context.dryRun()) {
-            return new Verdict.Planned(Plan.EMPTY);
-        }
-        Draft draft = new Draft(view);
-        draft.put(next, reason.by(context.actor()));
-        return new Verdict.Accepted(draft.together(Optional.empty()), Optional.empty(), Plan.EMPTY);
-    }
-
-    static String because(Request.Context context) {
-        return context.reason().isBlank() ? "" : ": " + context.reason();
+                        "is taken out of quarantine as asked" + Verdicts.because(request.context())));
     }
 }

@@ -47,7 +47,7 @@ final class LeaseChanges {
                         Reason.of(
                                 Severity.INFO,
                                 Topic.OPERATION,
-                                Arming.CLUSTER,
+                                Reason.CLUSTER,
                                 "all nodes go by the present leases; nobody waits for longer ones any more")));
     }
 }

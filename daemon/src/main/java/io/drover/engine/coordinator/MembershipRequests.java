@@ -18,9 +18,9 @@ final class MembershipRequests {
     private MembershipRequests() {}
 
     static Verdict remove(ClusterView view, Request.RemoveNode request) {
-        Optional<NodeView> found = Intake.node(view, request.node());
+        Optional<NodeView> found = view.node(request.node());
         if (found.isEmpty()) {
-            return Intake.unknownNode(view, request.node());
+            return Verdicts.unknownNode(view, request.node());
         }
         NodeId id = request.node();
         Optional<Verdict> refusal = removeRefusal(view, found.get(), "node '" + id + "' is not removed");
@@ -34,7 +34,7 @@ final class MembershipRequests {
                         Severity.INFO,
                         Topic.NODE,
                         id,
-                        "is removed from the cluster" + FencingRequests.because(request.context()))
+                        "is removed from the cluster" + Verdicts.because(request.context()))
                 .by(request.context().actor());
         return new Verdict.Accepted(
                 new Proposal(Optional.empty(), List.of(new Proposal.Put.ForgetNode(id)), List.of(reason)),
@@ -45,7 +45,7 @@ final class MembershipRequests {
     private static Optional<Verdict> removeRefusal(ClusterView view, NodeView node, String what) {
         NodeId id = node.id();
         if (NodeStates.of(node, view) != NodeState.DOWN || node.live().isPresent()) {
-            return Optional.of(Intake.refused(
+            return Optional.of(Verdicts.refused(
                     what,
                     "it is not down",
                     "drain it, shut its host or its agent down, and ask again",
@@ -53,46 +53,46 @@ final class MembershipRequests {
         }
         List<VmId> owned = view.vms().on(id).stream().map(VmRecord::id).toList();
         if (!owned.isEmpty()) {
-            return Optional.of(Intake.refused(
+            return Optional.of(Verdicts.refused(
                     what,
                     "it still owns " + owned.size() + " VMs: " + owned.subList(0, Math.min(5, owned.size())),
                     "drover vm list",
                     "drover arm, if automatic action is off"));
         }
         if (view.voters().members().contains(id)) {
-            return Optional.of(Intake.refused(what, "it is a voter", "drover quorum remove-voter " + id));
+            return Optional.of(Verdicts.refused(what, "it is a voter", "drover quorum remove-voter " + id));
         }
         return view.operations().values().stream()
                 .filter(operation ->
                         !operation.state().isFinal() && operation.node().equals(Optional.of(id)))
                 .map(Operation::id)
                 .findFirst()
-                .map(operation -> Intake.refused(
+                .map(operation -> Verdicts.refused(
                         what, "operation " + operation + " is about it", "drover op cancel " + operation));
     }
 
     static Verdict addVoter(ClusterView view, Request.AddVoter request) {
-        Optional<NodeView> found = Intake.node(view, request.node());
+        Optional<NodeView> found = view.node(request.node());
         if (found.isEmpty()) {
-            return Intake.unknownNode(view, request.node());
+            return Verdicts.unknownNode(view, request.node());
         }
         NodeRecord record = found.get().record();
         String what = "node '" + record.id() + "' does not become a voter";
         if (record.voter()) {
             String why = view.voters().members().contains(record.id()) ? "it is one" : "it is about to become one";
-            return Intake.refused(what, why, "drover quorum show");
+            return Verdicts.refused(what, why, "drover quorum show");
         }
         if (VoterChoice.wanted(view) >= VoterChoice.MOST) {
-            return Intake.refused(
+            return Verdicts.refused(
                     what,
                     VoterChoice.MOST + " nodes are to vote already, which is the most",
                     "drover quorum remove-voter NODE, then ask again");
         }
         if (!VoterChoice.isAlive(record.id(), view)) {
-            return Intake.refused(
+            return Verdicts.refused(
                     what, "it does not report: it would count, and not answer", "drover node show " + record.id());
         }
-        return FencingRequests.put(
+        return Verdicts.put(
                 view,
                 request.context(),
                 record.withVoter(true),
@@ -100,13 +100,13 @@ final class MembershipRequests {
                         Severity.INFO,
                         Topic.QUORUM,
                         record.id(),
-                        "is to vote, as asked" + FencingRequests.because(request.context())));
+                        "is to vote, as asked" + Verdicts.because(request.context())));
     }
 
     static Verdict removeVoter(ClusterView view, Request.RemoveVoter request) {
-        Optional<NodeView> found = Intake.node(view, request.node());
+        Optional<NodeView> found = view.node(request.node());
         if (found.isEmpty()) {
-            return Intake.unknownNode(view, request.node());
+            return Verdicts.unknownNode(view, request.node());
         }
         NodeRecord record = found.get().record();
         String what = "node '" + record.id() + "' goes on voting";
@@ -114,19 +114,19 @@ final class MembershipRequests {
         if (!record.voter()) {
             String why = isMember ? "it does so in the place of another, until that one is back" : "it is no voter";
             return isMember
-                    ? Intake.refused(what, why, "drover quorum show")
-                    : Intake.refused(
+                    ? Verdicts.refused(what, why, "drover quorum show")
+                    : Verdicts.refused(
                             "node '" + record.id() + "' is not removed from the voters", why, "drover quorum show");
         }
         Optional<String> loss = isMember ? loss(view, record.id()) : Optional.empty();
         boolean isLast = VoterChoice.wanted(view) == 1;
         if (isLast || (loss.isPresent() && !request.force())) {
-            return Intake.refused(
+            return Verdicts.refused(
                     what,
                     isLast ? "it is the only one that is to vote" : loss.get(),
                     "drover quorum add-voter NODE, for a node that is up, first");
         }
-        return FencingRequests.put(
+        return Verdicts.put(
                 view,
                 request.context(),
                 record.withVoter(false),
@@ -134,7 +134,7 @@ final class MembershipRequests {
                         Severity.INFO,
                         Topic.QUORUM,
                         record.id(),
-                        "is to vote no more, as asked" + FencingRequests.because(request.context())));
+                        "is to vote no more, as asked" + Verdicts.because(request.context())));
     }
 
     /** How quorum would be lost without a voter, with figures; empty if it would not. */

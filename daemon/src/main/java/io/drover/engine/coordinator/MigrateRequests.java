@@ -20,9 +20,9 @@ final class MigrateRequests {
     private MigrateRequests() {}
 
     static Verdict migrate(ClusterView view, Request.MigrateVm request) {
-        Optional<VmRecord> found = Intake.vm(view, request.vm());
+        Optional<VmRecord> found = view.vm(request.vm());
         if (found.isEmpty()) {
-            return Intake.unknownVm(view, request.vm());
+            return Verdicts.unknownVm(view, request.vm());
         }
         VmRecord vm = found.get();
         Optional<Verdict> refusal = refusal(view, request, vm);
@@ -58,7 +58,7 @@ final class MigrateRequests {
         if (!plan.blocked().isEmpty()) {
             Plan.Blocked first = plan.blocked().get(0);
             String whose = first.vm().equals(vm.id()) ? "" : "for " + first.vm() + ", which moves with it: ";
-            return Intake.refused(what(vm), whose + first.reason(), "choose another target", first.remedy());
+            return Verdicts.refused(what(vm), whose + first.reason(), "choose another target", first.remedy());
         }
         return begin(draft, operation, plan);
     }
@@ -67,12 +67,12 @@ final class MigrateRequests {
         draft.put(operation);
         if (operation.steps().size() > 1) {
             // One transaction touches one VM: the moves begin in the next round.
-            return Intake.accepted(draft, operation, plan);
+            return Verdicts.accepted(draft, operation, plan);
         }
         // The first step begins in the same round: its records are stored together with the operation.
         Operation begun = Moves.start(draft, operation);
         draft.put(begun);
-        return Intake.accepted(draft, begun, plan);
+        return Verdicts.accepted(draft, begun, plan);
     }
 
     /** Whether the VM stays, and only its files move. */
@@ -120,21 +120,21 @@ final class MigrateRequests {
     private static Optional<Verdict> refusal(ClusterView view, Request.MigrateVm request, VmRecord vm) {
         if (request.target().isPresent()
                 && !view.nodes().containsKey(request.target().get())) {
-            return Optional.of(Intake.unknownNode(view, request.target().get()));
+            return Optional.of(Verdicts.unknownNode(view, request.target().get()));
         }
         Optional<String> why = immovable(view, request, vm);
         if (why.isPresent()) {
-            return Optional.of(Intake.refused(what(vm), why.get(), remedy(view, request, vm)));
+            return Optional.of(Verdicts.refused(what(vm), why.get(), remedy(view, request, vm)));
         }
         Phase.Placed placed = (Phase.Placed) vm.phase();
         if (!request.storage().isEmpty() && request.kind() != MoveKind.LIVE) {
             return Optional.of(
-                    Intake.refused(what(vm), "files move only while it runs", "leave --type away, or say --type live"));
+                    Verdicts.refused(what(vm), "files move only while it runs", "leave --type away, or say --type live"));
         }
         return request.target().equals(Optional.of(placed.owner()))
                         && request.storage().isEmpty()
                 ? Optional.of(
-                        Intake.refused(what(vm), "it is on " + placed.owner() + " already", "choose another target"))
+                        Verdicts.refused(what(vm), "it is on " + placed.owner() + " already", "choose another target"))
                 : Optional.empty();
     }
 
@@ -182,7 +182,7 @@ final class MigrateRequests {
     /** Why the group cannot move, since one of its members cannot. */
     private static Optional<Verdict> tied(ClusterView view, Request.MigrateVm request, VmRecord member) {
         return immovable(view, request, member)
-                .map(why -> Intake.refused(
+                .map(why -> Verdicts.refused(
                         "VM '" + request.vm() + "' is not migrated",
                         member.id() + " must be where it is, and cannot move: " + why,
                         remedy(view, request, member),

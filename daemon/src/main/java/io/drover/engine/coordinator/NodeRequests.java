@@ -23,9 +23,9 @@ final class NodeRequests {
     private NodeRequests() {}
 
     static Verdict drain(ClusterView view, Request.Drain request) {
-        Optional<NodeView> found = Intake.node(view, request.node());
+        Optional<NodeView> found = view.node(request.node());
         if (found.isEmpty()) {
-            return Intake.unknownNode(view, request.node());
+            return Verdicts.unknownNode(view, request.node());
         }
         String what = "node '" + request.node() + "' is not drained";
         Optional<Verdict> refusal = refusal(view, request, found.get(), what);
@@ -62,7 +62,7 @@ final class NodeRequests {
                         Topic.DRAIN,
                         operation,
                         "is paused and drained of " + count + " VMs" + because(request.context())));
-        return Intake.accepted(draft, operation, plan);
+        return Verdicts.accepted(draft, operation, plan);
     }
 
     private static Optional<Verdict> refusal(ClusterView view, Request.Drain request, NodeView node, String what) {
@@ -74,10 +74,10 @@ final class NodeRequests {
         if (request.target().isPresent()) {
             NodeId target = request.target().get();
             if (!view.nodes().containsKey(target)) {
-                return Optional.of(Intake.unknownNode(view, target));
+                return Optional.of(Verdicts.unknownNode(view, target));
             }
             if (target.equals(request.node())) {
-                return Optional.of(Intake.refused(what, "its VMs cannot be sent to the node itself", "leave out --to"));
+                return Optional.of(Verdicts.refused(what, "its VMs cannot be sent to the node itself", "leave out --to"));
             }
         }
         if (node.record().witness()) {
@@ -85,14 +85,14 @@ final class NodeRequests {
         }
         NodeState state = NodeStates.of(node, view);
         if (state == NodeState.ISOLATED || state == NodeState.DOWN) {
-            return Optional.of(Intake.refused(
+            return Optional.of(Verdicts.refused(
                     what,
                     state == NodeState.DOWN ? "it is down" : "it is out of contact, so its VMs cannot be moved live",
                     "drover node show " + request.node()));
         }
         Optional<Operation> running = drainOf(view, request.node());
         if (running.isPresent()) {
-            return Optional.of(Intake.refused(
+            return Optional.of(Verdicts.refused(
                     what,
                     "operation " + running.get().id() + " drains it already",
                     "drover op watch " + running.get().id()));
@@ -101,7 +101,7 @@ final class NodeRequests {
                 .noneMatch(other -> !other.id().equals(request.node())
                         && NodeStates.closed(other, view).isEmpty());
         if (alone && !isAnotherJoining(view, request.node())) {
-            return Optional.of(Intake.refused(
+            return Optional.of(Verdicts.refused(
                     what,
                     "it is the last node that is up: nothing could take its VMs",
                     "resume or repair another node first",
@@ -111,7 +111,7 @@ final class NodeRequests {
     }
 
     private static Verdict ofWitness(String what, NodeId node) {
-        return Intake.refused(
+        return Verdicts.refused(
                 what,
                 "it is a witness: it runs no VMs, and is given none",
                 "stop it before work on its machine: leases are held as long as a majority of the voters lives",
@@ -134,13 +134,13 @@ final class NodeRequests {
     }
 
     static Verdict resume(ClusterView view, Request.Resume request) {
-        Optional<NodeView> found = Intake.node(view, request.node());
+        Optional<NodeView> found = view.node(request.node());
         if (found.isEmpty()) {
-            return Intake.unknownNode(view, request.node());
+            return Verdicts.unknownNode(view, request.node());
         }
         NodeRecord node = found.get().record();
         if (node.mode() == NodeMode.ACTIVE) {
-            return Intake.refused(
+            return Verdicts.refused(
                     "node '" + node.id() + "' is not resumed", "it is not paused", "drover node show " + node.id());
         }
         Draft draft = new Draft(view);
@@ -172,13 +172,13 @@ final class NodeRequests {
                         Topic.DRAIN,
                         operation,
                         "is taken back into service, " + steps.size() + " VMs return" + because(request.context())));
-        return Intake.accepted(draft, operation, plan);
+        return Verdicts.accepted(draft, operation, plan);
     }
 
     static Verdict evacuate(ClusterView view, Request.Evacuate request) {
-        Optional<NodeView> found = Intake.node(view, request.node());
+        Optional<NodeView> found = view.node(request.node());
         if (found.isEmpty()) {
-            return Intake.unknownNode(view, request.node());
+            return Verdicts.unknownNode(view, request.node());
         }
         String what = "node '" + request.node() + "' is not evacuated";
         if (found.get().record().witness()) {
@@ -186,20 +186,20 @@ final class NodeRequests {
         }
         NodeState state = NodeStates.of(found.get(), view);
         if (state == NodeState.ISOLATED || state == NodeState.DOWN) {
-            return Intake.refused(what, "it is out of contact", "drover node show " + request.node());
+            return Verdicts.refused(what, "it is out of contact", "drover node show " + request.node());
         }
         boolean already = view.operations().values().stream()
                 .anyMatch(operation -> !operation.state().isFinal()
                         && operation.node().equals(Optional.of(request.node()))
                         && operation.kind() != OperationKind.RESUME);
         if (already) {
-            return Intake.refused(what, "it is being emptied already", "drover op list");
+            return Verdicts.refused(what, "it is being emptied already", "drover op list");
         }
         Draft draft = new Draft(view);
 
         Operation operation = Evacuations.operation(
                 view,
-                Coordinator.nextOperation(view),
+                OperationHistory.nextOperation(view),
                 request.node(),
                 request.context().actor(),
                 request.context().reason(),
@@ -209,7 +209,7 @@ final class NodeRequests {
             return new Verdict.Planned(plan);
         }
         draft.put(operation, reason(Topic.EVACUATION, operation, "is emptied as asked" + because(request.context())));
-        return Intake.accepted(draft, operation, plan);
+        return Verdicts.accepted(draft, operation, plan);
     }
 
     private static Operation operation(
@@ -221,7 +221,7 @@ final class NodeRequests {
             boolean force,
             Optional<NodeId> target,
             FailbackMode failback) {
-        return Operation.begun(Coordinator.nextOperation(view), kind, view.now())
+        return Operation.begun(OperationHistory.nextOperation(view), kind, view.now())
                 .node(node)
                 .actor(context.actor())
                 .reason(context.reason())

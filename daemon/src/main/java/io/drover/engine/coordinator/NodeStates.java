@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator;
 
+import io.drover.engine.lease.ReleaseProof;
 import io.drover.model.DrainStatus;
 import io.drover.model.FencingState;
 import io.drover.model.HealthLevel;
@@ -174,7 +175,7 @@ public final class NodeStates {
     /** Why a node counts as isolated, with figures; goes after its name. */
     public static String isolated(NodeView node, ClusterView view) {
         if (node.record().fencing() == FencingState.FENCING) {
-            return "is being fenced: " + Fencing.progress(node, view);
+            return "is being fenced: " + fencingProgress(node, view);
         }
         if (node.record().isExpectedBack(view.now())) {
             Duration left =
@@ -222,4 +223,27 @@ public final class NodeStates {
     private static String text(ProbeStatus probe) {
         return "probe " + probe.name() + ": " + probe.evidence();
     }
+
+
+
+    /** How far a node that is being fenced is from the proof, in words. */
+    static String fencingProgress(NodeView node, ClusterView view) {
+        Takeover takeover = view.takeovers().get(node.id());
+        if (takeover == null) {
+            return "it has just begun";
+        }
+        Optional<Duration> left = ReleaseProof.at(
+                        view.voters(), takeover.promiseEnds(), view.settings().longestLease())
+                .map(at -> Duration.between(view.now(), at));
+        String power = takeover.power()
+                .map(said ->
+                        "; its fencing device says " + said.state() + (said.offSent() ? ", told to switch off" : ""))
+                .orElse("");
+        return left.map(wait -> "its last promise ends in " + Suspicion.seconds(wait))
+                        .orElse(takeover.promiseEnds().size() + " of "
+                                + view.voters().members().size() + " voters have answered, "
+                                + view.voters().majority() + " are needed")
+                + power;
+    }
+
 }

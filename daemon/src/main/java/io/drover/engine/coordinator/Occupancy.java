@@ -252,7 +252,7 @@ final class Occupancy {
             migrations += sign;
             moving.nodes().forEach(node -> load(node).migrations += sign);
         }
-        if (Starts.holdsSlot(vm, view)) {
+        if (StartSlots.holdsSlot(vm, view)) {
             vm.phase().nodes().forEach(node -> load(node).starts += sign);
         }
         if (vm.phase() instanceof Phase.Assigned assigned) {

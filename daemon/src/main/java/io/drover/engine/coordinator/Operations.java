@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator;
 
+import io.drover.model.Instants;
 import io.drover.model.DrainStatus;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
@@ -65,7 +66,7 @@ final class Operations {
     private static OperationStep settle(Draft draft, Operation operation, OperationStep step) {
         if (!step.state().isFinal() && draft.view().isUnreadable(step.vm())) {
             // It has not been removed, and nobody here can say what becomes of it.
-            return step.ended(StepState.FAILED, draft.view().now(), Intake.TOO_OLD, "drover status", Optional.empty());
+            return step.ended(StepState.FAILED, draft.view().now(), ClusterView.TOO_OLD, "drover status", Optional.empty());
         }
         return switch (operation.kind()) {
             case DRAIN, EVACUATE, RESUME, MIGRATE -> Moves.settle(draft, operation, step);
@@ -101,8 +102,8 @@ final class Operations {
         Instant moved = operation.steps().stream()
                 .flatMap(step -> Stream.of(step.startedAt(), step.finishedAt(), step.notBefore())
                         .flatMap(Optional::stream))
-                .reduce(operation.createdAt(), Operations::later);
-        Instant since = later(moved, draft.view().since());
+                .reduce(operation.createdAt(), Instants::later);
+        Instant since = Instants.later(moved, draft.view().since());
         Duration limit = operation.kind() == OperationKind.STOP
                 ? draft.view().settings().shutdownTimeout().plus(PATIENCE)
                 : PATIENCE;
@@ -119,10 +120,6 @@ final class Operations {
                 .anyMatch(other ->
                         other.kind() == OperationKind.STOP && other.vm().equals(Optional.of(step.vm())));
         return stops || Moves.isQueued(draft, operation, step);
-    }
-
-    static Instant later(Instant one, Instant other) {
-        return one.isAfter(other) ? one : other;
     }
 
     /** Waiting steps fail with what they waited for; running ones are cancelled and awaited. */
@@ -184,7 +181,7 @@ final class Operations {
      */
     private static List<VmId> unreadable(ClusterView view, NodeId node) {
         Optional<NodeView> known =
-                Intake.node(view, node).filter(found -> found.report().isPresent());
+                view.node(node).filter(found -> found.report().isPresent());
         return view.unreadableVms().stream()
                 .filter(vm -> known.isEmpty()
                         || (known.get().guest(vm).isPresent()

@@ -25,7 +25,7 @@ final class PowerSteps {
         VmRecord vm = found.get();
         if (vm.failed()) {
             return step.ended(
-                    StepState.FAILED, now, Restarts.lastFailure(vm), "drover vm show " + vm.id(), Optional.empty());
+                    StepState.FAILED, now, Failures.lastFailure(vm), "drover vm show " + vm.id(), Optional.empty());
         }
         if (vm.stopRequest().isPresent()) {
             return step.waitingFor("waiting for it to shut down before it starts again", "");

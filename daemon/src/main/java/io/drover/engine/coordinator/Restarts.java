@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator;
 
+import io.drover.model.Instants;
 import io.drover.model.DesiredState;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
@@ -97,7 +98,7 @@ final class Restarts {
     static OperationStep settle(Draft draft, Operation operation, OperationStep step, VmRecord vm) {
         Instant now = draft.view().now();
         if (vm.failed()) {
-            return step.ended(StepState.FAILED, now, lastFailure(vm), "drover vm show " + vm.id(), Optional.empty());
+            return step.ended(StepState.FAILED, now, Failures.lastFailure(vm), "drover vm show " + vm.id(), Optional.empty());
         }
         if (vm.phase() instanceof Phase.Stopped && vm.desired() == DesiredState.OFF) {
             return step.ended(StepState.DONE, now, "it is off", "", Optional.empty());
@@ -138,7 +139,7 @@ final class Restarts {
         Duration stopping =
                 step.kind() == MoveKind.QUICK ? SAVING : draft.view().settings().shutdownTimeout();
         Duration limit = stopping.plus(Operations.PATIENCE.multipliedBy(2));
-        Instant begun = Operations.later(
+        Instant begun = Instants.later(
                 step.startedAt().orElse(draft.view().now()), draft.view().since());
         return Duration.between(begun, draft.view().now()).compareTo(limit) >= 0;
     }
@@ -150,12 +151,5 @@ final class Restarts {
         return Starts.answer(draft, vm) instanceof Starts.Answer.Waits waits
                 ? "it is off, " + waits.why()
                 : "it is off, waiting to be started";
-    }
-
-    /** Why a VM was given up. */
-    static String lastFailure(VmRecord vm) {
-        return vm.failures().isEmpty()
-                ? "it failed"
-                : vm.failures().get(vm.failures().size() - 1).reason();
     }
 }

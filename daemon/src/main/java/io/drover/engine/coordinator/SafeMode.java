@@ -32,7 +32,7 @@ final class SafeMode {
                 + " missing (drover vm add), then arm the cluster";
         draft.put(
                 settings.withFailover(policy.disarmed(Optional.empty(), why)),
-                Reason.of(Severity.ERROR, Topic.OPERATION, Arming.CLUSTER, "is disarmed: " + why));
+                Reason.of(Severity.ERROR, Topic.OPERATION, Reason.CLUSTER, "is disarmed: " + why));
         return true;
     }
 

@@ -37,11 +37,11 @@ final class SettingRequests {
                 .or(() -> excess(
                         "names of VMs in all rules", names(view.settings()), names(next), Limits.NAMES_IN_RULES));
         if (excess.isPresent()) {
-            return Intake.refused(what, excess.get(), "remove a rule first", "drover rules list");
+            return Verdicts.refused(what, excess.get(), "remove a rule first", "drover rules list");
         }
         Optional<String> hindrance = hindrance(view, next);
         if (hindrance.isPresent()) {
-            return Intake.refused(
+            return Verdicts.refused(
                     what,
                     hindrance.get(),
                     "ask again when all nodes are up or proved down, or set a longer lease",
@@ -57,8 +57,8 @@ final class SettingRequests {
         Reason reason = Reason.of(
                         Severity.INFO,
                         Topic.OPERATION,
-                        Arming.CLUSTER,
-                        "settings: " + request.what() + FencingRequests.because(request.context()))
+                        Reason.CLUSTER,
+                        "settings: " + request.what() + Verdicts.because(request.context()))
                 .by(request.context().actor());
         return new Verdict.Accepted(
                 new Proposal(Optional.empty(), List.of(new Proposal.Put.Settings(next)), List.of(reason)),

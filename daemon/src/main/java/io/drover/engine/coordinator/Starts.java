@@ -179,34 +179,6 @@ final class Starts {
                 : choice;
     }
 
-    /**
-     * Whether a VM holds a slot for starting on its node. One that has failed lately holds none: it may go on to for long.
-     */
-    static boolean holdsSlot(VmRecord vm, ClusterView view) {
-        Instant since = view.findings().startingSince().get(vm.id());
-        boolean isNew = vm.phase() instanceof Phase.Assigned && since == null;
-        boolean isStarting = since != null
-                && since.isAfter(view.now().minus(FailoverPolicy.START_PATIENCE))
-                && !(vm.phase() instanceof Phase.Stopped);
-        return (isNew || isStarting) && Failures.recent(vm, view).isEmpty();
-    }
-
-    /** Whether a VM is starting on its owner, or is to. */
-    static boolean isStarting(VmRecord vm, ClusterView view) {
-        if (vm.phase() instanceof Phase.Assigned) {
-            return true;
-        }
-        boolean isWanted =
-                vm.desired() == DesiredState.RUNNING && vm.stopRequest().isEmpty() && !vm.failed();
-        return isWanted
-                && vm.phase() instanceof Phase.Placed placed
-                && isOff(Reports.guest(view, vm.id(), placed.owner()));
-    }
-
-    private static boolean isOff(Optional<GuestReport> guest) {
-        return guest.isEmpty() || guest.get().state() == GuestState.OFF;
-    }
-
     static void assign(Draft draft, VmRecord vm, Choice.Chosen chosen) {
         Reason reason = Reason.of(
                 Severity.INFO, Topic.VM, vm.id(), "is given to " + chosen.target() + " (" + chosen.why() + ")");

@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator;
 
+import io.drover.model.Instants;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.FencingState;
 import io.drover.model.NodeId;
@@ -126,7 +127,7 @@ public record Suspicion(NodeId node, String why) {
 
     private static String age(Optional<Instant> last, NodeView node, ClusterView view) {
         Instant from = last.orElse(
-                Operations.later(view.since(), view.findings().knownSince().getOrDefault(node.id(), view.since())));
+                Instants.later(view.since(), view.findings().knownSince().getOrDefault(node.id(), view.since())));
         return seconds(Duration.between(from, view.now()));
     }
 

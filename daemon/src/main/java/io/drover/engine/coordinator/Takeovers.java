@@ -94,7 +94,7 @@ public final class Takeovers {
         sessionlessSince.keySet().retainAll(view.nodes().keySet());
         view.nodes().values().forEach(node -> seen(node, view.now()));
         noteStarts(view);
-        return view.with(takeovers, findings(view.now()));
+        return view.with().takeovers(takeovers).findings(findings(view.now())).build();
     }
 
     private void seen(VoterSet stored, Instant now) {
@@ -148,7 +148,7 @@ public final class Takeovers {
     private void noteStarts(ClusterView view) {
         Map<VmId, Starting> next = new HashMap<>();
         for (VmRecord vm : view.vms().unsettledOrAbsent()) {
-            if (Starts.isStarting(vm, view)) {
+            if (StartSlots.isStarting(vm, view)) {
                 Starting before = starting.get(vm.id());
                 boolean isKnown = before != null && before.generation == vm.generation();
                 next.put(vm.id(), isKnown ? before : new Starting(vm.generation(), view.now()));

@@ -29,26 +29,26 @@ final class VmAdditions {
     static Verdict add(ClusterView view, Request.AddVm request) {
         VmId id = request.spec().id();
         String what = "VM '" + id + "' is not added";
-        if (Intake.vm(view, id).isPresent()) {
-            return Intake.refused(what, "the cluster has a VM of that name", "drover vm show " + id);
+        if (view.vm(id).isPresent()) {
+            return Verdicts.refused(what, "the cluster has a VM of that name", "drover vm show " + id);
         }
         if (view.isUnreadable(id)) {
-            return Intake.unreadable("VM '" + id + "'");
+            return Verdicts.unreadable("VM '" + id + "'");
         }
         if (view.vms().size() >= Limits.VMS) {
-            return Intake.refused(
+            return Verdicts.refused(
                     what,
                     "the cluster has reached its limit of " + Limits.VMS + " VMs",
                     "remove a VM, or add this one to another cluster");
         }
         if (request.node().isPresent()
                 && !view.nodes().containsKey(request.node().get())) {
-            return Intake.unknownNode(view, request.node().get());
+            return Verdicts.unknownNode(view, request.node().get());
         }
         Whereabouts found = Whereabouts.of(view, id, Optional.empty());
         if (found instanceof Whereabouts.Runs runs) {
             return request.desired() == DesiredState.OFF
-                    ? Intake.refused(
+                    ? Verdicts.refused(
                             what,
                             "it is to be off, and runs on " + runs.node(),
                             "shut it down there first",
@@ -68,7 +68,7 @@ final class VmAdditions {
                     "no reason is given (expected: how you made sure that no host runs it)",
                     "drover vm add " + id + " --confirmed-off --reason TEXT"));
         } else if (found.isUnsure() && !isConfirmed) {
-            return Intake.refused(
+            return Verdicts.refused(
                     what,
                     found.text(),
                     "try again once that node answers",
@@ -92,7 +92,7 @@ final class VmAdditions {
         }
         Choice choice = Places.toStart(draft, vm, Set.of(), request.node());
         if (choice instanceof Choice.Nowhere nowhere) {
-            return Intake.refused(
+            return Verdicts.refused(
                     what,
                     "no node can take it: " + nowhere.text(),
                     "free memory on a node, or add it with --state off");

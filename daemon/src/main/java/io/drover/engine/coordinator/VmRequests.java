@@ -27,13 +27,13 @@ final class VmRequests {
     private VmRequests() {}
 
     static Verdict remove(ClusterView view, Request.RemoveVm request) {
-        Optional<VmRecord> found = Intake.vm(view, request.vm());
+        Optional<VmRecord> found = view.vm(request.vm());
         if (found.isEmpty()) {
-            return Intake.unknownVm(view, request.vm());
+            return Verdicts.unknownVm(view, request.vm());
         }
         Optional<Operation> busy = new Draft(view).inHand(request.vm());
         if (busy.isPresent() || found.get().phase() instanceof Phase.Migrating) {
-            return Intake.refused(
+            return Verdicts.refused(
                     "VM '" + request.vm() + "' is not removed",
                     busy.map(operation -> "operation " + operation.id() + " has it in hand")
                             .orElse("it is on its way to another node"),
@@ -42,7 +42,7 @@ final class VmRequests {
         Optional<String> hindrance =
                 unsettled(view, found.get()).flatMap(owner -> hindrance(view, owner, request.vm()));
         if (hindrance.isPresent()) {
-            return Intake.refused(
+            return Verdicts.refused(
                     "VM '" + request.vm() + "' is not removed",
                     hindrance.get(),
                     "try again in a few seconds",
@@ -74,7 +74,7 @@ final class VmRequests {
      */
     static Optional<NodeView> unsettled(ClusterView view, VmRecord vm) {
         return vm.phase() instanceof Phase.Placed placed
-                ? Intake.node(view, placed.owner())
+                ? view.node(placed.owner())
                         .filter(node -> !NodeStates.isGone(node.record()))
                         .filter(node -> !Reports.isRunningOn(view, vm.id(), node.id()))
                 : Optional.empty();
@@ -100,7 +100,7 @@ final class VmRequests {
     /** The record of the owner of a VM that is taken out: its guest may go on there, and the lease does not hold it any more. */
     private static Optional<NodeRecord> runsOnAsStranger(ClusterView view, VmRecord vm) {
         return vm.phase() instanceof Phase.Placed placed
-                ? Intake.node(view, placed.owner())
+                ? view.node(placed.owner())
                         .map(NodeView::record)
                         .filter(node -> !NodeStates.isGone(node))
                         .map(node -> node.withStrangers(node.strangers().with(vm.id())))
@@ -108,14 +108,14 @@ final class VmRequests {
     }
 
     static Verdict start(ClusterView view, Request.StartVm request) {
-        Optional<VmRecord> known = Intake.vm(view, request.vm());
+        Optional<VmRecord> known = view.vm(request.vm());
         if (known.isEmpty()) {
-            return Intake.unknownVm(view, request.vm());
+            return Verdicts.unknownVm(view, request.vm());
         }
         VmRecord vm = known.get();
         String what = "VM '" + vm.id() + "' is not started";
         if (vm.desired() == DesiredState.RUNNING && !vm.failed() && !(vm.phase() instanceof Phase.Stopped)) {
-            return Intake.refused(what, "it runs or is being started", "drover vm show " + vm.id());
+            return Verdicts.refused(what, "it runs or is being started", "drover vm show " + vm.id());
         }
         Draft draft = new Draft(view);
         cancelOthers(draft, vm);
@@ -128,7 +128,7 @@ final class VmRequests {
         if (vm.phase() instanceof Phase.Stopped stopped) {
             Whereabouts found = Whereabouts.of(view, vm.id(), stopped.lastOwner());
             if (found.isUnsure()) {
-                return Intake.refused(what, found.text(), "try again in a few seconds", "drover node list");
+                return Verdicts.refused(what, found.text(), "try again in a few seconds", "drover node list");
             }
             Choice choice = place(draft, wanted, stopped.lastOwner());
             if (found instanceof Whereabouts.Runs runs) {
@@ -138,7 +138,7 @@ final class VmRequests {
                 wanted = wanted.assignedTo(chosen.target());
                 where = " on " + chosen.target() + " (" + chosen.why() + ")";
             } else if (!RuleRepair.makesRoom(view, wanted)) {
-                return Intake.refused(
+                return Verdicts.refused(
                         what, "no node can take it: " + ((Choice.Nowhere) choice).text(), "free memory on a node");
             }
         }
@@ -149,7 +149,7 @@ final class VmRequests {
         }
         draft.put(wanted, standsOn, reason(Topic.VM, operation, "is started as asked" + where));
         draft.put(operation);
-        return Intake.accepted(draft, operation, Plan.EMPTY);
+        return Verdicts.accepted(draft, operation, Plan.EMPTY);
     }
 
     /** Where a VM that is off is to run: where it was last, unless it prefers others or does not fit there. */
@@ -166,14 +166,14 @@ final class VmRequests {
     }
 
     static Verdict stop(ClusterView view, Request.StopVm request) {
-        Optional<VmRecord> found = Intake.vm(view, request.vm());
+        Optional<VmRecord> found = view.vm(request.vm());
         if (found.isEmpty()) {
-            return Intake.unknownVm(view, request.vm());
+            return Verdicts.unknownVm(view, request.vm());
         }
         VmRecord vm = found.get();
         String what = "VM '" + vm.id() + "' is not stopped";
         if (vm.phase() instanceof Phase.Migrating migrating) {
-            return Intake.refused(
+            return Verdicts.refused(
                     what,
                     "it is on its way from " + migrating.source() + " to " + migrating.target(),
                     "wait for its end, or cancel it with 'drover vm cancel " + vm.id() + "'");
@@ -181,7 +181,7 @@ final class VmRequests {
         Set<NodeId> standsOn = Set.of();
         if (vm.phase() instanceof Phase.Stopped && vm.desired() == DesiredState.OFF) {
             if (!(Whereabouts.of(view, vm.id(), Optional.empty()) instanceof Whereabouts.Runs runs)) {
-                return Intake.refused(what, "it is off", "drover vm show " + vm.id());
+                return Verdicts.refused(what, "it is off", "drover vm show " + vm.id());
             }
             // Somebody has started it there by hand, or a start came through long after it was asked for.
             vm = Starts.ownedBy(vm, runs);
@@ -208,7 +208,7 @@ final class VmRequests {
                 standsOn,
                 reason(Topic.VM, operation, request.turnOff() ? "is turned off as asked" : "is shut down as asked"));
         draft.put(operation);
-        return Intake.accepted(draft, operation, Plan.EMPTY);
+        return Verdicts.accepted(draft, operation, Plan.EMPTY);
     }
 
     /** A start ends a stop that is under way, and the other way round; steps of node operations end by themselves. */
@@ -220,7 +220,7 @@ final class VmRequests {
 
     static Operation operation(
             ClusterView view, OperationKind kind, VmRecord vm, Request.Context context, Optional<NodeId> target) {
-        return Operation.begun(Coordinator.nextOperation(view), kind, view.now())
+        return Operation.begun(OperationHistory.nextOperation(view), kind, view.now())
                 .vm(vm.id())
                 .actor(context.actor())
                 .reason(context.reason())

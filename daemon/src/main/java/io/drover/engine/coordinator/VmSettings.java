@@ -46,9 +46,9 @@ public final class VmSettings {
     private VmSettings() {}
 
     static Verdict set(ClusterView view, Request.SetVm request) {
-        Optional<VmRecord> found = Intake.vm(view, request.vm());
+        Optional<VmRecord> found = view.vm(request.vm());
         if (found.isEmpty()) {
-            return Intake.unknownVm(view, request.vm());
+            return Verdicts.unknownVm(view, request.vm());
         }
         VmRecord vm = found.get();
         VmSpec next = vm.spec();

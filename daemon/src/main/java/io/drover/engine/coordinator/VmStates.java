@@ -186,7 +186,7 @@ public final class VmStates {
 
     private static String outOfContact(NodeView owner, ClusterView view) {
         return owner.record().fencing() == FencingState.FENCING
-                ? "waiting for fencing of " + owner.id() + ": " + Fencing.progress(owner, view)
+                ? "waiting for fencing of " + owner.id() + ": " + NodeStates.fencingProgress(owner, view)
                 : owner.id() + " " + NodeStates.isolated(owner, view) + "; nothing proves that it does not run there";
     }
 
@@ -290,6 +290,6 @@ public final class VmStates {
                     .orElse("");
             return "it cannot be stopped and still runs on " + placed.owner() + said;
         }
-        return vm.failures().isEmpty() ? "given up" : Restarts.lastFailure(vm);
+        return vm.failures().isEmpty() ? "given up" : Failures.lastFailure(vm);
     }
 }

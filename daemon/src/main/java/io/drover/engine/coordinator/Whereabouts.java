@@ -75,7 +75,7 @@ sealed interface Whereabouts {
      *     that nobody has had yet
      */
     static Whereabouts of(ClusterView view, VmId vm, Optional<NodeId> last) {
-        Optional<NodeView> there = Reports.runsOn(view, vm, last).flatMap(node -> Intake.node(view, node));
+        Optional<NodeView> there = Reports.runsOn(view, vm, last).flatMap(node -> view.node(node));
         if (there.isPresent()) {
             return runs(view, vm, there.get(), last.isEmpty());
         }

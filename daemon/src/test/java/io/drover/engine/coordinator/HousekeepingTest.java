@@ -65,9 +65,9 @@ class HousekeepingTest {
         ClusterModel cluster = ClusterModel.of(2).running("vm1", "hv1", 4);
 
         assertThat(cluster.begin(Requests.migrate("vm1"))).isEqualTo(new OperationId("1-1"));
-        assertThat(Coordinator.nextOperation(cluster.view())).isEqualTo(new OperationId("1-2"));
+        assertThat(OperationHistory.nextOperation(cluster.view())).isEqualTo(new OperationId("1-2"));
         cluster.newCoordinator();
-        assertThat(Coordinator.nextOperation(cluster.view())).isEqualTo(new OperationId("2-1"));
+        assertThat(OperationHistory.nextOperation(cluster.view())).isEqualTo(new OperationId("2-1"));
     }
 
     @Test
@@ -86,12 +86,12 @@ class HousekeepingTest {
     @Test
     void noMoreThanTheNewestFinishedOperationsAreKept() {
         ClusterModel cluster = ClusterModel.of(2);
-        for (int i = 1; i <= Coordinator.OPERATIONS_KEPT + 3; i++) {
+        for (int i = 1; i <= OperationHistory.OPERATIONS_KEPT + 3; i++) {
             cluster.put(finished("0-" + i, cluster.now().minusSeconds(10_000 - i)));
         }
         cluster.tick();
 
-        assertThat(cluster.operations()).hasSize(Coordinator.OPERATIONS_KEPT);
+        assertThat(cluster.operations()).hasSize(OperationHistory.OPERATIONS_KEPT);
         assertThat(cluster.operations())
                 .doesNotContainKeys(new OperationId("0-1"), new OperationId("0-2"), new OperationId("0-3"));
     }
@@ -102,7 +102,7 @@ class HousekeepingTest {
         OperationStep step = OperationStep.waiting(new VmId("vm1"), MoveKind.LIVE, Optional.empty(), "");
         for (int i = 1; i <= 3; i++) {
             cluster.put(finished("0-" + i, cluster.now().minusSeconds(1_000 - i))
-                    .withSteps(Collections.nCopies(Coordinator.STEPS_KEPT / 2, step)));
+                    .withSteps(Collections.nCopies(OperationHistory.STEPS_KEPT / 2, step)));
         }
         cluster.round();
         assertThat(cluster.operations()).containsOnlyKeys(new OperationId("0-2"), new OperationId("0-3"));
@@ -116,7 +116,7 @@ class HousekeepingTest {
         cluster.ticks(3);
 
         assertThat(cluster.operations().keySet()).containsExactly(new OperationId("1-8"));
-        assertThat(Coordinator.nextOperation(cluster.view())).isEqualTo(new OperationId("1-9"));
+        assertThat(OperationHistory.nextOperation(cluster.view())).isEqualTo(new OperationId("1-9"));
     }
 
     @Test

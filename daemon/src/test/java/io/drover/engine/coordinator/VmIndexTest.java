@@ -105,7 +105,7 @@ class VmIndexTest {
         VmStateChanges changes = new VmStateChanges();
         Map<VmId, Optional<VmState>> known = new HashMap<>();
         afterEachChange(view -> {
-            Function<VmId, Optional<VmState>> state = vm -> Intake.vm(view, vm).map(new VmStates(view)::state);
+            Function<VmId, Optional<VmState>> state = vm -> view.vm(vm).map(new VmStates(view)::state);
             changes.next(view).forEach(vm -> known.put(vm, state.apply(vm)));
             VMS.forEach(
                     vm -> assertThat(known.getOrDefault(vm, Optional.empty())).isEqualTo(state.apply(vm)));

@@ -1,0 +1,55 @@
+package io.drover.engine.coordinator;
+
+import io.drover.engine.placement.Choice;
+import io.drover.model.DesiredState;
+import io.drover.model.FailoverPolicy;
+import io.drover.model.GuestReport;
+import io.drover.model.GuestState;
+import io.drover.model.NodeId;
+import io.drover.model.Operation;
+import io.drover.model.OperationId;
+import io.drover.model.OperationKind;
+import io.drover.model.Phase;
+import io.drover.model.Priority;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Tells which VMs count against their node's limit of simultaneous starts. */
+final class StartSlots { private StartSlots() {}
+
+    /**
+     * Whether a VM holds a slot for starting on its node. One that has failed lately holds none: it may go on to for long.
+     */
+    static boolean holdsSlot(VmRecord vm, ClusterView view) {
+        Instant since = view.findings().startingSince().get(vm.id());
+        boolean isNew = vm.phase() instanceof Phase.Assigned && since == null;
+        boolean isStarting = since != null
+                && since.isAfter(view.now().minus(FailoverPolicy.START_PATIENCE))
+                && !(vm.phase() instanceof Phase.Stopped);
+        return (isNew || isStarting) && Failures.recent(vm, view).isEmpty();
+    }
+
+    /** Whether a VM is starting on its owner, or is to. */
+    static boolean isStarting(VmRecord vm, ClusterView view) {
+        if (vm.phase() instanceof Phase.Assigned) {
+            return true;
+        }
+        boolean isWanted =
+                vm.desired() == DesiredState.RUNNING && vm.stopRequest().isEmpty() && !vm.failed();
+        return isWanted
+                && vm.phase() instanceof Phase.Placed placed
+                && isOff(Reports.guest(view, vm.id(), placed.owner()));
+    }
+
+    private static boolean isOff(Optional<GuestReport> guest) {
+        return guest.isEmpty() || guest.get().state() == GuestState.OFF;
+    }
+}
