@@ -1,5 +1,6 @@
 package io.drover.engine.agent;
 
+import io.drover.model.GuestState;
 import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
 import io.drover.model.Phase;
@@ -69,7 +70,31 @@ final class CoreState {
         }
     }
 
-    void tell(Severity severity, Topic topic, Object subject, String text) {
+    
+
+    /** Drover is about to hold guests. Those that are paused already were paused by a person. */
+    void noteThosePausedByPersons() {
+        if (lease.isMarked()) {
+            return;
+        }
+        for (TrackedVm vm : vms.values()) {
+            vm.isHeldByPerson = vm.is(GuestState.PAUSED)
+                    && vm.seen != null
+                    && !vm.seen.isSending()
+                    && !vm.hasSession
+                    && vm.call == null;
+        }
+    }
+
+/** A migration has left the guest paused. The mark outlives this process, so the next agent resumes it too. */
+void pausedByMigration(TrackedVm vm) {
+noteThosePausedByPersons();
+vm.isHeldByPerson = false;
+vm.isHeldByUnknown = true;
+markHold();
+}
+
+void tell(Severity severity, Topic topic, Object subject, String text) {
         decide(new NodeDecision.Tell(Reason.of(severity, topic, subject, text)));
     }
 

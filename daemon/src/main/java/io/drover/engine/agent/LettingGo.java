@@ -34,20 +34,6 @@ final class LettingGo {
         this.deeds = deeds;
     }
 
-    /** The lease is not held any more: who is paused now, was paused by a person. */
-    void noteThosePausedByPersons() {
-        if (core.lease.isMarked()) {
-            return;
-        }
-        for (TrackedVm vm : core.vms.values()) {
-            vm.isHeldByPerson = vm.is(GuestState.PAUSED)
-                    && vm.seen != null
-                    && !vm.seen.isSending()
-                    && !vm.hasSession
-                    && vm.call == null;
-        }
-    }
-
     /** Lets a guest stop executing if it has to; whether that is all that may be done about it now. */
     boolean apply(TrackedVm vm) {
         if (core.clustered.isOfOthers(vm) || core.lease.mayExecute(core.now)) {

@@ -100,13 +100,10 @@ final class Looks {
 
     private void noteUnexplainedPause(TrackedVm vm, boolean isNew) {
         boolean isOfForgotten = isNew && core.now.isBefore(core.forgottenCallsUntil);
-        if (vm.is(GuestState.PAUSED) && (isOfForgotten || vm.isAfterMigration)) {
-            vm.isHeldByUnknown = true;
-        }
-        if (vm.is(GuestState.PAUSED) && isOfForgotten) {
+        if (vm.is(GuestState.PAUSED) && isOfForgotten) { vm.isHeldByUnknown = true;
             // The next process of this agent will remember something, and must not take a person for the cause.
             core.markHold();
-        }
+        } else if (vm.is(GuestState.PAUSED) && vm.isAfterMigration) { core.pausedByMigration(vm); }
         vm.isAfterMigration = false;
     }
 

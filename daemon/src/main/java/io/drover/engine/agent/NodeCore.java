@@ -163,7 +163,7 @@ public final class NodeCore {
             subjects.read(Subject.NODE);
         } else if (event instanceof NodeEvent.HoldMarkChanged changed) {
             if (changed.isSet()) {
-                lettingGo.noteThosePausedByPersons();
+                core.noteThosePausedByPersons();
             }
             core.lease.mark(changed.isSet(), core.lastId());
             core.allChanged();
@@ -217,7 +217,7 @@ public final class NodeCore {
         core.lease.become(next, core.lastId());
         leaseChangesAt = core.lease.changesAt(core.now);
         if (wasHeld && !core.lease.isHeld()) {
-            lettingGo.noteThosePausedByPersons();
+            core.noteThosePausedByPersons();
             core.decide(new NodeDecision.TellMigrations(false));
         } else if (!wasHeld && core.lease.isHeld()) {
             core.decide(new NodeDecision.TellMigrations(true));

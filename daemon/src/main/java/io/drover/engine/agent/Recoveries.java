@@ -1,5 +1,6 @@
 package io.drover.engine.agent;
 
+import io.drover.model.GuestState;
 import io.drover.engine.migration.Recovery;
 import io.drover.model.Phase;
 import io.drover.model.Severity;
@@ -33,7 +34,8 @@ final class Recoveries {
 
     /** Decides about a migration, or what one has left here, and begins what follows. */
     void recover(TrackedVm vm, SeenVm seen) {
-        Recovery.Verdict verdict = Recovery.decide(core.self, core.incarnation, seen.record(), situation(vm, seen));
+        Recovery.Situation situation = situation(vm, seen);
+Recovery.Verdict verdict = Recovery.decide(core.self, core.incarnation, seen.record(), situation);
         if (verdict instanceof Recovery.Abandon) {
             deeds.call(vm, Deed.Kind.RECOVERY_ABANDON, "", Duration.ZERO);
         } else if (verdict instanceof Recovery.Destroy destroy) {
@@ -43,7 +45,8 @@ final class Recoveries {
             if (write.isNote() && seen.record().phase() instanceof Phase.Migrating migrating) {
                 core.decide(new NodeDecision.VoidAttempt(vm.id, migrating.operation(), migrating.attempt()));
             }
-            deeds.recover(vm, seen, write);
+            if (vm.is(GuestState.PAUSED) && !situation.isNew()) { core.pausedByMigration(vm); }
+deeds.recover(vm, seen, write);
         } else {
             vm.isWaiting = true;
         }

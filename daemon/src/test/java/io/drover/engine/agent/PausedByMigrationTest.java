@@ -1,58 +1,77 @@
 package io.drover.engine.agent;
 
+import io.drover.model.OperationId;
+import io.drover.model.LeaseState;
+import java.util.Optional;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.BeforeEach;
+import io.drover.model.Phase;
+import java.time.Duration;
+import io.drover.model.VmId;
+
 import static io.drover.engine.agent.NodeWorld.OTHER;
 import static io.drover.engine.agent.NodeWorld.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.drover.model.GuestState;
-import io.drover.model.LeaseState;
-import io.drover.model.VmId;
-import java.time.Duration;
-import org.junit.jupiter.api.Test;
 
-/** A guest that stands still for a migration when the lease ends was paused by nobody. */
+/** A failed migration may leave its guest paused. That pause must never pass for an administrator's. */
 class PausedByMigrationTest {
-    private static final VmId VM = NodeWorld.vm(1);
-    private static final VmId SECOND = NodeWorld.vm(2);
+private static final VmId VM = NodeWorld.vm(1);
 
-    private final NodeWorld world = new NodeWorld();
+private final NodeWorld world = new NodeWorld();
 
-    /** It stands still for its migration, which ends while the lease is gone; then others have it for a while. */
-    private void losesTheGuestAndGetsItBack() {
-        world.pass(NodeCore.PATIENCE);
-        world.give(new NodeEvent.MigrationBegan(VM));
-        world.guests.put(VM, GuestState.PAUSED);
-        world.pass(Duration.ofSeconds(2));
-        world.become(LeaseState.ENDING);
-        world.settle();
-        world.give(new NodeEvent.MigrationEnded(VM));
-        world.settle();
-        world.become(LeaseState.NONE);
-        world.write(world.record(VM).assignedTo(OTHER).claimedBy(OTHER, 1));
-        world.write(world.record(VM).stopped(OTHER).assignedTo(SELF));
-        world.become(LeaseState.HELD);
-        world.settle();
-    }
+@BeforeEach void runsHere() { world.runsHere(VM); world.pass(NodeCore.PATIENCE); }
 
-    @Test
-    void itStartsFromItsDisksIfAnotherNodeHadItMeanwhile() {
-        world.runsHere(VM);
+@Test void theNextAgentResumesAGuestThatThisOneCouldNot() {
+world.locked.add(VM);
+failMigration();
+assertThat(world.guest(VM)).contains(GuestState.PAUSED);
 
-        losesTheGuestAndGetsItBack();
+world.locked.clear();
+restartAgent();
 
-        assertThat(world.guest(VM)).contains(GuestState.RUNNING);
-        assertThat(world.story).anyMatch(line -> line.endsWith("stopped vm1"));
-    }
+assertThat(world.guest(VM)).contains(GuestState.RUNNING);
+}
 
-    @Test
-    void soItDoesIfTheLeaseHasPausedOthers() {
-        world.runsHere(VM);
-        world.change(world.added(SECOND).assignedTo(SELF));
-        world.settle();
+@Test void aGuestIsResumedWhenItsMigrationFailedWhileNoAgentRan() {
+world.change(world.record(VM).migrating(new Phase.Migrating(SELF, 1, OTHER, new OperationId("1-1"), 1)));
+world.settle();
+world.guests.put(VM, GuestState.PAUSED);
 
-        losesTheGuestAndGetsItBack();
+restartAgent();
 
-        assertThat(world.guest(VM)).contains(GuestState.RUNNING);
-        assertThat(world.story).anyMatch(line -> line.endsWith("stopped vm1"));
-    }
+assertThat(world.phase(VM)).isEqualTo(new Phase.Placed(SELF, 2));
+assertThat(world.guest(VM)).contains(GuestState.RUNNING);
+}
+
+@Test void aNeighbourThatAnAdministratorPausedStaysPaused() {
+VmId neighbour = NodeWorld.vm(2);
+world.change(world.added(neighbour).assignedTo(SELF));
+world.settle();
+world.guests.put(neighbour, GuestState.PAUSED);
+world.pass(Duration.ofSeconds(2));
+
+failMigration();
+world.pass(Duration.ofSeconds(2));
+
+assertThat(world.guest(VM)).contains(GuestState.RUNNING);
+assertThat(world.guest(neighbour)).contains(GuestState.PAUSED);
+assertThat(world.isMarked).isFalse();
+}
+
+private void failMigration() {
+world.give(new NodeEvent.MigrationBegan(VM));
+world.guests.put(VM, GuestState.PAUSED);
+world.give(new NodeEvent.MigrationEnded(VM));
+world.settle();
+}
+
+private void restartAgent() {
+Instant pausesAt = world.now.plusSeconds(3);
+world.rejoin(Optional.of(new InheritedLease(pausesAt, pausesAt.plusSeconds(1), pausesAt.plusSeconds(7))));
+world.become(LeaseState.HELD);
+world.settle();
+world.pass(Duration.ofSeconds(2));
+}
 }
