@@ -77,17 +77,13 @@ public record LeaseTerms(
     /** These terms with the longer of both for all that others have to wait for. */
     public LeaseTerms orLonger(LeaseTerms other) {
         return new LeaseTerms(
-                longer(duration, other.duration),
+                TimeOrder.longer(duration, other.duration),
                 renewEvery,
                 pauseBefore,
                 keepPaused,
-                longer(killTime, other.killTime),
-                longer(granularity, other.granularity),
+                TimeOrder.longer(killTime, other.killTime),
+                TimeOrder.longer(granularity, other.granularity),
                 Math.max(driftPpm, other.driftPpm));
-    }
-
-    private static Duration longer(Duration one, Duration other) {
-        return one.compareTo(other) > 0 ? one : other;
     }
 
     /**

@@ -19,9 +19,8 @@ public record Reason(
         String text,
         Optional<OperationId> operation,
         Optional<String> actor) {
-/** The subject of a reason that concerns the whole cluster. */
-public static final String CLUSTER = "cluster";
-
+    /** The subject of a reason that concerns the whole cluster. */
+    public static final String CLUSTER = "cluster";
 
     /** A reason of no operation. */
     public static Reason of(Severity severity, Topic topic, Object subject, String text) {

@@ -11,7 +11,7 @@ import io.drover.model.FencingState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
-import io.drover.node.lease.LeaseKeeper;
+import io.drover.node.lease.PlannedAbsence;
 import io.drover.node.port.Loop;
 import java.time.Duration;
 import java.time.Instant;
@@ -65,7 +65,7 @@ final class Departure {
      * @param incarnation as which it leaves
      */
     CompletionStage<Boolean> announce(long incarnation) {
-        return write(incarnation, node -> node.stopping(time.instant().plus(LeaseKeeper.ABSENCE)));
+        return write(incarnation, node -> node.stopping(time.instant().plus(PlannedAbsence.ABSENCE)));
     }
 
     /** Ends once the others can do without this node's vote, or have had the time to see to that. */

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * Whether this host shuts down, as it says itself. The node's reports carry it to the coordinator, which empties the node.
  * Forgotten with the process: a host that has started again does not shut down. On the node's loop.
  */
-final class HostLeave {
+public final class HostLeave {
     /** The caller asks again soon: an answer that says less is better than none. */
     private static final Duration READ_LIMIT = Duration.ofSeconds(2);
 
@@ -53,7 +53,7 @@ final class HostLeave {
     }
 
     /** It shuts down, or does not after all. */
-    CompletionStage<Node.Left> leave(boolean leaves) {
+    CompletionStage<Left> leave(boolean leaves) {
         if (leaves != isLeaving) {
             isLeaving = leaves;
             String what = leaves ? "this host shuts down" : "this host does not shut down after all";
@@ -61,14 +61,27 @@ final class HostLeave {
             changed.run();
         }
         List<VmId> here = guests.get();
-        CompletableFuture<Node.Left> left = new CompletableFuture<>();
+        CompletableFuture<Left> left = new CompletableFuture<>();
         loop.when(store.read(RecordKey.of(self)), (found, failure) -> {
             boolean isNoted = failure == null
                     && found.filter(node -> node.value().mode() != NodeMode.ACTIVE)
                             .isPresent();
-            left.complete(new Node.Left(here, isNoted));
+            left.complete(new Left(here, isNoted));
         });
-        loop.after(READ_LIMIT, () -> left.complete(new Node.Left(here, false)));
+        loop.after(READ_LIMIT, () -> left.complete(new Left(here, false)));
         return left;
+    }
+
+    /**
+     * What is left on a host that shuts down.
+     *
+     * @param vms VMs that are in its memory
+     * @param isNoted whether it is on record that the node is given none any more
+     */
+    public record Left(List<VmId> vms, boolean isNoted) {
+        /** Copies the list. */
+        public Left {
+            vms = List.copyOf(vms);
+        }
     }
 }

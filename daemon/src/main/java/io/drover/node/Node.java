@@ -10,8 +10,6 @@ import io.drover.engine.coordinator.ClusterView;
 import io.drover.engine.coordinator.Proposal;
 import io.drover.hypervisor.HostFacts;
 import io.drover.model.ClusterSettings;
-import io.drover.model.NodeId;
-import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
 import io.drover.model.OperationId;
 import io.drover.model.ProbeStatus;
@@ -24,20 +22,17 @@ import io.drover.node.guests.GuestKeeper;
 import io.drover.node.guests.KeeperPorts;
 import io.drover.node.lease.NodeLease;
 import io.drover.node.lease.TimedGuests;
-import io.drover.node.move.MoveHost;
 import io.drover.node.move.MovePorts;
 import io.drover.node.move.Moves;
 import io.drover.node.move.StorageMoves;
 import io.drover.node.port.Guests;
 import io.drover.node.port.Loop;
-import io.drover.node.port.Permit;
 import io.drover.node.seat.CoordinatorSeat;
 import io.drover.node.seat.FencingDesk;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -69,26 +64,13 @@ public final class Node {
     private final HostLeave leave;
     private final Departure departure;
     private final Reporting reporting;
-    private final Others others = new Others();
+    private final LocalMoveHost moveHost = new LocalMoveHost(this);
 
     private @Nullable GuestKeeper keeper;
     private volatile @Nullable HostFacts facts;
-    private Optional<NodeRecord> record = Optional.empty();
+
     private volatile boolean isMember;
     private volatile long incarnation;
-
-    /**
-     * What is left on a host that shuts down.
-     *
-     * @param vms VMs that are in its memory
-     * @param isNoted whether it is on record that the node is given none any more
-     */
-    public record Left(List<VmId> vms, boolean isNoted) {
-        /** Copies the list. */
-        public Left {
-            vms = List.copyOf(vms);
-        }
-    }
 
     /**
      * A node that has not joined yet.
@@ -132,7 +114,7 @@ public final class Node {
                 ports.log(),
                 ports.observer(),
                 self.memoryReserve());
-        this.moves = new Moves(movePorts, others);
+        this.moves = new Moves(movePorts, moveHost);
         this.storageMoves = new StorageMoves(movePorts, this::changed);
         this.leave = new HostLeave(self.id(), loop, store, ports.log(), this::guestsInMemory, this::changed);
         this.departure = new Departure(
@@ -241,18 +223,19 @@ public final class Node {
         if (keeper != null) {
             keeper.close();
         }
-        record = Optional.of(joined);
+        moveHost.recordIs(Optional.of(joined));
         incarnation = joined.incarnation();
         isMember = true;
         tell(Severity.INFO, "joined, incarnation " + incarnation);
         lease.keeper().joined(incarnation);
         KeeperPorts with =
                 new KeeperPorts(self.id(), loop, store, guests, ports.moves(), ports.log(), ports.observer());
-        keeper = new GuestKeeper(with, new NodeLease(lease.keeper(), incarnation, lease.disk()), others);
+        keeper = new GuestKeeper(with, new NodeLease(lease.keeper(), incarnation, lease.disk()), new KeeperListener());
+        moveHost.keeperIs(keeper);
         keeper.start(lateStarts);
-        reporting.begin(incarnation, others.facts(), keeper);
+        reporting.begin(incarnation, moveHost.facts(), keeper);
         if (isFirst) {
-            records.follow(RecordKey.of(self.id()), found -> record = found);
+            records.follow(RecordKey.of(self.id()), moveHost::recordIs);
         }
         if (!self.isWitness() && !seat.isCampaigning()) {
             // A witness is there for the nodes that outlive another one, and these can decide for themselves.
@@ -263,7 +246,7 @@ public final class Node {
                     lease,
                     neighbours,
                     seat,
-                    () -> others.settings().failover().suspectAfter());
+                    () -> moveHost.settings().failover().suspectAfter());
             reporting.onAnswer(watch::answered);
             watch.start();
         }
@@ -298,7 +281,7 @@ public final class Node {
     // ---- leaving
 
     /** The host shuts down, or does not after all. Ends with what is left here now. */
-    public CompletionStage<Left> hostLeaves(boolean leaves) {
+    public CompletionStage<HostLeave.Left> hostLeaves(boolean leaves) {
         return leave.leave(leaves);
     }
 
@@ -355,8 +338,8 @@ public final class Node {
         return left;
     }
 
-    /** What its guests and its moves ask of the rest of the node, and of each other. */
-    private final class Others implements GuestKeeper.Neighbourhood, MoveHost {
+    /** Passes the guest keeper's requests on to the rest of the node. */
+    private final class KeeperListener implements GuestKeeper.Neighbourhood {
         @Override
         public void changed() {
             Node.this.changed();
@@ -394,67 +377,6 @@ public final class Node {
         @Override
         public void leaseIs(boolean isHeld) {
             moves.leaseIs(isHeld);
-        }
-
-        @Override
-        public long incarnation() {
-            return incarnation;
-        }
-
-        @Override
-        public ClusterSettings settings() {
-            return keeper == null ? ClusterSettings.DEFAULTS : keeper.settings();
-        }
-
-        @Override
-        public Optional<String> address(NodeId node) {
-            return neighbours.address(node);
-        }
-
-        @Override
-        public HostFacts facts() {
-            return Objects.requireNonNull(facts, "the hypervisor is asked before the node joins");
-        }
-
-        @Override
-        public Optional<String> notAccepting() {
-            if (keeper == null) {
-                return Optional.of("the node has not joined yet");
-            }
-            return record.filter(node -> node.mode() == NodeMode.PAUSED).isPresent()
-                    ? Optional.of("the node is paused")
-                    : keeper.notReceiving();
-        }
-
-        @Override
-        public boolean isLeaseHeld() {
-            return keeper != null && keeper.isLeaseHeld();
-        }
-
-        @Override
-        public Permit permit() {
-            return keeper == null ? () -> false : keeper.permit();
-        }
-
-        @Override
-        public Map<VmId, Long> memoryTaken() {
-            return keeper == null ? Map.of() : keeper.memoryTaken();
-        }
-
-        @Override
-        public void began(VmId vm) {
-            feed(new NodeEvent.MigrationBegan(vm));
-        }
-
-        @Override
-        public void ended(VmId vm) {
-            feed(new NodeEvent.MigrationEnded(vm));
-        }
-
-        private void feed(NodeEvent event) {
-            if (keeper != null) {
-                keeper.feed(event);
-            }
         }
     }
 }

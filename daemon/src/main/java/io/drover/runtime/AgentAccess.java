@@ -27,6 +27,7 @@ import io.drover.model.VmRecord;
 import io.drover.model.VoterSet;
 import io.drover.node.Neighbours;
 import io.drover.node.Node;
+import io.drover.node.seat.AcceptedRequest;
 import io.drover.node.seat.CoordinatorSeat;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.ExplainVmResponse;
@@ -272,7 +273,7 @@ final class AgentAccess implements ClusterAccess {
         return loop.ask(() -> seat.submit(request).thenApply(this::submitted));
     }
 
-    private Submitted submitted(CoordinatorSeat.Answer answer) {
+    private Submitted submitted(AcceptedRequest answer) {
         // The caller's next status must show what the request has changed.
         Optional<Operation> operation = publishView()
                 .flatMap(view -> answer.operation().map(id -> view.operations().get(id)));

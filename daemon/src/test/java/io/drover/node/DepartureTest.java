@@ -11,7 +11,7 @@ import io.drover.model.NodeRecord;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
-import io.drover.node.lease.LeaseKeeper;
+import io.drover.node.lease.PlannedAbsence;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,7 @@ class DepartureTest {
         assertThat(departure.announce(INCARNATION)).isCompletedWithValue(true);
 
         NodeRecord known = records.find(RecordKey.of(SELF)).orElseThrow().value();
-        assertThat(known.expectedBack()).contains(loop.instant().plus(LeaseKeeper.ABSENCE));
+        assertThat(known.expectedBack()).contains(loop.instant().plus(PlannedAbsence.ABSENCE));
         assertThat(known.joined().expectedBack()).as("it is back").isEmpty();
     }
 

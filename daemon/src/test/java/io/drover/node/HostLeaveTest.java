@@ -30,7 +30,7 @@ class HostLeaveTest {
     void hostIsToldWhatIsLeftAndWhetherTheNodeIsGivenNothingAnyMore() {
         records.put(RecordKey.of(SELF), JOINED);
         guests.add(VM);
-        assertThat(leave.leave(true)).isCompletedWithValue(new Node.Left(List.of(VM), false));
+        assertThat(leave.leave(true)).isCompletedWithValue(new HostLeave.Left(List.of(VM), false));
         assertThat(leave.isLeaving()).isTrue();
 
         records.put(
@@ -38,7 +38,7 @@ class HostLeaveTest {
                 JOINED.withMode(NodeMode.PAUSED, DrainStatus.IN_PROGRESS, Optional.empty(), "it shuts down", "a"));
         guests.clear();
 
-        assertThat(leave.leave(true)).isCompletedWithValue(new Node.Left(List.of(), true));
+        assertThat(leave.leave(true)).isCompletedWithValue(new HostLeave.Left(List.of(), true));
         assertThat(changes).as("the second question says nothing new").isEqualTo(1);
         assertThat(leave.leave(false)).isCompleted();
         assertThat(log.texts()).containsExactly("this host shuts down", "this host does not shut down after all");
@@ -49,7 +49,7 @@ class HostLeaveTest {
         records.setUnreachable(true);
         guests.add(VM);
 
-        assertThat(leave.leave(true)).isCompletedWithValue(new Node.Left(List.of(VM), false));
+        assertThat(leave.leave(true)).isCompletedWithValue(new HostLeave.Left(List.of(VM), false));
         loop.pass(Duration.ofSeconds(5));
         assertThat(leave.isLeaving()).isTrue();
     }

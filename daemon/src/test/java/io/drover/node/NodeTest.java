@@ -124,7 +124,7 @@ class NodeTest {
 
     @Test
     void nodeThatIsWrittenDownAsLeftStartsNothingThatItIsGivenMeanwhile() {
-        assertThat(node.hostLeaves(true)).isCompletedWithValue(new Node.Left(List.of(), false));
+        assertThat(node.hostLeaves(true)).isCompletedWithValue(new HostLeave.Left(List.of(), false));
 
         CompletionStage<Node.Stopped> left = node.stop();
         give();

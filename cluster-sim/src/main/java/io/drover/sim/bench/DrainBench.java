@@ -64,18 +64,19 @@ final class DrainBench extends Bench {
         Ensemble ensemble = cluster.world().ensemble();
         cluster.runUntil(20 * SECOND);
         Replay replay = new Replay(ensemble, store);
-        cluster.submit(
-                new Request.Drain(
-                        new Request.Context("bench", "", false, ""),
-                        LargeCluster.host(nodes),
-                        Optional.empty(),
-                        Optional.empty(),
-                        false),
-                refusal -> {
-                    if (!refusal.isEmpty()) {
-                        out().println(refusal);
-                    }
-                });
+        cluster.console()
+                .submit(
+                        new Request.Drain(
+                                new Request.Context("bench", "", false, ""),
+                                LargeCluster.host(nodes),
+                                Optional.empty(),
+                                Optional.empty(),
+                                false),
+                        refusal -> {
+                            if (!refusal.isEmpty()) {
+                                out().println(refusal);
+                            }
+                        });
         while (ensemble.truth(RecordKind.OPERATIONS).stream()
                 .noneMatch(drain -> drain.state().isFinal())) {
             if (cluster.world().kernel().now() > LIMIT) {

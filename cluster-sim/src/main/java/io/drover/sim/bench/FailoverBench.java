@@ -140,7 +140,7 @@ final class FailoverBench extends Bench {
                     "--victim",
                     victim.name().toLowerCase(Locale.ROOT),
                     "other with simulated guests");
-            simulated(folder, figures);
+            LargeHost.measure(program(), folder, runs, vms, out(), figures);
             return;
         }
         require(vms <= REAL_MOST, "--vms", vms, "1 to " + REAL_MOST + " with real guests");
@@ -174,39 +174,6 @@ final class FailoverBench extends Bench {
             }
         }
         print(isNamespaced);
-    }
-
-    private void simulated(Path folder, RawFile figures) throws IOException, InterruptedException {
-        out().printf("%d simulated guests on the host that dies%n", vms);
-        out().printf(
-                        "%-6s %10s %14s %12s %12s %14s %14s%n",
-                        "RUN", "PROVED s", "ALL GIVEN s", "FIRST s", "LAST s", "STATUS P50 ms", "STATUS MAX ms");
-        for (int run = 0; run < runs; run++) {
-            LargeHost.Figures found;
-            try (BenchCluster cluster =
-                    BenchCluster.up(program(), Files.createDirectories(folder.resolve("run" + run)), NODES, "sim", 0)) {
-                found = new LargeHost(cluster, vms).crash();
-            }
-            out().printf(
-                            "%-6d %10.2f %14.2f %12.2f %12.2f %14.0f %14.0f%n",
-                            run + 1,
-                            found.proof().toMillis() / 1e3,
-                            found.lastGiven().toMillis() / 1e3,
-                            found.firstRuns().toMillis() / 1e3,
-                            found.lastRuns().toMillis() / 1e3,
-                            found.status().median(),
-                            found.status().max());
-            out().flush();
-            figures.write(figures.line("large-host")
-                    .put("run", run)
-                    .put("vms", vms)
-                    .put("proof_ms", found.proof().toMillis())
-                    .put("all_given_after_proof_ms", found.lastGiven().toMillis())
-                    .put("first_ms", found.firstRuns().toMillis())
-                    .put("last_ms", found.lastRuns().toMillis())
-                    .put("status_p50_ms", found.status().median())
-                    .put("status_max_ms", found.status().max()));
-        }
     }
 
     private static void awaitAll(LabCluster lab) {

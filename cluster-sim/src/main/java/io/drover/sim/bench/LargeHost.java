@@ -10,6 +10,9 @@ import io.drover.proto.v1.VmState;
 import io.drover.proto.v1.VmStatus;
 import io.drover.sim.lab.Waits;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -131,5 +134,40 @@ final class LargeHost {
         return status.getVmsList().stream()
                 .filter(vm -> vm.getState() == VmState.VM_STATE_RUNNING && node.test(vm.getNode()))
                 .count();
+    }
+
+    /** Crashes such a host in a new cluster for each run, and prints the figures. */
+    static void measure(Path program, Path folder, int runs, int vms, PrintWriter out, RawFile figures)
+            throws IOException, InterruptedException {
+        out.printf("%d simulated guests on the host that dies%n", vms);
+        out.printf(
+                "%-6s %10s %14s %12s %12s %14s %14s%n",
+                "RUN", "PROVED s", "ALL GIVEN s", "FIRST s", "LAST s", "STATUS P50 ms", "STATUS MAX ms");
+        for (int run = 0; run < runs; run++) {
+            Figures found;
+            try (BenchCluster cluster =
+                    BenchCluster.up(program, Files.createDirectories(folder.resolve("run" + run)), 3, "sim", 0)) {
+                found = new LargeHost(cluster, vms).crash();
+            }
+            out.printf(
+                    "%-6d %10.2f %14.2f %12.2f %12.2f %14.0f %14.0f%n",
+                    run + 1,
+                    found.proof().toMillis() / 1e3,
+                    found.lastGiven().toMillis() / 1e3,
+                    found.firstRuns().toMillis() / 1e3,
+                    found.lastRuns().toMillis() / 1e3,
+                    found.status().median(),
+                    found.status().max());
+            out.flush();
+            figures.write(figures.line("large-host")
+                    .put("run", run)
+                    .put("vms", vms)
+                    .put("proof_ms", found.proof().toMillis())
+                    .put("all_given_after_proof_ms", found.lastGiven().toMillis())
+                    .put("first_ms", found.firstRuns().toMillis())
+                    .put("last_ms", found.lastRuns().toMillis())
+                    .put("status_p50_ms", found.status().median())
+                    .put("status_max_ms", found.status().max()));
+        }
     }
 }

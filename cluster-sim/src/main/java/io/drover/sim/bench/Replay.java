@@ -32,7 +32,7 @@ final class Replay implements Ensemble.Observer {
         this.store = store;
         simulated.truth(RecordKind.NODES).forEach(node -> commit(List.of(change(RecordKey.of(node.id()), node))));
         simulated.truth(RecordKind.VMS).forEach(vm -> commit(List.of(change(RecordKey.of(vm.id()), vm))));
-        simulated.observe(this);
+        simulated.writes().observe(this);
     }
 
     /** Returns the bytes of each transaction that wrote an operation. */

@@ -78,7 +78,7 @@ final class ScaleBench extends Bench {
             cluster.leaps(false);
 
             cluster.onDecision(() -> hasDecided = true);
-            cluster.world().ensemble().observe((writer, epoch, changed) -> writes++);
+            cluster.world().ensemble().writes().observe((writer, epoch, changed) -> writes++);
             cluster.world().kernel().afterEach(this::stepDone);
         }
 
@@ -117,7 +117,7 @@ final class ScaleBench extends Bench {
         /** How long the coordinator takes for its answer, but for what has to be stored; milliseconds. */
         double accept(Request request) {
             long begun = cpu();
-            cluster.submit(request, why -> {});
+            cluster.console().submit(request, why -> {});
             return (cpu() - begun) / 1e6;
         }
     }

@@ -130,6 +130,7 @@ final class SimulatedFailoverBench extends Bench {
         Moments moments = new Moments();
         cluster.world()
                 .ensemble()
+                .writes()
                 .observe((writer, epoch, changed) -> changed.forEach(change -> {
                     if (change.after() instanceof NodeRecord node && node.id().equals(HOST)) {
                         long since = cluster.world().kernel().now() - at;

@@ -48,7 +48,7 @@ public final class Checks implements Truth, Ensemble.Observer {
     public static Checks of(Cluster cluster) {
         Checks checks = new Checks(cluster);
         cluster.ledger().observe(checks);
-        cluster.world().ensemble().observe(checks);
+        cluster.world().ensemble().writes().observe(checks);
         cluster.world().kernel().afterEach(checks::afterStep);
         return checks;
     }

@@ -53,6 +53,7 @@ final class Trial {
         this.stage = new Stage(cluster);
         cluster.world()
                 .ensemble()
+                .writes()
                 .observe((writer, epoch, changed) -> changed.forEach(change -> {
                     if (change.after() instanceof VmRecord record) {
                         cluster.ledger()
@@ -114,7 +115,7 @@ final class Trial {
 
     private void repair() {
         // What was asked for in bad times must not come about in good ones.
-        cluster.changeShift();
+        cluster.console().changeShift();
         stage.perform(new Act.RepairAll());
         stage.perform(new Act.Arm());
         history.plan().nodes().forEach(node -> {
@@ -141,7 +142,7 @@ final class Trial {
                     .orElse(true)) {
                 stage.perform(new Act.Arm());
             }
-            cluster.endedNamesakes().forEach(node -> stage.perform(new Act.ConfirmDead(node)));
+            cluster.namesakes().ended().forEach(node -> stage.perform(new Act.ConfirmDead(node)));
             Wellness.missing(cluster).forEach(vm -> {
                 cluster.resumeByHand(vm.id());
                 stage.perform(new Act.Add(vm, Optional.empty(), true));

@@ -73,7 +73,7 @@ final class Wellness {
      */
     private static boolean hasLostItsVoters(Cluster cluster) {
         Optional<VoterSet> voters = cluster.world().ensemble().truth(RecordKey.VOTERS);
-        List<NodeId> replaced = cluster.endedNamesakes();
+        List<NodeId> replaced = cluster.namesakes().ended();
         return voters.filter(set -> set.members().stream()
                                 .filter(voter -> !replaced.contains(voter))
                                 .filter(voter -> !cluster.machine(voter).disk().hasForgottenVoters())

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The nodes of a laboratory's cluster, with a connection to the agent of each. Nodes are added by one thread, and then any may ask. */
 final class LabAgents implements AutoCloseable {
@@ -97,5 +98,15 @@ final class LabAgents implements AutoCloseable {
     public void close() {
         links.values().forEach(AgentLink::close);
         nodes.values().stream().filter(LabNode::agentRuns).forEach(LabNode::killAgent);
+    }
+
+    /** Kills a guest's process on whichever node has it. */
+    void killGuest(String vm) {
+        nodes().stream()
+                .flatMap(node -> node.processes().stream())
+                .filter(process -> process.info().command().orElse("").contains("qemu-system"))
+                .filter(process -> Stream.of(process.info().arguments().orElse(new String[0]))
+                        .anyMatch(argument -> argument.contains("/guests/" + vm + "/")))
+                .forEach(ProcessHandle::destroyForcibly);
     }
 }

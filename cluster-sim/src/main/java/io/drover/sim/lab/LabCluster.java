@@ -1,7 +1,6 @@
 package io.drover.sim.lab;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.drover.config.ZooKeeperConfig.ServerAddress;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
 import io.drover.proto.v1.DesiredState;
@@ -16,11 +15,9 @@ import io.drover.proto.v1.VmState;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +28,6 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,9 +43,6 @@ public final class LabCluster implements AutoCloseable {
     public static final Duration LIMIT = Duration.ofMinutes(2);
 
     private static final long WORKING_SET = 4L << 20;
-    private static final int GRPC = 7443;
-    private static final int HTTP = 7480;
-    private static final int PORTS_OF_NODE = 5;
     private static final int EVENTS = 10_000;
     private static final int LINES = 20;
     private static final Duration STATUS_LIMIT = Duration.ofSeconds(2);
@@ -118,7 +111,7 @@ public final class LabCluster implements AutoCloseable {
         int count = layout.memoryMiB().size();
         LabCluster lab = new LabCluster(root, layout, layout.isNamespaced() ? LabNetwork.of(count) : null);
         try {
-            lab.configure();
+            new LabSetup(root, layout, lab.network, lab.agents, lab.switches).configure();
             return lab;
         } catch (IOException e) {
             lab.close();
@@ -127,56 +120,6 @@ public final class LabCluster implements AutoCloseable {
             lab.close();
             throw e;
         }
-    }
-
-    private void configure() throws IOException {
-        int count = layout.memoryMiB().size();
-        List<LabSite> sites = new ArrayList<>();
-        List<int[]> ports = new ArrayList<>();
-        int[] free = FreePorts.of(network == null ? count * PORTS_OF_NODE : 0);
-        for (int id = 1; id <= count; id++) {
-            sites.add(network == null ? LabSite.LOOPBACK : network.site(id));
-            ports.add(
-                    network == null
-                            ? Arrays.copyOfRange(free, (id - 1) * PORTS_OF_NODE, id * PORTS_OF_NODE)
-                            : new int[] {GRPC, HTTP, 2888, 3888, 2181});
-        }
-        Map<Integer, ServerAddress> servers = new TreeMap<>();
-        for (int id = 1; id <= Math.min(count, layout.servers()); id++) {
-            int[] of = ports.get(id - 1);
-            servers.put(id, new ServerAddress(sites.get(id - 1).host(), of[2], of[3], of[4]));
-        }
-        for (int id = 1; id <= count; id++) {
-            LabSite site = sites.get(id - 1);
-            int[] of = ports.get(id - 1);
-            LabNode node = new LabNode(
-                    root, site, id, of[0], of[1], servers, layout.memoryMiB().get(id - 1), false);
-            agents.add(node);
-            if (layout.devices().contains(id)) {
-                switches.put(node.name(), powerSwitch(node));
-            }
-        }
-        for (LabNode node : agents.nodes()) {
-            node.setFencing(fencing());
-            node.writeConfig();
-        }
-    }
-
-    private PowerSwitch powerSwitch(LabNode node) throws IOException {
-        if (network == null) {
-            throw new IllegalStateException("fencing devices need network namespaces");
-        }
-        Path folder = Files.createDirectories(root.resolve("power").resolve(node.name()));
-        return PowerSwitch.start(folder, node.site().namespace().orElseThrow(), network.gateway());
-    }
-
-    private String fencing() {
-        if (switches.isEmpty()) {
-            return "";
-        }
-        return switches.entrySet().stream()
-                .map(entry -> "    " + entry.getKey() + ":\n" + entry.getValue().device())
-                .collect(Collectors.joining("", "fencing:\n  nodes:\n", ""));
     }
 
     // ---- what it is
@@ -384,12 +327,7 @@ public final class LabCluster implements AutoCloseable {
 
     /** Kills a guest's process on whatever node it is. */
     public void killGuest(String vm) {
-        agents.nodes().stream()
-                .flatMap(node -> node.processes().stream())
-                .filter(process -> process.info().command().orElse("").contains("qemu-system"))
-                .filter(process -> Stream.of(process.info().arguments().orElse(new String[0]))
-                        .anyMatch(argument -> argument.contains("/guests/" + vm + "/")))
-                .forEach(ProcessHandle::destroyForcibly);
+        agents.killGuest(vm);
     }
 
     /** Kills ZooKeeper servers and keeps them dead, or lets them start again. Numbers are those of nodes, from 1. */

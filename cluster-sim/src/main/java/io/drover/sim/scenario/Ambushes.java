@@ -27,6 +27,7 @@ final class Ambushes {
         this.perform = perform;
         cluster.world()
                 .ensemble()
+                .writes()
                 .observe((writer, epoch, changed) ->
                         changed.forEach(change -> point(change).ifPresent(this::reached)));
         cluster.world().watchGuests((host, state) -> point(state).ifPresent(this::reached));

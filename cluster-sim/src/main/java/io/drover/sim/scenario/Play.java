@@ -45,7 +45,7 @@ public final class Play {
         this.cluster = new Cluster(scenario.plan(), seed, Defects.NONE, journalKept);
         this.checks = Checks.of(cluster);
         this.stage = new Stage(cluster);
-        cluster.world().ensemble().observe((writer, epoch, changed) -> changed.forEach(this::changed));
+        cluster.world().ensemble().writes().observe((writer, epoch, changed) -> changed.forEach(this::changed));
         for (Scenario.GuestFault fault : scenario.faults()) {
             int times = fault.times() >= ALWAYS ? Integer.MAX_VALUE : fault.times();
             cluster.world().faults().fail(fault.vm(), fault.act(), times, fault.onlyOn());

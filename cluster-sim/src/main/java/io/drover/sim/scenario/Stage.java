@@ -104,7 +104,8 @@ public final class Stage {
             world.ensemble().changeLeader();
         } else if (act instanceof Act.ExpireSession expire) {
             cluster.agent(expire.node())
-                    .ifPresent(agent -> world.ensemble().expire(agent.store().session()));
+                    .ifPresent(agent ->
+                            world.ensemble().sessions().expire(agent.store().session()));
         } else if (act instanceof Act.Storage storage) {
             machine(storage.node()).storage(storage.isUp());
         } else if (act instanceof Act.WipeDisk wipe) {
@@ -112,7 +113,7 @@ public final class Stage {
         } else if (act instanceof Act.Reinstall reinstall) {
             cluster.reinstall(reinstall.node());
         } else if (act instanceof Act.Namesake namesake) {
-            cluster.startNamesake(namesake.node(), namesake.on());
+            cluster.namesakes().start(namesake.node(), namesake.on());
         } else if (act instanceof Act.Rewritten rewritten) {
             rewrite(rewritten);
         } else if (act instanceof Act.SlowDisk slow) {
@@ -126,7 +127,7 @@ public final class Stage {
         } else if (act instanceof Act.Ambush ambush) {
             ambushes.lay(ambush);
         } else if (act instanceof Act.HangNextCall hang) {
-            machine(hang.node()).hypervisor().hangNextCall(hang.length().toNanos());
+            machine(hang.node()).hypervisor().calls().hangNextCall(hang.length().toNanos());
         } else if (act instanceof Act.SlowToLetGo slow) {
             hosts.slowToLetGo(slow.node(), slow.pausing(), slow.turningOff());
         } else if (act instanceof Act.ListGuests list) {
@@ -156,7 +157,7 @@ public final class Stage {
                         () -> world.ensemble().truth(RecordKind.OPERATIONS).stream()
                                 .map(operation -> RecordKey.of(operation.id()))
                                 .forEach(keys::add));
-        keys.forEach(key -> world.ensemble().rewrite(key, act.isReadable()));
+        keys.forEach(key -> world.ensemble().writes().rewrite(key, act.isReadable()));
     }
 
     private Machine machine(NodeId node) {
@@ -207,7 +208,7 @@ public final class Stage {
     private void command(Act.Command command) {
         String id = "scenario-" + ++asked;
         long at = world.kernel().now();
-        cluster.submit(Orders.request(command, id), refusal -> {
+        cluster.console().submit(Orders.request(command, id), refusal -> {
             answers.add(new Answered(at, command.toString(), refusal));
             world.journal()
                     .note("  " + command + (refusal.isEmpty() ? " is accepted" : " is refused: " + refusal)
@@ -217,12 +218,12 @@ public final class Stage {
 
     private void repairAll() {
         ambushes.end();
-        cluster.endNamesakes();
+        cluster.namesakes().endAll();
         world.weather(Weather.FAIR);
         world.faults().clear();
         world.network().heal();
         world.ensemble().run(true);
-        world.ensemble().makeReadable();
+        world.ensemble().writes().makeReadable();
         for (Machine machine : world.machines()) {
             world.network().attach(machine.number(), true);
             hosts.wake(machine.id());
@@ -230,7 +231,7 @@ public final class Stage {
             machine.baseboard().mood(Baseboard.Mood.WELL);
             machine.powerOn();
             machine.freezeBeforeNothing();
-            machine.hypervisor().hangNextCall(0);
+            machine.hypervisor().calls().hangNextCall(0);
             machine.letsGoAsUsual();
             machine.hypervisor().lists(Listing.Extent.ALL);
             machine.disk().slow(0);

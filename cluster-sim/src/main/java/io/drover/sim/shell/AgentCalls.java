@@ -55,15 +55,16 @@ final class AgentCalls implements VoterCalls, ReportLine {
                 request.isEarlierOver(),
                 request.longest());
         CompletableFuture<Renewed> answer = new CompletableFuture<>();
-        cluster.ask(
-                self,
-                address,
-                (other, reply) -> reply.accept(other.lease()
-                        .desk()
-                        .renew(sent)
-                        .toRenewed()
-                        .at(other.machine().clock().instant())),
-                (Renewed renewed) -> answer.complete(sabotaged(renewed)));
+        cluster.network()
+                .ask(
+                        self,
+                        address,
+                        (other, reply) -> reply.accept(other.lease()
+                                .desk()
+                                .renew(sent)
+                                .toRenewed()
+                                .at(other.machine().clock().instant())),
+                        (Renewed renewed) -> answer.complete(sabotaged(renewed)));
         return sabotaged(address + request.incarnation(), answer);
     }
 
@@ -115,16 +116,17 @@ final class AgentCalls implements VoterCalls, ReportLine {
     public CompletionStage<Duration> revoke(
             String address, NodeId node, long incarnation, long epoch, Duration deadline) {
         CompletableFuture<Duration> answer = within(deadline);
-        cluster.ask(
-                self,
-                address,
-                (other, reply) -> {
-                    var unused = other.lease()
-                            .desk()
-                            .revoke(node, incarnation, epoch)
-                            .thenAccept(reply);
-                },
-                (Duration left) -> answer.complete(defects.has(Defect.PROMISES_DENIED) ? Duration.ZERO : left));
+        cluster.network()
+                .ask(
+                        self,
+                        address,
+                        (other, reply) -> {
+                            var unused = other.lease()
+                                    .desk()
+                                    .revoke(node, incarnation, epoch)
+                                    .thenAccept(reply);
+                        },
+                        (Duration left) -> answer.complete(defects.has(Defect.PROMISES_DENIED) ? Duration.ZERO : left));
         if (defects.has(Defect.PROOF_BY_ONE_VOTER)) {
             answerAllAtOnce(unrevoked, answer, left -> true);
         }
@@ -136,19 +138,20 @@ final class AgentCalls implements VoterCalls, ReportLine {
             String address, VoterSet voters, Map<NodeId, Long> revoked, long epoch, Duration deadline) {
         CompletableFuture<Announced> answer = within(deadline);
         Map<NodeId, Long> told = defects.has(Defect.ADDED_VOTER_NOT_TOLD_REVOCATIONS) ? Map.of() : revoked;
-        cluster.ask(
-                self,
-                address,
-                (other, reply) -> {
-                    var unused = other.lease()
-                            .desk()
-                            .announce(voters, told, epoch)
-                            .thenAccept(answered -> {
-                                cluster.announced(other.machine().id(), answered.version());
-                                reply.accept(answered);
-                            });
-                },
-                answer::complete);
+        cluster.network()
+                .ask(
+                        self,
+                        address,
+                        (other, reply) -> {
+                            var unused = other.lease()
+                                    .desk()
+                                    .announce(voters, told, epoch)
+                                    .thenAccept(answered -> {
+                                        cluster.announced(other.machine().id(), answered.version());
+                                        reply.accept(answered);
+                                    });
+                        },
+                        answer::complete);
         return answer;
     }
 
@@ -163,10 +166,11 @@ final class AgentCalls implements VoterCalls, ReportLine {
     @Override
     public void send(String address, NodeReport report, Consumer<NodeOrders> orders) {
         NodeReport heard = new Misreadings(cluster).report(report);
-        cluster.ask(
-                self,
-                address,
-                (other, reply) -> other.node().seat().heard(heard).ifPresent(reply),
-                orders);
+        cluster.network()
+                .ask(
+                        self,
+                        address,
+                        (other, reply) -> other.node().seat().heard(heard).ifPresent(reply),
+                        orders);
     }
 }

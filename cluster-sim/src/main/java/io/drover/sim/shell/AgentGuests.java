@@ -118,8 +118,8 @@ final class AgentGuests implements Guests, GuestMoves {
             switch (action) {
                 case PAUSE -> hypervisor.pause(program, vm, done);
                 case RESUME -> hypervisor.resume(program, vm, at, done);
-                case SAVE -> hypervisor.save(program, vm, done);
-                case RESTORE -> hypervisor.restore(program, vm, at, done);
+                case SAVE -> hypervisor.saved().save(program, vm, done);
+                case RESTORE -> hypervisor.saved().restore(program, vm, at, done);
             }
         });
     }
@@ -151,7 +151,7 @@ final class AgentGuests implements Guests, GuestMoves {
         if (cluster.defects().has(Defect.TARGET_RESUMES_BEFORE_HAND_OVER)) {
             resumeOnArrival(vm.id());
         }
-        return call(done -> hypervisor.receive(program, vm, done)).thenApply(ready -> new Incoming() {
+        return call(done -> hypervisor.transfers().receive(program, vm, done)).thenApply(ready -> new Incoming() {
             @Override
             public String endpoint() {
                 return machine.id() + PORT;
@@ -159,12 +159,12 @@ final class AgentGuests implements Guests, GuestMoves {
 
             @Override
             public CompletionStage<Void> resume(Permit permit) {
-                return call(permit, (at, done) -> hypervisor.resumeArriving(program, vm.id(), at, done));
+                return call(permit, (at, done) -> hypervisor.transfers().resumeArriving(program, vm.id(), at, done));
             }
 
             @Override
             public CompletionStage<Void> discard() {
-                return call(done -> hypervisor.discard(program, vm.id(), done));
+                return call(done -> hypervisor.transfers().discard(program, vm.id(), done));
             }
         });
     }
@@ -188,13 +188,13 @@ final class AgentGuests implements Guests, GuestMoves {
     public CompletionStage<Outgoing> send(
             VmSpec vm, NodeId target, String endpoint, SendOptions options, SendListener listener) {
         Machine other = cluster.machine(target);
-        return call(done -> hypervisor.send(program, vm.id(), other, options, listener, done))
+        return call(done -> hypervisor.transfers().send(program, vm.id(), other, options, listener, done))
                 .thenApply(begun -> () -> abandonSending(vm.id()));
     }
 
     @Override
     public CompletionStage<Void> abandonSending(VmId vm) {
-        return call(done -> hypervisor.cancelSending(program, vm, done));
+        return call(done -> hypervisor.transfers().cancelSending(program, vm, done));
     }
 
     @Override
@@ -206,6 +206,6 @@ final class AgentGuests implements Guests, GuestMoves {
 
     @Override
     public CompletionStage<Void> handOver(VmSpec vm, NodeId owner) {
-        return call(done -> hypervisor.handOver(program, vm.id(), cluster.machine(owner), done));
+        return call(done -> hypervisor.transfers().handOver(program, vm.id(), cluster.machine(owner), done));
     }
 }

@@ -45,11 +45,11 @@ final class AgentStreams implements MoveStreams {
             Attempt attempt,
             Duration longest,
             Consumer<MigrationEvent.ForSource> heard) {
-        if (address.isEmpty() || cluster.nodeAt(address).isEmpty()) {
+        if (address.isEmpty() || cluster.network().nodeAt(address).isEmpty()) {
             machine.agent().after(0, () -> heard.accept(new MigrationEvent.StreamBroken("nobody knows its address")));
             return NO_STREAM;
         }
-        NodeId target = cluster.nodeAt(address).orElseThrow();
+        NodeId target = cluster.network().nodeAt(address).orElseThrow();
         Machine other = cluster.machine(target);
         Wire wire = new Wire(
                 cluster.world().kernel(),

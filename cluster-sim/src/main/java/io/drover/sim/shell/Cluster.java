@@ -2,36 +2,18 @@ package io.drover.sim.shell;
 
 import io.drover.coordination.Epoch;
 import io.drover.coordination.RecordKey;
-import io.drover.coordination.RecordKind;
 import io.drover.engine.coordinator.ClusterView;
 import io.drover.engine.coordinator.Coordinator;
 import io.drover.engine.coordinator.Proposal;
-import io.drover.engine.coordinator.Request;
-import io.drover.engine.guard.Deadlines;
-import io.drover.engine.lease.VoterMemory;
-import io.drover.model.DesiredState;
-import io.drover.model.FencingState;
 import io.drover.model.GuestState;
 import io.drover.model.LeaseState;
 import io.drover.model.LeaseTerms;
-import io.drover.model.NodeHome;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.NodeRecordBuilder;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VoterSet;
 import io.drover.node.Folder;
-import io.drover.node.port.Disk;
-import io.drover.node.seat.CoordinatorSeat;
 import io.drover.sim.kernel.Kernel;
-import io.drover.sim.kernel.Program;
 import io.drover.sim.world.Machine;
-import io.drover.sim.world.Namesake;
 import io.drover.sim.world.World;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -45,23 +27,13 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeoutException;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 /** A whole cluster in its world: hosts, agents, records, and what operators ask. */
 public final class Cluster {
     private static final long SECOND = 1_000_000_000L;
     private static final long WALL_OFFSET = 2 * SECOND;
     private static final long RESTART = 2 * SECOND;
-    /** How the data folders of second agents are called. */
-    private static final String COPY = "copy on ";
-
-    /** An operator asks once a second, for longer than hosts take to boot and to elect a coordinator. */
-    private static final int ASKS = 90;
 
     private final ClusterPlan plan;
     private final Defects defects;
@@ -69,23 +41,22 @@ public final class Cluster {
     private final Ledger ledger;
     private final Set<NodeId> stopping = new HashSet<>();
     private final Map<NodeId, Agent> agents = new TreeMap<>();
-    private final Map<String, NodeId> nodesAt = new HashMap<>();
     private final TreeSet<NodeId> fenceable = new TreeSet<>();
     private final TreeSet<NodeId> voters = new TreeSet<>();
     private final TreeSet<NodeId> witnesses = new TreeSet<>();
     /** How often the data folder of a node was empty since the beginning. */
     private final Map<NodeId, Integer> emptied = new HashMap<>();
-    /** Agents under the names of other nodes, by the host that they are on. */
-    private final Map<NodeId, List<Namesake>> namesakes = new TreeMap<>();
 
     private final Map<NodeId, Long> announced = new TreeMap<>();
 
     private final Leaper leaper;
+    private final AgentNetwork network = new AgentNetwork(this);
+    private final Namesakes namesakes = new Namesakes(this);
+    private final OperatorConsole console = new OperatorConsole(this);
     private final Sabotage sabotage;
     private boolean isLeaping = true;
-    private boolean isInstant;
+
     private Runnable onDecision = () -> {};
-    private int shift;
 
     /**
      * A cluster at its beginning: its nodes have just been started, its VMs run.
@@ -108,7 +79,7 @@ public final class Cluster {
         }
         this.leaper = new Leaper(this);
         plan.nodes().forEach(this::prepare);
-        seed();
+        new InitialState(this, world).seed(voters);
         world.machines().stream().filter(Machine::isUp).forEach(this::startAgent);
     }
 
@@ -119,7 +90,7 @@ public final class Cluster {
         if (node.isWitness()) {
             witnesses.add(node.id());
         }
-        nodesAt.put(AgentCalls.addressOf(node.id()), node.id());
+        network.add(node.id());
         if (voters.size() < plan.servers()) {
             voters.add(node.id());
         }
@@ -159,58 +130,6 @@ public final class Cluster {
         });
     }
 
-    private void seed() {
-        world.ensemble().seed(RecordKey.CONFIG, plan.settings());
-        VoterSet set = new VoterSet(1, voters, voters, true);
-        world.ensemble().seed(RecordKey.VOTERS, set);
-        TreeMap<NodeId, String> addresses = new TreeMap<>();
-        nodesAt.forEach((address, node) -> addresses.put(node, address));
-        for (ClusterPlan.Node node : plan.nodes()) {
-            boolean votes = votes(node.id());
-            NodeRecord record =
-                    node.isWitness() ? NodeRecord.unseenWitness(node.id()) : NodeRecord.unseen(node.id(), votes);
-            NodeRecord joined = NodeRecordBuilder.builder(record.joined())
-                    .home(home(node.id()))
-                    .build();
-            world.ensemble()
-                    .seed(
-                            RecordKey.of(node.id()),
-                            node.isPowered() ? joined : joined.withFencing(FencingState.LEFT, ""));
-            Disk.LeaseRecord lease =
-                    new Disk.LeaseRecord(joined.incarnation(), joined.incarnation(), set, terms(), addresses);
-            machine(node.id()).disk().seed(votes ? VoterMemory.EMPTY.knowing(set) : VoterMemory.EMPTY, lease);
-        }
-        plan.vms().forEach(this::seed);
-        // As if the agents had held their leases until just now.
-        for (Machine machine : world.machines()) {
-            long now = machine.clock().read();
-            long ends = now + terms().duration().toNanos();
-            long pause = terms().pauseBefore().toNanos();
-            machine.page()
-                    .write(new Deadlines(
-                            1,
-                            ends - pause / 2,
-                            ends,
-                            ends + terms().keepPaused().toNanos() + pause));
-        }
-    }
-
-    private void seed(ClusterPlan.Vm vm) {
-        VmRecord record = VmRecord.added(vm.spec(), vm.isRunning() ? DesiredState.RUNNING : DesiredState.OFF);
-        Optional<Machine> host = vm.owner().map(this::machine).filter(Machine::isPowered);
-        if (vm.isRunning() && host.isPresent()) {
-            NodeId owner = host.get().id();
-            record = record.assignedTo(owner).claimedBy(owner, 1);
-            world.ensemble().seed(RecordKey.of(record.id()), record);
-            world.ensemble().seedAssignment(record, owner);
-            host.get().hypervisor().place(vm.spec());
-        } else {
-            record = vm.owner().map(record::stopped).orElse(record);
-            world.ensemble().seed(RecordKey.of(record.id()), record);
-        }
-        ledger.added(record.id(), vm.isRunning());
-    }
-
     private void startAgent(Machine machine) {
         machine.agent().start();
         if (!defects.has(Defect.NO_GUARD) && !isWitness(machine.id())) {
@@ -237,7 +156,7 @@ public final class Cluster {
     }
 
     private void agentLost(NodeId node) {
-        Optional.ofNullable(namesakes.remove(node)).ifPresent(all -> all.forEach(Namesake::lost));
+        namesakes.lostOn(node);
         Agent agent = agents.remove(node);
         if (agent != null) {
             agent.end();
@@ -259,6 +178,20 @@ public final class Cluster {
     /** How it began. */
     public ClusterPlan plan() {
         return plan;
+    }
+
+    /** Where operators give their commands. */
+    public OperatorConsole console() {
+        return console;
+    }
+
+    /** Second agents under the names of its nodes. */
+    public Namesakes namesakes() {
+        return namesakes;
+    }
+
+    AgentNetwork network() {
+        return network;
     }
 
     Defects defects() {
@@ -284,12 +217,8 @@ public final class Cluster {
         return new Folder(id, cards(node), false, 0, Optional.empty(), "identity", Optional.empty());
     }
 
-    private static SortedSet<String> cards(NodeId host) {
+    static SortedSet<String> cards(NodeId host) {
         return new TreeSet<>(List.of("card of " + host));
-    }
-
-    private NodeHome home(NodeId node) {
-        return new NodeHome(folder(node).id(), cards(node), AgentCalls.addressOf(node));
     }
 
     Collection<NodeId> fenceable() {
@@ -320,44 +249,6 @@ public final class Cluster {
 
     private static long epochOf(Agent agent) {
         return agent.node().seat().epoch().map(Epoch::number).orElse(0L);
-    }
-
-    // ---- between the agents
-
-    /** Whose agent is reached at an address; empty at that of a second agent, which answers nobody. */
-    Optional<NodeId> nodeAt(String address) {
-        return Optional.ofNullable(nodesAt.get(address));
-    }
-
-    /** From now on what agents ask each other is answered at once, or again only over the network. */
-    void isInstant(boolean isInstant) {
-        this.isInstant = isInstant;
-    }
-
-    /** Asks the agent at an address something that it answers when it can; nothing comes back if it cannot be asked. */
-    <T> void ask(NodeId from, String address, BiConsumer<Agent, Consumer<T>> question, Consumer<T> answer) {
-        nodeAt(address).ifPresent(to -> ask(from, to, question, answer));
-    }
-
-    private <T> void ask(NodeId from, NodeId to, BiConsumer<Agent, Consumer<T>> question, Consumer<T> answer) {
-        int here = machine(from).number();
-        int there = machine(to).number();
-        Program asking = machine(from).agent();
-        int life = asking.life();
-        if (isInstant) {
-            agent(to)
-                    .filter(other -> other.machine().agent().isResponsive()
-                            && world.network().links(here, there))
-                    .ifPresent(other -> question.accept(other, answer));
-            return;
-        }
-        world.network().send(here, there, machine(to).agent(), () -> {
-            Agent other = agents.get(to);
-            if (other != null) {
-                question.accept(
-                        other, found -> world.network().send(there, here, asking, life, () -> answer.accept(found)));
-            }
-        });
     }
 
     List<Proposal> decide(ClusterView view) {
@@ -488,34 +379,6 @@ public final class Cluster {
         machine(node).powerOn();
     }
 
-    /**
-     * Starts a second agent with the configuration of a node and a data folder of its own.
-     *
-     * @param on whose host it is on
-     */
-    public void startNamesake(NodeId node, NodeId on) {
-        if (agent(on).isPresent()) {
-            String folder = COPY + on;
-            NodeHome home = defects.has(Defect.NAMESAKE_PASSES_FOR_NODE)
-                    ? new NodeHome(folder, cards(node), AgentCalls.addressOf(node))
-                    : new NodeHome(folder, cards(on), "second agent on " + AgentCalls.addressOf(on));
-            NodeRecord first = NodeRecordBuilder.builder(NodeRecord.unseen(node, votes(node)))
-                    .home(home)
-                    .build();
-            namesakes.computeIfAbsent(on, unused -> new ArrayList<>()).add(new Namesake(world, machine(on), first));
-        }
-    }
-
-    /** Nodes that are not proved gone, and whose names second agents had last that have been ended. */
-    public List<NodeId> endedNamesakes() {
-        return world.ensemble().truth(RecordKind.NODES).stream()
-                .filter(node -> node.fencing() != FencingState.FENCED
-                        && node.home().folder().startsWith(COPY)
-                        && namesakes.isEmpty())
-                .map(NodeRecord::id)
-                .toList();
-    }
-
     /** A voter has said to a coordinator that it has a set of voters, and what goes with it, on its disk. */
     void announced(NodeId voter, long version) {
         announced.merge(voter, version, Math::max);
@@ -526,68 +389,12 @@ public final class Cluster {
         return announced.getOrDefault(voter, 0L) >= version;
     }
 
-    /** Ends all agents that go by the names of other nodes. */
-    public void endNamesakes() {
-        namesakes.values().forEach(all -> all.forEach(Namesake::end));
-        namesakes.clear();
-    }
-
     /** Shuts a host down in good order. */
     public void shutDown(NodeId node, boolean boots) {
         Machine machine = machine(node);
         if (machine.isAwake()) {
             new HostShutdown(this, machine, boots).begin();
         }
-    }
-
-    // ---- operators
-
-    /**
-     * Asks the coordinator for something, whoever that is; waits a while for there to be one.
-     *
-     * @param answer takes why it is refused, or not answered; empty if it is accepted
-     */
-    public void submit(Request request, Consumer<String> answer) {
-        submit(request, answer, 0, shift);
-    }
-
-    /** Whoever waits for an answer now asks no more. */
-    public void changeShift() {
-        shift++;
-    }
-
-    private void submit(Request request, Consumer<String> answer, int asked, int ofShift) {
-        Consumer<String> again = why -> {
-            if (asked >= ASKS || ofShift != shift) {
-                answer.accept(why);
-            } else {
-                world.kernel().after(SECOND, () -> submit(request, answer, asked + 1, ofShift));
-            }
-        };
-        Optional<Agent> coordinator = coordinator();
-        if (ofShift != shift) {
-            again.accept("nobody waits for the answer any more");
-            return;
-        }
-        if (coordinator.isEmpty() || !coordinator.get().machine().agent().isResponsive()) {
-            again.accept("nobody coordinates");
-            return;
-        }
-        CompletableFuture<CoordinatorSeat.Answer> found =
-                coordinator.get().node().seat().submit(request).toCompletableFuture();
-        var unused = found.whenComplete((accepted, failure) -> {
-            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-            if (cause == null) {
-                answer.accept("");
-            } else if (cause instanceof ProblemException refused
-                    && refused.problem().kind() != ProblemKind.NO_COORDINATOR) {
-                answer.accept(
-                        refused.problem().what() + ": " + refused.problem().why());
-            } else {
-                again.accept(String.valueOf(cause.getMessage()));
-            }
-        });
-        world.kernel().after(10 * SECOND, () -> found.completeExceptionally(new TimeoutException("no answer")));
     }
 
     /** A node as it really is, in words. */

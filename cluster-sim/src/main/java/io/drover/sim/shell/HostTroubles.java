@@ -38,7 +38,7 @@ public final class HostTroubles {
                     && isAtLeast(machine.page().holding(), pausing)
                     && isAtLeast(machine.page().killing(), turningOff);
             if (machine.powerCycles() == cycle && (isReckoned || isHidden)) {
-                machine.hypervisor().letsGoIn(pausing.toNanos(), turningOff.toNanos());
+                machine.hypervisor().calls().letsGoIn(pausing.toNanos(), turningOff.toNanos());
             }
         });
     }
@@ -54,7 +54,7 @@ public final class HostTroubles {
 
     /** A host is suspended. One that takes long to let go of its guests has them execute for long when it wakes up. */
     public void suspend(NodeId node) {
-        if (!cluster.machine(node).hypervisor().isSlowToLetGo()) {
+        if (!cluster.machine(node).hypervisor().calls().isSlowToLetGo()) {
             cluster.machine(node).suspend();
         }
     }

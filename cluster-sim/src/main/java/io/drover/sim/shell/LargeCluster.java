@@ -59,7 +59,7 @@ public final class LargeCluster {
                 Defects.NONE,
                 0);
         Ensemble ensemble = cluster.world().ensemble();
-        ensemble.groupsWrites();
+        ensemble.writes().groupsWrites();
         // Otherwise every agent would claim all its VMs again as it joins.
         for (VmRecord vm : ensemble.truth(RecordKind.VMS)) {
             ensemble.seed(RecordKey.of(vm.id()), vm.claimedBy(vm.phase().node().orElseThrow(), 2));

@@ -245,10 +245,10 @@ final class Leaper {
         kernel.leap(to);
         cluster.world().ensemble().leapt(to - from);
         cluster.world().machines().forEach(Machine::leapt);
-        cluster.isInstant(true);
+        cluster.network().isInstant(true);
         renewing.forEach(Agent::renewNow);
         cluster.coordinator().ifPresent(coordinator -> reporting(coordinator).forEach(Agent::reportNow));
-        cluster.isInstant(false);
+        cluster.network().isInstant(false);
     }
 
     /** The agents whose reports come to a coordinator. */

@@ -50,18 +50,17 @@ final class Sabotage {
                 && revocations.equals(real.revocations());
         return isSame
                 ? view
-                : view.withFindings(
-                        new Findings(
-                                real.self(),
-                                real.fenceable(),
-                                real.powers(),
-                                real.knownSince(),
-                                real.sessionlessSince(),
-                                real.startingSince(),
-                                knownSince,
-                                real.leaseKnownSince(),
-                                onDisk,
-                                revocations));
+                : view.withFindings(new Findings(
+                        real.self(),
+                        real.fenceable(),
+                        real.powers(),
+                        real.knownSince(),
+                        real.sessionlessSince(),
+                        real.startingSince(),
+                        knownSince,
+                        real.leaseKnownSince(),
+                        onDisk,
+                        revocations));
     }
 
     List<Proposal> decisions(ClusterView view, List<Proposal> proposals) {

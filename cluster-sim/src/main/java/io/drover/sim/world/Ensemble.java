@@ -9,18 +9,14 @@ import io.drover.model.VmRecord;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.kernel.Journal;
 import io.drover.sim.kernel.Kernel;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -33,14 +29,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Ensemble {
     private static final long MILLI = 1_000_000L;
-    private static final long TICK = 1_000 * MILLI;
+    static final long TICK = 1_000 * MILLI;
     private static final long SYNC_LIMIT = 5 * TICK;
-    private static final long LOOK_EVERY = 250 * MILLI;
-    private static final long WRITE_FASTEST = MILLI;
-    private static final long WRITE_SLOWEST = 6 * MILLI;
+    static final long LOOK_EVERY = 250 * MILLI;
     private static final long ELECTION_FASTEST = 250 * MILLI;
     private static final long ELECTION_SLOWEST = 1_200 * MILLI;
-    private static final int FORGET_EVERY = 64;
 
     /** What is told of each transaction. */
     public interface Observer {
@@ -60,119 +53,47 @@ public final class Ensemble {
             @Nullable Object before,
             @Nullable Object after) {}
 
-    /** What becomes of a transaction. */
-    sealed interface Result {
-        record Applied() implements Result {}
-
-        record Refused(int index) implements Result {}
-    }
-
-    /** A transaction on its way. */
-    record Proposal(
-            List<Write> writes,
-            long writeId,
-            long session,
-            NodeId writer,
-            Optional<Long> epoch,
-            int server,
-            Consumer<Result> answer) {}
-
-    private record Unanswered(long zxid, Proposal proposal, Result result) {}
-
-    private static final class Server {
-        private final Machine host;
-        private boolean isRunning = true;
-        private boolean isServing = true;
-        private long applied;
-        private long contactAt;
-        private long busyUntil;
-        private int hangUps;
-        /** Something was stored while it was cut off: its clients have not been told of that. */
-        private boolean hasMissed;
-
-        private final Deque<Unanswered> unanswered = new ArrayDeque<>();
-
-        Server(Machine host) {
-            this.host = host;
-        }
-
-        /** It has got so far: who waited for that is answered. */
-        void reach(long zxid) {
-            applied = Math.max(applied, zxid);
-            while (!unanswered.isEmpty() && unanswered.getFirst().zxid <= applied) {
-                Unanswered next = unanswered.removeFirst();
-                next.proposal.answer().accept(next.result);
-            }
-        }
-
-        boolean isAlive() {
-            return isRunning && host.isUp();
-        }
-    }
-
-    private static final class Session {
-        private final long timeout;
-        private long touchedAt;
-        private int connection;
-
-        Session(long timeout, long now) {
-            this.timeout = timeout;
-            this.touchedAt = now;
-        }
-    }
-
     private final Kernel kernel;
     private final Dice dice;
     private final Network network;
     private final Journal journal;
-    private final Tree tree = new Tree();
-    private final List<Server> servers = new ArrayList<>();
-    private final List<StoreClient> clients = new ArrayList<>();
-    private final TreeMap<Long, Session> sessions = new TreeMap<>();
-    private final Deque<Proposal> proposals = new ArrayDeque<>();
-    private final List<Observer> observers = new ArrayList<>();
-    /** Records that only a newer version of Drover can read. */
-    private final Set<RecordKey<?>> unreadable = new HashSet<>();
+    private final StoreSessions sessions;
+    private final WritePipeline writes;
+    final Tree tree = new Tree();
+    final List<StoreServer> servers = new ArrayList<>();
+    final List<StoreClient> clients = new ArrayList<>();
 
-    private Weather weather = Weather.FAIR;
     /** Servers that were stopped with the agents of their hosts. */
     private final Set<Integer> stopped = new HashSet<>();
 
     /** Numbers of those that a majority is counted of. */
     private EnsembleMembers members;
 
-    private int leader;
-    private int leadership;
+    int leader;
+    int leadership;
     private long electionAt = -1;
     private long quorumAt;
-    private boolean isGrouping;
-    private long pipeline;
-    private long nextSession = 1;
-    private long nextWrite = 1;
-    private int places;
 
     Ensemble(Kernel kernel, Dice dice, Network network, List<Machine> hosts, Journal journal) {
         this.kernel = kernel;
         this.dice = dice;
         this.network = network;
         this.journal = journal;
-        hosts.forEach(host -> servers.add(new Server(host)));
+        this.sessions = new StoreSessions(this, kernel);
+        this.writes = new WritePipeline(this, kernel, dice, network);
+        hosts.forEach(host -> servers.add(new StoreServer(host)));
         this.members = new EnsembleMembers(numbers(server -> true));
         kernel.every(LOOK_EVERY, LOOK_EVERY, this::look);
     }
 
-    /** Writes that come together are forced to the disks together, as by good servers; at first one after the other. */
-    public void groupsWrites() {
-        isGrouping = true;
+    /** Its sessions. */
+    public StoreSessions sessions() {
+        return sessions;
     }
 
-    /** Is told of each transaction. */
-    public void observe(Observer observer) {
-        observers.add(observer);
-    }
-
-    void weather(Weather weather) {
-        this.weather = weather;
+    /** Its transactions. */
+    public WritePipeline writes() {
+        return writes;
     }
 
     // ---- the ground truth
@@ -252,59 +173,24 @@ public final class Ensemble {
         return leader;
     }
 
-    /** Ends a session as if it had run out. */
-    public void expire(long session) {
-        if (sessions.remove(session) != null) {
-            end(session);
-        }
-    }
-
-    /** A newer version of Drover has written a record as only that one reads it, or as every version does. */
-    public void rewrite(RecordKey<?> key, boolean isReadable) {
-        Stamp stamp = tree.latest(key);
-        if (stamp != null && (isReadable ? unreadable.remove(key) : unreadable.add(key))) {
-            spread(List.of(new Changed(key, stamp.value(), stamp.value())));
-        }
-    }
-
-    /** Every version reads every record. */
-    public void makeReadable() {
-        Set.copyOf(unreadable).forEach(key -> rewrite(key, true));
-        unreadable.clear();
-    }
-
-    boolean isUnreadable(RecordKey<?> key) {
-        return unreadable.contains(key);
-    }
-
-    /** The first write of a record that its writer has not seen as it is now; -1 if there is none. */
-    private int firstUnread(List<Write> writes) {
-        for (int i = 0; i < writes.size() && !unreadable.isEmpty(); i++) {
-            if (unreadable.contains(writes.get(i).key())) {
-                return i;
-            }
-        }
-        return -1;
-    }
-
     /** Whether nothing is under way in it and nothing is about to be noticed. */
     public boolean isSettled() {
-        if (!proposals.isEmpty() || (leader < 0 && canElect())) {
+        if (!writes.isIdle() || (leader < 0 && canElect())) {
             return false;
         }
         if (leader >= 0 && (!servers.get(leader).isAlive() || reached(leader) < majority())) {
             return false;
         }
         for (int i = 0; i < servers.size(); i++) {
-            Server server = servers.get(i);
+            StoreServer server = servers.get(i);
             boolean isReached = leader >= 0 && isReached(leader, i);
             if (server.isServing != isReached || (isReached && server.applied != tree.zxid())) {
                 return false;
             }
         }
         return clients.stream().allMatch(StoreClient::isSettled)
-                && sessions.keySet().stream()
-                        .allMatch(session -> clients.stream().anyMatch(client -> client.isIn(session)));
+                && sessions.ids().stream()
+                        .allMatch(session -> clients.stream().anyMatch(client -> client.link.isIn(session)));
     }
 
     private boolean canElect() {
@@ -318,15 +204,15 @@ public final class Ensemble {
 
     /** A quiet stretch has been passed over, in which everything went on as it was. */
     public void leapt(long nanos) {
-        sessions.values().forEach(session -> session.touchedAt += nanos);
+        sessions.leapt(nanos);
         servers.forEach(server -> server.contactAt += nanos);
         quorumAt += nanos;
-        clients.forEach(client -> client.leapt(nanos));
+        clients.forEach(client -> client.link.leapt(nanos));
     }
 
     // ---- among the servers
 
-    private SortedSet<Integer> numbers(Predicate<Server> kind) {
+    private SortedSet<Integer> numbers(Predicate<StoreServer> kind) {
         return IntStream.range(0, servers.size())
                 .filter(number -> kind.test(servers.get(number)))
                 .boxed()
@@ -350,7 +236,7 @@ public final class Ensemble {
         }
     }
 
-    private int majority() {
+    int majority() {
         return members.majority();
     }
 
@@ -358,13 +244,13 @@ public final class Ensemble {
         return members.servers().contains(number) && servers.get(number).isAlive() && reached(number) >= majority();
     }
 
-    private boolean isReached(int from, int to) {
-        Server one = servers.get(from);
-        Server other = servers.get(to);
+    boolean isReached(int from, int to) {
+        StoreServer one = servers.get(from);
+        StoreServer other = servers.get(to);
         return one.isAlive() && other.isAlive() && network.links(one.host.number(), other.host.number());
     }
 
-    private int reached(int from) {
+    int reached(int from) {
         int count = 0;
         for (int number : members.servers()) {
             count += isReached(from, number) ? 1 : 0;
@@ -392,11 +278,11 @@ public final class Ensemble {
             lookAfter(i, now);
         }
         takeBack();
-        expireSessions(now);
+        sessions.expireSessions(now);
     }
 
     private void lookAfter(int number, long now) {
-        Server server = servers.get(number);
+        StoreServer server = servers.get(number);
         if (isReached(leader, number)) {
             server.contactAt = now;
             server.isServing = true;
@@ -410,10 +296,10 @@ public final class Ensemble {
         }
     }
 
-    private void catchUp(int number, long zxid) {
+    void catchUp(int number, long zxid) {
         servers.get(number).hasMissed = false;
         servers.get(number).reach(zxid);
-        List.copyOf(clients).forEach(client -> client.everythingChanged(number));
+        List.copyOf(clients).forEach(client -> client.watches.everythingChanged(number));
     }
 
     private void dismiss(String why) {
@@ -430,7 +316,7 @@ public final class Ensemble {
     private void hangUp(int server) {
         servers.get(server).unanswered.clear();
         servers.get(server).hangUps++;
-        List.copyOf(clients).forEach(client -> client.serverLost(server));
+        List.copyOf(clients).forEach(client -> client.link.serverLost(server));
     }
 
     private void elect() {
@@ -452,173 +338,12 @@ public final class Ensemble {
         leader = candidate;
         electionAt = -1;
         quorumAt = now;
-        pipeline = now;
+
         journal.note("zookeeper: " + servers.get(leader).host.id() + " leads");
-        settleUnfinished();
-        sessions.values().forEach(session -> session.touchedAt = now);
+        writes.settleUnfinished();
+        sessions.renewAll();
         for (int i = 0; i < servers.size(); i++) {
             lookAfter(i, now);
-        }
-    }
-
-    /** What the leader before had begun: the first few are done, the others never. */
-    private void settleUnfinished() {
-        int done = proposals.isEmpty() ? 0 : dice.below(proposals.size() + 1);
-        List<Proposal> unfinished = List.copyOf(proposals);
-        proposals.clear();
-        unfinished.subList(0, done).forEach(proposal -> applyNow(proposal));
-    }
-
-    private void expireSessions(long now) {
-        if (reached(leader) < majority()) {
-            return;
-        }
-        List<Long> expired = new ArrayList<>();
-        sessions.forEach((id, session) -> {
-            long rounded = (session.touchedAt + session.timeout) / TICK * TICK + TICK;
-            if (now >= rounded) {
-                expired.add(id);
-            }
-        });
-        expired.forEach(this::expire);
-    }
-
-    private void end(long session) {
-        List<Write> writes = new ArrayList<>();
-        tree.ofSession(session).forEach(key -> writes.add(Write.delete(key, -1)));
-        if (!writes.isEmpty()) {
-            NodeId writer = servers.get(Math.max(0, leader)).host.id();
-            store(new Proposal(writes, nextWriteId(), 0, writer, Optional.empty(), -1, result -> {}));
-        }
-    }
-
-    // ---- writing
-
-    long nextWriteId() {
-        return nextWrite++;
-    }
-
-    /** Places in the election are numbered in the order in which they are made, not in which they were asked for. */
-    private List<Write> numbered(List<Write> writes) {
-        return writes.stream()
-                .map(write -> write.key().equals(Place.NEXT) ? write.of(Place.numbered(places++)) : write)
-                .toList();
-    }
-
-    /** A server has got a transaction from a client; the answer comes when that server has it. */
-    void propose(int server, int connection, Proposal proposal) {
-        Session session = sessions.get(proposal.session());
-        if (leader < 0 || !servers.get(server).isServing || session == null || session.connection != connection) {
-            return;
-        }
-        if (!isReached(leader, server)) {
-            // It gets through once the way is mended, if the server still belongs to this leader then.
-            int mine = leadership;
-            kernel.after(LOOK_EVERY, () -> {
-                if (mine == leadership) {
-                    propose(server, connection, proposal);
-                }
-            });
-            return;
-        }
-        session.touchedAt = kernel.now();
-        proposals.add(proposal);
-        int mine = leadership;
-        long takes = dice.between(WRITE_FASTEST, WRITE_SLOWEST);
-        pipeline = isGrouping ? Math.max(pipeline, kernel.now() + takes) : Math.max(pipeline, kernel.now()) + takes;
-        kernel.after(pipeline - kernel.now(), () -> finish(proposal, mine));
-    }
-
-    private void finish(Proposal proposal, int ofLeadership) {
-        if (ofLeadership != leadership || leader < 0 || reached(leader) < majority()) {
-            // It stays unfinished until another leader settles it; one that finds its majority again goes on with it.
-            if (ofLeadership == leadership && leader >= 0) {
-                kernel.after(LOOK_EVERY, () -> finish(proposal, ofLeadership));
-            }
-            return;
-        }
-        if (proposals.remove(proposal)) {
-            Result result = applyNow(proposal);
-            answer(proposal, result);
-        }
-    }
-
-    private void answer(Proposal proposal, Result result) {
-        Server server = servers.get(proposal.server());
-        if (server.isServing) {
-            server.unanswered.add(new Unanswered(tree.zxid(), proposal, result));
-            server.reach(server.applied);
-        }
-    }
-
-    private Result applyNow(Proposal proposal) {
-        int misfit = tree.firstMisfit(proposal.writes());
-        misfit = misfit < 0 ? firstUnread(proposal.writes()) : misfit;
-        if (misfit >= 0) {
-            return new Result.Refused(misfit);
-        }
-        if (proposal.session() != 0 && !sessions.containsKey(proposal.session()) && makesEphemerals(proposal)) {
-            return new Result.Refused(0);
-        }
-        store(proposal);
-        return new Result.Applied();
-    }
-
-    private static boolean makesEphemerals(Proposal proposal) {
-        return proposal.writes().stream().anyMatch(write -> write.owner() != 0);
-    }
-
-    private void store(Proposal proposal) {
-        List<Changed> changed = new ArrayList<>();
-        List<Write> writes = numbered(proposal.writes());
-        for (Write write : writes) {
-            if (write.act() != Write.Act.CHECK) {
-                Stamp before = tree.latest(write.key());
-                Object after = write.value() instanceof StoreWrites.Follow ? null : write.value();
-                changed.add(new Changed(write.key(), before == null ? null : before.value(), after));
-            }
-        }
-        tree.apply(writes, proposal.writeId());
-        spread(changed);
-        observers.forEach(observer -> observer.committed(proposal.writer(), proposal.epoch(), changed));
-        if (tree.zxid() % FORGET_EVERY == 0) {
-            tree.forgetBefore(
-                    servers.stream().mapToLong(server -> server.applied).min().orElse(0));
-        }
-    }
-
-    private void spread(List<Changed> changed) {
-        long zxid = tree.zxid();
-        for (int i = 0; i < servers.size(); i++) {
-            Server server = servers.get(i);
-            int number = i;
-            if (i == leader) {
-                server.reach(zxid);
-                kernel.after(0, () -> hint(number, changed));
-            } else if (leader >= 0 && isReached(leader, i)) {
-                long lag = network.latency(servers.get(leader).host.number(), server.host.number());
-                lag += dice.chance(weather.lag()) ? dice.between(0, weather.lagNanos()) : 0;
-                // A server applies in order.
-                server.busyUntil = Math.max(server.busyUntil, kernel.now() + lag);
-                kernel.after(server.busyUntil - kernel.now(), () -> {
-                    if (!server.isServing) {
-                        server.hasMissed = true;
-                    } else if (server.hasMissed) {
-                        catchUp(number, zxid);
-                    } else {
-                        server.reach(zxid);
-                        hint(number, changed);
-                    }
-                });
-            } else {
-                server.hasMissed = true;
-            }
-        }
-    }
-
-    private void hint(int server, List<Changed> changed) {
-        for (StoreClient client : clients) {
-            client.changed(server, changed);
         }
     }
 
@@ -628,7 +353,7 @@ public final class Ensemble {
         return tree.latest(key);
     }
 
-    // ---- reading, and sessions
+    // ---- reading
 
     /** How often a record of a kind has been made or deleted so far. */
     long changes(RecordKind<?> kind) {
@@ -668,36 +393,5 @@ public final class Ensemble {
 
     Map<RecordKey<?>, Stamp> list(int server, RecordKind<?> kind) {
         return tree.list(kind, servers.get(server).applied);
-    }
-
-    /** Opens a session, or takes an old one up again: 0 if nobody can say now, -1 if the old one has ended. */
-    long connect(int server, long session, long timeout, int connection) {
-        if (leader < 0 || !isServing(server) || !isReached(leader, server) || reached(leader) < majority()) {
-            return 0;
-        }
-        long id = session == 0 ? nextSession++ : session;
-        if (session == 0) {
-            sessions.put(id, new Session(timeout, kernel.now()));
-        }
-        Session open = sessions.get(id);
-        if (open == null) {
-            return -1;
-        }
-        open.connection = connection;
-        open.touchedAt = kernel.now();
-        return id;
-    }
-
-    /** Whether a session has not ended. */
-    boolean isOpen(long session) {
-        return sessions.containsKey(session);
-    }
-
-    /** A client has shown a sign of life to a server. */
-    void touch(int server, long session) {
-        Session open = sessions.get(session);
-        if (open != null && leader >= 0 && isReached(leader, server)) {
-            open.touchedAt = kernel.now();
-        }
     }
 }

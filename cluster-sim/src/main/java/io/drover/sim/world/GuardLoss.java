@@ -35,7 +35,7 @@ final class GuardLoss {
         boolean isSameAgent = machine.agent().isResponsive() && machine.agent().life() == agentLife;
         agentLife = machine.agent().life();
         chance = isSameAgent ? chance + LOOK_EVERY : 0;
-        machine.hypervisor().after(LOOK_EVERY, this::watch);
+        machine.hypervisor().calls().after(LOOK_EVERY, this::watch);
     }
 
     private boolean isMissed() {

@@ -83,7 +83,7 @@ public final class Machine {
         this.clock = clock;
         this.agent = new Program(kernel, clock, "agent of " + id);
         this.hypervisor = new Hypervisor(kernel, dice.of("hypervisor"), this, world);
-        this.hypervisor.patience(PATIENCE);
+        this.hypervisor.calls().patience(PATIENCE);
         this.baseboard = new Baseboard(kernel, dice.of("baseboard"), this);
         this.disk = new NodeDisk(kernel, dice.of("disk"), this);
         this.sleep = new Sleep(kernel, this);
@@ -334,7 +334,7 @@ public final class Machine {
 
     /** It takes no longer to let go of guests than other hosts, and has measured that. */
     public void letsGoAsUsual() {
-        hypervisor.letsGoIn(0, 0);
+        hypervisor.calls().letsGoIn(0, 0);
         page.setHolding(USUAL);
         page.setKilling(USUAL);
     }
@@ -353,7 +353,7 @@ public final class Machine {
         sleep.lost();
         hypervisor.powerLost();
         // What a host has measured is forgotten when it boots: until then it keeps to what the settings say.
-        hypervisor.letsGoIn(0, 0);
+        hypervisor.calls().letsGoIn(0, 0);
         listener.lost();
     }
 

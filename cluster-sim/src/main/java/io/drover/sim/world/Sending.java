@@ -103,7 +103,7 @@ final class Sending {
             return;
         }
         long time = Math.min(STEP, left / bytesPerMilli * MILLI + MILLI);
-        source.after(time, () -> {
+        source.calls().after(time, () -> {
             left = time < STEP ? 0 : Math.max(0, left - STEP / MILLI * bytesPerMilli);
             long sent = memory - left;
             tell(() -> listener.progress(new MoveProgress(
@@ -117,7 +117,7 @@ final class Sending {
         source.become(guest, GuestState.PAUSED, "is held for the switch-over");
         tell(listener::paused);
         long time = source.dice.between(SWITCH_OVER_FASTEST, SWITCH_OVER_SLOWEST);
-        source.after(time, this::complete);
+        source.calls().after(time, this::complete);
     }
 
     private void complete() {

@@ -194,7 +194,7 @@ final class StoreElection implements Election {
     }
 
     private void enter(int mine) {
-        mark = ensemble.nextWriteId();
+        mark = ensemble.writes().nextWriteId();
         Write entry = Write.create(Place.NEXT, new Place(self, mark), client.session());
         var unused = client.isStored(List.of(entry)).thenAccept(stored -> {
             if (mine == turn && stored) {

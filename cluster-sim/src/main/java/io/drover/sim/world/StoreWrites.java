@@ -40,7 +40,7 @@ final class StoreWrites {
         transaction.epoch().ifPresent(epoch -> writes.add(Write.check(RecordKey.EPOCH, Math.toIntExact(epoch))));
         transaction.changes().forEach(change -> writes.add(of(change)));
         transaction.changes().stream()
-                .filter(StoreClient::isVm)
+                .filter(change -> change.key().kind().equals(RecordKind.VMS) && !(change instanceof Change.Check<?>))
                 .forEach(change -> nodes(change)
                         .forEach(node -> writes.add(new Write(
                                 RecordKey.assignmentsOf(node), Write.Act.FOLLOW, -1, new Follow(change), 0))));

@@ -134,7 +134,7 @@ public final class World {
     public void weather(Weather weather) {
         isFair = weather.isFair();
         network.weather(weather);
-        ensemble.weather(weather);
+        ensemble.writes().weather(weather);
         inOrder.forEach(machine -> machine.weather(weather));
     }
 

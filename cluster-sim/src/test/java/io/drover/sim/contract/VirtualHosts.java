@@ -37,7 +37,7 @@ final class VirtualHosts {
         Map<NodeId, Machine.Size> sizes = new LinkedHashMap<>();
         names.forEach(name -> sizes.put(name, size));
         world = new World(seed, sizes, 1, CLOCKS, 200, counting);
-        world.machines().forEach(machine -> machine.hypervisor().patience(PATIENCE));
+        world.machines().forEach(machine -> machine.hypervisor().calls().patience(PATIENCE));
         kernel = world.kernel();
         usual = seed % 2 == 0 ? SLUGGISH : Weather.FAIR;
         world.weather(usual);
@@ -58,7 +58,7 @@ final class VirtualHosts {
     /** From now on calls of a host hang, the next one for longer than its caller waits, or do as usual. */
     void hang(NodeId node, boolean isHanging) {
         world.machine(node).weather(isHanging ? HUNG : usual);
-        world.machine(node).hypervisor().hangNextCall(isHanging ? PATIENCE + 1 : 0);
+        world.machine(node).hypervisor().calls().hangNextCall(isHanging ? PATIENCE + 1 : 0);
     }
 
     /** Lets so much virtual time pass. */

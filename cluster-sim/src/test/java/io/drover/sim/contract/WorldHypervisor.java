@@ -88,8 +88,8 @@ final class WorldHypervisor implements Hypervisor {
             switch (action) {
                 case PAUSE -> hypervisor.pause(agent, vm, done);
                 case RESUME -> hypervisor.resume(agent, vm, now(), done);
-                case SAVE -> hypervisor.save(agent, vm, done);
-                case RESTORE -> hypervisor.restore(agent, vm, now(), done);
+                case SAVE -> hypervisor.saved().save(agent, vm, done);
+                case RESTORE -> hypervisor.saved().restore(agent, vm, now(), done);
             }
         });
     }
@@ -122,7 +122,7 @@ final class WorldHypervisor implements Hypervisor {
 
         @Override
         public Incoming receive(VmSpec vm) {
-            call(done -> hypervisor.receive(agent, vm, done));
+            call(done -> hypervisor.transfers().receive(agent, vm, done));
             return new Incoming() {
                 @Override
                 public String endpoint() {
@@ -131,12 +131,12 @@ final class WorldHypervisor implements Hypervisor {
 
                 @Override
                 public void resume() {
-                    call(done -> hypervisor.resumeArriving(agent, vm.id(), now(), done));
+                    call(done -> hypervisor.transfers().resumeArriving(agent, vm.id(), now(), done));
                 }
 
                 @Override
                 public void discard() {
-                    call(done -> hypervisor.discard(agent, vm.id(), done));
+                    call(done -> hypervisor.transfers().discard(agent, vm.id(), done));
                 }
             };
         }
@@ -159,13 +159,13 @@ final class WorldHypervisor implements Hypervisor {
                     .findFirst()
                     .orElseThrow(() -> new HypervisorException(
                             Kind.REFUSED, "endpoint '" + endpoint + "'", "use the endpoint that the target gave"));
-            call(done -> hypervisor.send(agent, vm, target, options, listener, done));
-            return () -> hypervisor.cancelSending(agent, vm, ended -> {});
+            call(done -> hypervisor.transfers().send(agent, vm, target, options, listener, done));
+            return () -> hypervisor.transfers().cancelSending(agent, vm, ended -> {});
         }
 
         @Override
         public void abandonSending(VmId vm) {
-            call(done -> hypervisor.cancelSending(agent, vm, done));
+            call(done -> hypervisor.transfers().cancelSending(agent, vm, done));
         }
     }
 }

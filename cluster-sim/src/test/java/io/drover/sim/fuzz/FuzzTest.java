@@ -51,6 +51,9 @@ class FuzzTest {
         play(6_300_001_018L, 1);
     }
 
-/** A migration leaves its guest paused, the storage is away, and the agent is restarted before it returns. */
-@Test void aGuestLeftPausedByAMigrationIsResumedByTheNextAgent() { play(6_400_004_526L, 1); }
+    /** A migration leaves its guest paused, the storage is away, and the agent is restarted before it returns. */
+    @Test
+    void aGuestLeftPausedByAMigrationIsResumedByTheNextAgent() {
+        play(6_400_004_526L, 1);
+    }
 }

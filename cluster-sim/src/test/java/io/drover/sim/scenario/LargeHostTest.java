@@ -53,14 +53,15 @@ class LargeHostTest {
         SplittableRandom random = new SplittableRandom(seed);
         pass(cluster, 20 * SECOND);
 
-        cluster.submit(
-                new Request.Drain(
-                        new Request.Context("admin", "", false, ""),
-                        LARGE,
-                        Optional.empty(),
-                        Optional.of(Duration.ofHours(1)),
-                        false),
-                refusal -> {});
+        cluster.console()
+                .submit(
+                        new Request.Drain(
+                                new Request.Context("admin", "", false, ""),
+                                LARGE,
+                                Optional.empty(),
+                                Optional.of(Duration.ofHours(1)),
+                                false),
+                        refusal -> {});
         for (int i = 0; i < 3; i++) {
             pass(cluster, SECOND + random.nextLong(10 * SECOND));
             cluster.coordinator()

@@ -1,7 +1,7 @@
 package io.drover.engine.agent;
 
-import io.drover.model.GuestState;
 import io.drover.model.ClusterSettings;
+import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.Phase;
 import io.drover.model.Reason;
@@ -70,8 +70,6 @@ final class CoreState {
         }
     }
 
-    
-
     /** Drover is about to hold guests. Those that are paused already were paused by a person. */
     void noteThosePausedByPersons() {
         if (lease.isMarked()) {
@@ -86,15 +84,15 @@ final class CoreState {
         }
     }
 
-/** A migration has left the guest paused. The mark outlives this process, so the next agent resumes it too. */
-void pausedByMigration(TrackedVm vm) {
-noteThosePausedByPersons();
-vm.isHeldByPerson = false;
-vm.isHeldByUnknown = true;
-markHold();
-}
+    /** A migration has left the guest paused. The mark outlives this process, so the next agent resumes it too. */
+    void pausedByMigration(TrackedVm vm) {
+        noteThosePausedByPersons();
+        vm.isHeldByPerson = false;
+        vm.isHeldByUnknown = true;
+        markHold();
+    }
 
-void tell(Severity severity, Topic topic, Object subject, String text) {
+    void tell(Severity severity, Topic topic, Object subject, String text) {
         decide(new NodeDecision.Tell(Reason.of(severity, topic, subject, text)));
     }
 

@@ -4,6 +4,7 @@ import io.drover.model.GuestState;
 import io.drover.model.Phase;
 import io.drover.model.Severity;
 import io.drover.model.StopRequest;
+import io.drover.model.TimeOrder;
 import io.drover.model.Topic;
 import java.time.Duration;
 import java.time.Instant;
@@ -67,7 +68,7 @@ final class LettingGo {
         boolean isSaving =
                 vm.call != null && vm.call.kind() == Deed.Kind.SET_ASIDE && core.now.isBefore(vm.savingUntil);
         if (isSaving) {
-            vm.evaluateAt = TrackedVm.earlier(vm.evaluateAt, vm.savingUntil);
+            vm.evaluateAt = TimeOrder.earlier(vm.evaluateAt, vm.savingUntil);
         } else {
             turnOff(vm, "its lease has been gone for too long to keep a paused copy");
         }
@@ -99,7 +100,7 @@ final class LettingGo {
 
     private boolean isDue(TrackedVm vm) {
         if (core.now.isBefore(vm.letGoAgainAt)) {
-            vm.evaluateAt = TrackedVm.earlier(vm.evaluateAt, vm.letGoAgainAt);
+            vm.evaluateAt = TimeOrder.earlier(vm.evaluateAt, vm.letGoAgainAt);
             return false;
         }
         return true;

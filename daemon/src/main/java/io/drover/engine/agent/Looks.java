@@ -2,6 +2,7 @@ package io.drover.engine.agent;
 
 import io.drover.model.GuestState;
 import io.drover.model.Severity;
+import io.drover.model.TimeOrder;
 import io.drover.model.Topic;
 import io.drover.model.VmId;
 import java.time.Duration;
@@ -100,10 +101,13 @@ final class Looks {
 
     private void noteUnexplainedPause(TrackedVm vm, boolean isNew) {
         boolean isOfForgotten = isNew && core.now.isBefore(core.forgottenCallsUntil);
-        if (vm.is(GuestState.PAUSED) && isOfForgotten) { vm.isHeldByUnknown = true;
+        if (vm.is(GuestState.PAUSED) && isOfForgotten) {
+            vm.isHeldByUnknown = true;
             // The next process of this agent will remember something, and must not take a person for the cause.
             core.markHold();
-        } else if (vm.is(GuestState.PAUSED) && vm.isAfterMigration) { core.pausedByMigration(vm); }
+        } else if (vm.is(GuestState.PAUSED) && vm.isAfterMigration) {
+            core.pausedByMigration(vm);
+        }
         vm.isAfterMigration = false;
     }
 
@@ -130,7 +134,7 @@ final class Looks {
 
     /** When something about it is due. */
     Instant dueAt() {
-        return TrackedVm.earlier(givenUpAt, nextAt);
+        return TimeOrder.earlier(givenUpAt, nextAt);
     }
 
     void tick() {

@@ -1,13 +1,12 @@
 package io.drover.engine.agent;
 
 import io.drover.model.ClusterSettings;
-import io.drover.model.DesiredState;
 import io.drover.model.FencingState;
 import io.drover.model.GuestState;
 import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
-import io.drover.model.Phase;
+import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,20 +51,17 @@ public final class NodeCore {
     /** Records of guests that no assignment names are read again this often. */
     private static final Duration STRANGERS = Duration.ofSeconds(10);
 
-    private static final Duration LEAVING = Duration.ofSeconds(1);
-
     private final CoreState core;
     private final Subjects subjects;
     private final Readings readings;
     private final Looks looks;
-    private final Deeds deeds;
+    private final VmReconciler reconciler;
     private final Outcomes outcomes;
     private final LettingGo lettingGo;
     private final StartQueue starts;
     private Instant wakeAt = Instant.MAX;
     private Instant strangersAt = Instant.MAX;
     private Instant leaseChangesAt = Instant.MAX;
-    private Instant offIsSureFrom = Instant.MIN;
     private Optional<NodeRecord> node = Optional.empty();
     private boolean isRevoked;
 
@@ -81,10 +77,11 @@ public final class NodeCore {
         subjects = new Subjects(core);
         readings = new Readings(core);
         looks = new Looks(core, readings);
-        deeds = new Deeds(core, readings);
+        Deeds deeds = new Deeds(core, readings);
         outcomes = new Outcomes(core, readings, looks, deeds);
         lettingGo = new LettingGo(core, deeds);
         starts = new StartQueue(core);
+        reconciler = new VmReconciler(core, deeds, outcomes, lettingGo, starts);
     }
 
     /**
@@ -100,20 +97,12 @@ public final class NodeCore {
         core.now = now;
         take(event);
         core.clustered.listIfKnown();
-        evaluateChanged();
+        reconciler.evaluateChanged();
         starts.advance();
-        evaluateChanged();
+        reconciler.evaluateChanged();
         lettingGo.clearMarkIfOver();
         wakeAt = nextDue();
         return core.take();
-    }
-
-    private void evaluateChanged() {
-        for (TrackedVm vm = core.nextChanged(); vm != null; vm = core.nextChanged()) {
-            evaluate(vm);
-            // What was confirmed counts at once or not at all.
-            vm.confirmed = null;
-        }
     }
 
     private void take(NodeEvent event) {
@@ -206,7 +195,7 @@ public final class NodeCore {
         });
         core.forgottenCallsUntil = core.lease.remembersNothing() ? core.in(PATIENCE) : core.now;
         leaseChangesAt = core.lease.changesAt(core.now);
-        offIsSureFrom = started.inherited().isPresent() ? core.in(START_TIME) : core.now;
+        reconciler.distrustOffUntil(started.inherited().isPresent() ? core.in(START_TIME) : core.now);
         strangersAt = core.in(STRANGERS);
         subjects.readAll();
         looks.look();
@@ -291,11 +280,11 @@ public final class NodeCore {
     }
 
     private Instant nextDue() {
-        Instant due = TrackedVm.earlier(subjects.dueAt(), looks.dueAt());
-        due = TrackedVm.earlier(due, TrackedVm.earlier(strangersAt, leaseChangesAt));
-        due = TrackedVm.earlier(due, starts.dueAt());
+        Instant due = TimeOrder.earlier(subjects.dueAt(), looks.dueAt());
+        due = TimeOrder.earlier(due, TimeOrder.earlier(strangersAt, leaseChangesAt));
+        due = TimeOrder.earlier(due, starts.dueAt());
         for (TrackedVm vm : core.vms.values()) {
-            due = TrackedVm.earlier(due, vm.dueAt());
+            due = TimeOrder.earlier(due, vm.dueAt());
         }
         return due;
     }
@@ -310,88 +299,6 @@ public final class NodeCore {
         looks.look();
         readings.read(vm);
         core.changed(vm);
-    }
-
-    // ---- one VM
-
-    private void evaluate(TrackedVm vm) {
-        vm.evaluateAt = Instant.MAX;
-        if (lettingGo.apply(vm)) {
-            return;
-        }
-        SeenVm seen = vm.record;
-        if (seen != null && vm.isShuttingDown() && core.isPlacedHere(seen) && Duties.isToRun(seen.record())) {
-            outcomes.callOff(vm);
-        }
-        boolean isBlind = core.lastLook == 0 || core.isBlind(vm);
-        if (seen == null || vm.isBusy() || vm.reading != 0 || isBlind || !core.isFollowing) {
-            return;
-        }
-        vm.isWaiting = false;
-        if (vm.is(GuestState.RUNNING)) {
-            vm.memory = vm.memory.withStartable(false);
-        } else if (core.now.isBefore(vm.mayShutDownUntil)) {
-            vm.memory = vm.memory.withStartable(true);
-        }
-        Instant notBefore = vm.memory.notBefore().orElse(Instant.MIN);
-        if (core.now.isBefore(notBefore)) {
-            vm.evaluateAt = notBefore;
-            return;
-        }
-        followIfLeaving(vm, seen);
-        Optional<Duty> duty = duty(vm, seen);
-        if (duty.filter(NodeCore::saysThatItIsOff).isPresent() && vm.isOff() && core.now.isBefore(offIsSureFrom)) {
-            vm.evaluateAt = offIsSureFrom;
-            return;
-        }
-        duty.filter(due -> !isStartOfAssigned(vm, seen, due) || starts.hasSlot(vm))
-                .ifPresent(due -> deeds.perform(vm, seen, due));
-    }
-
-    /** Whether a VM is claimed by it to be started. One that runs here already is claimed at once. */
-    private boolean isStartOfAssigned(TrackedVm vm, SeenVm seen, Duty duty) {
-        return seen.record().phase() instanceof Phase.Assigned
-                && duty instanceof Duty.Store store
-                && core.isClaim(seen, store.next())
-                && !vm.is(GuestState.RUNNING);
-    }
-
-    /** Whether a duty gives the VM up as off: anybody may start it then. */
-    private static boolean saysThatItIsOff(Duty duty) {
-        return duty instanceof Duty.Store store && store.next().phase() instanceof Phase.Stopped;
-    }
-
-    private Optional<Duty> duty(TrackedVm vm, SeenVm seen) {
-        Optional<Duty> first = lettingGo.isHeldHere(vm) ? lettingGo.duty(vm, seen) : Optional.empty();
-        if (first.isPresent()) {
-            return first;
-        }
-        Optional<Duty> handOver = core.hasRegistrations
-                ? core.duties.handOver(seen.record(), vm.local(), vm.isLastHere())
-                : Optional.empty();
-        if (handOver.isPresent() && core.now.isBefore(vm.handOverAt)) {
-            vm.evaluateAt = vm.handOverAt;
-            return Optional.empty();
-        }
-        if (handOver.isPresent()) {
-            return handOver;
-        }
-        Optional<Duty> next = core.duties.next(seen.record(), vm.local(), core.settings, core.now);
-        SeenGuest guest = vm.seen;
-        if (next.isPresent() || guest == null || guest.state() != GuestState.RUNNING || vm.isAmbiguous) {
-            return next;
-        }
-        return core.isPlacedHere(seen) ? Duties.identify(seen.record(), guest) : Optional.empty();
-    }
-
-    /** The record of a VM that is about to be given to some node is read often: that one waits for the registration. */
-    private void followIfLeaving(TrackedVm vm, SeenVm seen) {
-        boolean isWaiting = seen.record().phase() instanceof Phase.Stopped
-                && seen.record().desired() == DesiredState.RUNNING
-                && (vm.is(GuestState.OFF) || vm.is(GuestState.SAVED));
-        if (core.hasRegistrations && isWaiting && vm.readAt.equals(Instant.MAX)) {
-            vm.readAt = core.in(LEAVING);
-        }
     }
 
     // ---- what is known

@@ -1,7 +1,7 @@
 package io.drover.engine.agent;
 
-import io.drover.model.GuestState;
 import io.drover.engine.migration.Recovery;
+import io.drover.model.GuestState;
 import io.drover.model.Phase;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
@@ -35,7 +35,7 @@ final class Recoveries {
     /** Decides about a migration, or what one has left here, and begins what follows. */
     void recover(TrackedVm vm, SeenVm seen) {
         Recovery.Situation situation = situation(vm, seen);
-Recovery.Verdict verdict = Recovery.decide(core.self, core.incarnation, seen.record(), situation);
+        Recovery.Verdict verdict = Recovery.decide(core.self, core.incarnation, seen.record(), situation);
         if (verdict instanceof Recovery.Abandon) {
             deeds.call(vm, Deed.Kind.RECOVERY_ABANDON, "", Duration.ZERO);
         } else if (verdict instanceof Recovery.Destroy destroy) {
@@ -45,8 +45,10 @@ Recovery.Verdict verdict = Recovery.decide(core.self, core.incarnation, seen.rec
             if (write.isNote() && seen.record().phase() instanceof Phase.Migrating migrating) {
                 core.decide(new NodeDecision.VoidAttempt(vm.id, migrating.operation(), migrating.attempt()));
             }
-            if (vm.is(GuestState.PAUSED) && !situation.isNew()) { core.pausedByMigration(vm); }
-deeds.recover(vm, seen, write);
+            if (vm.is(GuestState.PAUSED) && !situation.isNew()) {
+                core.pausedByMigration(vm);
+            }
+            deeds.recover(vm, seen, write);
         } else {
             vm.isWaiting = true;
         }

@@ -1,5 +1,6 @@
 package io.drover.engine.agent;
 
+import io.drover.model.TimeOrder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
@@ -78,7 +79,7 @@ final class Subjects {
     Instant dueAt() {
         Instant due = Instant.MAX;
         for (Reading reading : readings.values()) {
-            due = TrackedVm.earlier(due, reading.dueAt);
+            due = TimeOrder.earlier(due, reading.dueAt);
         }
         return due;
     }

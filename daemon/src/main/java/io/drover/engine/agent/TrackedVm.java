@@ -6,6 +6,7 @@ import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.Phase;
+import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
 import java.time.Duration;
 import java.time.Instant;
@@ -265,18 +266,14 @@ final class TrackedVm {
 
     /** When something about it is due. */
     Instant dueAt() {
-        Instant due = earlier(readingGivenUpAt, readAt);
-        due = earlier(due, givenUpAt(write));
-        due = earlier(due, givenUpAt(call));
-        due = earlier(due, givenUpAt(cut));
-        return earlier(due, evaluateAt);
+        Instant due = TimeOrder.earlier(readingGivenUpAt, readAt);
+        due = TimeOrder.earlier(due, givenUpAt(write));
+        due = TimeOrder.earlier(due, givenUpAt(call));
+        due = TimeOrder.earlier(due, givenUpAt(cut));
+        return TimeOrder.earlier(due, evaluateAt);
     }
 
     private static Instant givenUpAt(@Nullable Deed deed) {
         return deed == null ? Instant.MAX : deed.givenUpAt();
-    }
-
-    static Instant earlier(Instant one, Instant other) {
-        return one.isBefore(other) ? one : other;
     }
 }

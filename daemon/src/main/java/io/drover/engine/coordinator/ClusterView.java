@@ -1,7 +1,5 @@
 package io.drover.engine.coordinator;
 
-import java.util.Optional;
-import io.soabase.recordbuilder.core.RecordBuilder;
 import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
@@ -9,10 +7,12 @@ import io.drover.model.OperationId;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VoterSet;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -44,11 +44,12 @@ public record ClusterView(
         VoterSet voters,
         SortedMap<NodeId, Takeover> takeovers,
         Findings findings,
-        SortedMap<String, String> unreadable) implements ClusterViewBuilder.With {
-/** Why a record from a newer release is left alone. */
-static final String TOO_OLD = "the coordinator is too old to read its record";
+        SortedMap<String, String> unreadable)
+        implements ClusterViewBuilder.With {
+    /** Why a record from a newer release is left alone. */
+    static final String TOO_OLD = "the coordinator is too old to read its record";
 
-/** Most views are made of the maps of another one. */
+    /** Most views are made of the maps of another one. */
     private static final Class<?> UNMODIFIABLE =
             Collections.unmodifiableSortedMap(new TreeMap<>()).getClass();
 
@@ -87,12 +88,16 @@ static final String TOO_OLD = "the coordinator is too old to read its record";
     }
 
     /** Looks up a node. */
-Optional<NodeView> node(NodeId node) { return Optional.ofNullable(nodes.get(node)); }
+    Optional<NodeView> node(NodeId node) {
+        return Optional.ofNullable(nodes.get(node));
+    }
 
-/** Looks up a VM. */
-Optional<VmRecord> vm(VmId vm) { return Optional.ofNullable(vms.get(vm)); }
+    /** Looks up a VM. */
+    Optional<VmRecord> vm(VmId vm) {
+        return Optional.ofNullable(vms.get(vm));
+    }
 
-/** Whether the cluster has a VM whose record cannot be read. */
+    /** Whether the cluster has a VM whose record cannot be read. */
     boolean isUnreadable(VmId vm) {
         return unreadable.containsKey("vms/" + vm);
     }

@@ -1,12 +1,6 @@
 package io.drover.engine.coordinator;
 
-import io.drover.model.Operation;
-import io.drover.model.OperationId;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Decides what the cluster does next. Level-triggered: each round looks at everything and proposes what is missing, and

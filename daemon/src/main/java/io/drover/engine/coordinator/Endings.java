@@ -57,7 +57,8 @@ final class Endings {
         left.forEach(step -> byReason.computeIfAbsent(step.message(), unused -> new ArrayList<>())
                 .add(step.vm()));
         byReason.put("the deadline passed while it was on its way", onTheirWay);
-        byReason.computeIfAbsent(ClusterView.TOO_OLD, unused -> new ArrayList<>()).addAll(unreadable);
+        byReason.computeIfAbsent(ClusterView.TOO_OLD, unused -> new ArrayList<>())
+                .addAll(unreadable);
         String reasons = byReason.entrySet().stream()
                 .filter(reason -> !reason.getValue().isEmpty())
                 .map(reason -> Summaries.names(reason.getValue()) + " (" + reason.getKey() + ")")

@@ -73,13 +73,10 @@ final class Failures {
         return recent.size() + " failures (" + tries + "), the last: " + lastFailure(vm);
     }
 
-
-
     /** Why a VM was given up. */
     static String lastFailure(VmRecord vm) {
         return vm.failures().isEmpty()
                 ? "it failed"
                 : vm.failures().get(vm.failures().size() - 1).reason();
     }
-
 }

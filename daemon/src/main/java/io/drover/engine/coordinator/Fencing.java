@@ -8,7 +8,6 @@ import io.drover.model.NodeRecord;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;

@@ -51,7 +51,9 @@ final class FencingRequests {
         NodeId id = node.id();
         if (node.record().fencing() == FencingState.FENCING) {
             return Optional.of(Verdicts.refused(
-                    what, "it is being fenced already: " + NodeStates.fencingProgress(node, view), "drover node show " + id));
+                    what,
+                    "it is being fenced already: " + NodeStates.fencingProgress(node, view),
+                    "drover node show " + id));
         } else if (view.findings().self().equals(Optional.of(id))) {
             return Optional.of(Verdicts.refused(
                     what,

@@ -1,12 +1,6 @@
 package io.drover.engine.coordinator;
 
-import io.drover.model.NodeId;
 import io.drover.model.Operation;
-import io.drover.model.OperationId;
-import io.drover.model.Problem;
-import io.drover.model.ProblemKind;
-import io.drover.model.VmId;
-import io.drover.model.VmRecord;
 import java.util.List;
 import java.util.Optional;
 

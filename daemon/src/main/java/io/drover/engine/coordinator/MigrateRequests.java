@@ -128,8 +128,8 @@ final class MigrateRequests {
         }
         Phase.Placed placed = (Phase.Placed) vm.phase();
         if (!request.storage().isEmpty() && request.kind() != MoveKind.LIVE) {
-            return Optional.of(
-                    Verdicts.refused(what(vm), "files move only while it runs", "leave --type away, or say --type live"));
+            return Optional.of(Verdicts.refused(
+                    what(vm), "files move only while it runs", "leave --type away, or say --type live"));
         }
         return request.target().equals(Optional.of(placed.owner()))
                         && request.storage().isEmpty()

@@ -77,7 +77,8 @@ final class NodeRequests {
                 return Optional.of(Verdicts.unknownNode(view, target));
             }
             if (target.equals(request.node())) {
-                return Optional.of(Verdicts.refused(what, "its VMs cannot be sent to the node itself", "leave out --to"));
+                return Optional.of(
+                        Verdicts.refused(what, "its VMs cannot be sent to the node itself", "leave out --to"));
             }
         }
         if (node.record().witness()) {

@@ -224,8 +224,6 @@ public final class NodeStates {
         return "probe " + probe.name() + ": " + probe.evidence();
     }
 
-
-
     /** How far a node that is being fenced is from the proof, in words. */
     static String fencingProgress(NodeView node, ClusterView view) {
         Takeover takeover = view.takeovers().get(node.id());
@@ -245,5 +243,4 @@ public final class NodeStates {
                                 + view.voters().majority() + " are needed")
                 + power;
     }
-
 }

@@ -16,7 +16,7 @@ public final class OperationHistory {
     /** Steps of finished operations that are kept at most: some twenty drains of the largest node. */
     static final int STEPS_KEPT = 20_000;
 
-private OperationHistory() {}
+    private OperationHistory() {}
 
     /** The name of this coordinator's next operation. */
     public static OperationId nextOperation(ClusterView view) {
@@ -41,7 +41,7 @@ private OperationHistory() {}
     }
 
     /** Deletes finished operations that are too old or too many. */
-static void forgetOld(Draft draft) {
+    static void forgetOld(Draft draft) {
         List<Operation> finished = new ArrayList<>(draft.operations().stream()
                 .filter(operation -> operation.state().isFinal())
                 .sorted(Comparator.comparing(OperationHistory::endOf).reversed())

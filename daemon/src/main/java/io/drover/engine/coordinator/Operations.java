@@ -1,6 +1,5 @@
 package io.drover.engine.coordinator;
 
-import io.drover.model.Instants;
 import io.drover.model.DrainStatus;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
@@ -12,6 +11,7 @@ import io.drover.model.Phase;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.StepState;
+import io.drover.model.TimeOrder;
 import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
@@ -66,7 +66,8 @@ final class Operations {
     private static OperationStep settle(Draft draft, Operation operation, OperationStep step) {
         if (!step.state().isFinal() && draft.view().isUnreadable(step.vm())) {
             // It has not been removed, and nobody here can say what becomes of it.
-            return step.ended(StepState.FAILED, draft.view().now(), ClusterView.TOO_OLD, "drover status", Optional.empty());
+            return step.ended(
+                    StepState.FAILED, draft.view().now(), ClusterView.TOO_OLD, "drover status", Optional.empty());
         }
         return switch (operation.kind()) {
             case DRAIN, EVACUATE, RESUME, MIGRATE -> Moves.settle(draft, operation, step);
@@ -102,8 +103,8 @@ final class Operations {
         Instant moved = operation.steps().stream()
                 .flatMap(step -> Stream.of(step.startedAt(), step.finishedAt(), step.notBefore())
                         .flatMap(Optional::stream))
-                .reduce(operation.createdAt(), Instants::later);
-        Instant since = Instants.later(moved, draft.view().since());
+                .reduce(operation.createdAt(), TimeOrder::later);
+        Instant since = TimeOrder.later(moved, draft.view().since());
         Duration limit = operation.kind() == OperationKind.STOP
                 ? draft.view().settings().shutdownTimeout().plus(PATIENCE)
                 : PATIENCE;

@@ -1,6 +1,5 @@
 package io.drover.engine.coordinator;
 
-import io.drover.model.Instants;
 import io.drover.model.DesiredState;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
@@ -11,6 +10,7 @@ import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.StepState;
 import io.drover.model.StopRequest;
+import io.drover.model.TimeOrder;
 import io.drover.model.Topic;
 import io.drover.model.VmRecord;
 import java.time.Duration;
@@ -98,7 +98,8 @@ final class Restarts {
     static OperationStep settle(Draft draft, Operation operation, OperationStep step, VmRecord vm) {
         Instant now = draft.view().now();
         if (vm.failed()) {
-            return step.ended(StepState.FAILED, now, Failures.lastFailure(vm), "drover vm show " + vm.id(), Optional.empty());
+            return step.ended(
+                    StepState.FAILED, now, Failures.lastFailure(vm), "drover vm show " + vm.id(), Optional.empty());
         }
         if (vm.phase() instanceof Phase.Stopped && vm.desired() == DesiredState.OFF) {
             return step.ended(StepState.DONE, now, "it is off", "", Optional.empty());
@@ -139,7 +140,7 @@ final class Restarts {
         Duration stopping =
                 step.kind() == MoveKind.QUICK ? SAVING : draft.view().settings().shutdownTimeout();
         Duration limit = stopping.plus(Operations.PATIENCE.multipliedBy(2));
-        Instant begun = Instants.later(
+        Instant begun = TimeOrder.later(
                 step.startedAt().orElse(draft.view().now()), draft.view().since());
         return Duration.between(begun, draft.view().now()).compareTo(limit) >= 0;
     }

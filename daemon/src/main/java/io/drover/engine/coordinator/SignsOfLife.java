@@ -1,8 +1,8 @@
 package io.drover.engine.coordinator;
 
-import io.drover.model.Instants;
 import io.drover.model.NodeId;
 import io.drover.model.RenewalSeen;
+import io.drover.model.TimeOrder;
 import io.drover.model.VoterSet;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +35,7 @@ public final class SignsOfLife {
             for (RenewalSeen seen : heard.renewals().getOrDefault(node.id(), List.of())) {
                 if (seen.incarnation() >= node.record().incarnation()) {
                     Instant at = heard.at().minus(seen.age());
-                    last = last == null ? at : Instants.later(last, at);
+                    last = last == null ? at : TimeOrder.later(last, at);
                 }
             }
         }
@@ -57,7 +57,7 @@ public final class SignsOfLife {
         Optional<Instant> report = lastReport(node);
         Optional<Instant> renewal = lastRenewal(node, view);
         return report.isPresent() && renewal.isPresent()
-                ? Optional.of(Instants.later(report.get(), renewal.get()))
+                ? Optional.of(TimeOrder.later(report.get(), renewal.get()))
                 : report.or(() -> renewal);
     }
 
@@ -68,7 +68,7 @@ public final class SignsOfLife {
 
     /** Since when this coordinator would have seen a sign of the present incarnation. */
     static Instant knownSince(NodeView node, ClusterView view) {
-        return Instants.later(view.since(), view.findings().knownSince().getOrDefault(node.id(), view.since()));
+        return TimeOrder.later(view.since(), view.findings().knownSince().getOrDefault(node.id(), view.since()));
     }
 
     /** Up to when silence is counted: the last moment by which a majority of the voters had reported. */

@@ -1,29 +1,17 @@
 package io.drover.engine.coordinator;
 
-import io.drover.engine.placement.Choice;
 import io.drover.model.DesiredState;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
-import io.drover.model.NodeId;
-import io.drover.model.Operation;
-import io.drover.model.OperationId;
-import io.drover.model.OperationKind;
 import io.drover.model.Phase;
-import io.drover.model.Priority;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
-import io.drover.model.Topic;
-import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import java.time.Instant;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Tells which VMs count against their node's limit of simultaneous starts. */
-final class StartSlots { private StartSlots() {}
+final class StartSlots {
+    private StartSlots() {}
 
     /**
      * Whether a VM holds a slot for starting on its node. One that has failed lately holds none: it may go on to for long.

@@ -3,8 +3,6 @@ package io.drover.engine.coordinator;
 import io.drover.engine.placement.Choice;
 import io.drover.model.DesiredState;
 import io.drover.model.FailoverPolicy;
-import io.drover.model.GuestReport;
-import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;

@@ -47,7 +47,8 @@ final class StopRequests {
 
     /** Whether a node says that its host does not shut down. */
     private static boolean isStaying(Draft draft, NodeId node) {
-        return draft.view().node(node)
+        return draft.view()
+                .node(node)
                 .filter(known -> NodeStates.isHeard(known, draft.view().now()))
                 .flatMap(NodeView::report)
                 .filter(report -> !report.isLeaving())

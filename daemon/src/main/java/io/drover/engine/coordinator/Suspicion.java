@@ -1,9 +1,9 @@
 package io.drover.engine.coordinator;
 
-import io.drover.model.Instants;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.FencingState;
 import io.drover.model.NodeId;
+import io.drover.model.TimeOrder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ public record Suspicion(NodeId node, String why) {
         }
         Duration wait = SignsOfLife.last(node, view).isPresent()
                 ? limit
-                : longer(limit, view.settings().lease().duration());
+                : TimeOrder.longer(limit, view.settings().lease().duration());
         return silence.compareTo(wait) >= 0
                 ? Optional.of(new Suspicion(node.id(), text(node, view)))
                 : Optional.empty();
@@ -110,10 +110,6 @@ public record Suspicion(NodeId node, String why) {
                 && power.at().isAfter(SignsOfLife.lastOrKnown(node, view));
     }
 
-    private static Duration longer(Duration one, Duration other) {
-        return one.compareTo(other) > 0 ? one : other;
-    }
-
     /** What has not been seen, with figures. */
     private static String text(NodeView node, ClusterView view) {
         String voters = SignsOfLife.heardVoters(view).stream()
@@ -127,7 +123,7 @@ public record Suspicion(NodeId node, String why) {
 
     private static String age(Optional<Instant> last, NodeView node, ClusterView view) {
         Instant from = last.orElse(
-                Instants.later(view.since(), view.findings().knownSince().getOrDefault(node.id(), view.since())));
+                TimeOrder.later(view.since(), view.findings().knownSince().getOrDefault(node.id(), view.since())));
         return seconds(Duration.between(from, view.now()));
     }
 

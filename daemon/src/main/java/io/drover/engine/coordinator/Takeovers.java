@@ -4,6 +4,7 @@ import io.drover.engine.lease.Drift;
 import io.drover.model.FencingState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
+import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VoterSet;
@@ -208,15 +209,10 @@ public final class Takeovers {
             return;
         }
         TreeMap<NodeId, Instant> ends = new TreeMap<>(takeover.promiseEnds());
-        ends.merge(voter, end, Takeovers::earlier);
+        ends.merge(voter, end, TimeOrder::earlier);
         takeovers.put(
                 node,
                 new Takeover(node, incarnation, takeover.since(), ends, takeover.votersVersion(), takeover.power()));
-    }
-
-    /** Each answer bounds the same promise, for none has been made since the first. */
-    private static Instant earlier(Instant one, Instant other) {
-        return one.isBefore(other) ? one : other;
     }
 
     /**

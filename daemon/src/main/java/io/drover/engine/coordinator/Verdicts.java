@@ -1,19 +1,19 @@
 package io.drover.engine.coordinator;
 
-import io.drover.model.Reason;
-import io.drover.model.NodeRecord;
 import io.drover.model.NodeId;
+import io.drover.model.NodeRecord;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
 import io.drover.model.Problem;
 import io.drover.model.ProblemKind;
+import io.drover.model.Reason;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
 import java.util.List;
 import java.util.Optional;
 
 /** Builds the answers that several kinds of request share. */
-final class Verdicts { private Verdicts() {}
+final class Verdicts {
+    private Verdicts() {}
 
     static Verdict refused(String what, String why, String... remedies) {
         return new Verdict.Refused(new Problem(ProblemKind.REFUSED, what, why, List.of(remedies)));
@@ -32,7 +32,8 @@ final class Verdicts { private Verdicts() {}
 
     /** What cannot be read is left alone. */
     static Verdict unreadable(String what) {
-        return refused("nothing is done with " + what, ClusterView.TOO_OLD, "update Drover on all nodes", "drover status");
+        return refused(
+                "nothing is done with " + what, ClusterView.TOO_OLD, "update Drover on all nodes", "drover status");
     }
 
     static Verdict unknownVm(ClusterView view, VmId vm) {
@@ -59,7 +60,6 @@ final class Verdicts { private Verdicts() {}
     static Verdict accepted(Draft draft, Operation operation, Plan plan) {
         return new Verdict.Accepted(draft.together(Optional.of(operation.id())), Optional.of(operation.id()), plan);
     }
-
 
     /** What a request about one node's record becomes. */
     static Verdict put(ClusterView view, Request.Context context, NodeRecord next, Reason reason) {

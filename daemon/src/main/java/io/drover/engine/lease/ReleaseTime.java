@@ -1,6 +1,7 @@
 package io.drover.engine.lease;
 
 import io.drover.model.LeaseTerms;
+import io.drover.model.TimeOrder;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -58,20 +59,20 @@ public record ReleaseTime(Duration pausing, Duration turningOff) {
      * @param room what the promise leaves for letting go
      */
     Duration early(LeaseTerms terms, Duration room) {
-        return shorter(overrun(terms), room.minus(terms.pauseBefore()));
+        return TimeOrder.shorter(overrun(terms), room.minus(terms.pauseBefore()));
     }
 
     /** How long before that the pausing begins. The guard acts half of {@code pauseBefore} later, in the agent's place. */
     Duration lead(LeaseTerms terms, Duration room) {
-        return shorter(lead(terms), room.minus(early(terms, room)));
+        return TimeOrder.shorter(lead(terms), room.minus(early(terms, room)));
     }
 
     private Duration overrun(LeaseTerms terms) {
-        return longer(Duration.ZERO, turningOff.minus(terms.killTime()));
+        return TimeOrder.longer(Duration.ZERO, turningOff.minus(terms.killTime()));
     }
 
     private Duration lead(LeaseTerms terms) {
-        return longer(
+        return TimeOrder.longer(
                 terms.pauseBefore(),
                 pausing.plus(Duration.ofNanos(terms.pauseBefore().toNanos() / 2)));
     }
@@ -92,19 +93,13 @@ public record ReleaseTime(Duration pausing, Duration turningOff) {
 
     /** Whichever is longer, of both parts. */
     ReleaseTime orLonger(ReleaseTime other) {
-        return new ReleaseTime(longer(pausing, other.pausing), longer(turningOff, other.turningOff));
+        return new ReleaseTime(
+                TimeOrder.longer(pausing, other.pausing), TimeOrder.longer(turningOff, other.turningOff));
     }
 
     /** How long voters have to promise for, so that the host lets go in time; {@code duration} unless it needs more. */
     public Duration lease(LeaseTerms terms) {
-        return longer(terms.duration(), overrun(terms).plus(lead(terms)).plus(twoRenewals(terms)));
-    }
-
-    private static Duration longer(Duration one, Duration other) {
-        return one.compareTo(other) > 0 ? one : other;
-    }
-
-    private static Duration shorter(Duration one, Duration other) {
-        return one.compareTo(other) < 0 ? one : other;
+        return TimeOrder.longer(
+                terms.duration(), overrun(terms).plus(lead(terms)).plus(twoRenewals(terms)));
     }
 }

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The Hyper-V of one host. A VM is found by its name there, ElementName, which has to be its name in the cluster until it has
@@ -40,6 +41,7 @@ public final class HypervHypervisor implements Hypervisor {
     private final HostCalls calls;
     private final Inventory inventory;
     private final Power power;
+    private final VmExecution execution;
     private final Registration registration;
     private final Connections connections;
     private final Capacity capacity;
@@ -99,6 +101,7 @@ public final class HypervHypervisor implements Hypervisor {
         this.switchHealth = new SwitchHealth(calls, inventory);
         this.migration =
                 new HypervMigration(this, calls, registration, connections, definitions, capacity, migrationHost);
+        this.execution = new VmExecution(power, migration);
     }
 
     @Override
@@ -318,16 +321,12 @@ public final class HypervHypervisor implements Hypervisor {
 
     @Override
     public void control(VmId vm, GuestControl action) {
-        if (action == GuestControl.PAUSE) {
-            pauseAll(vm);
-            return;
-        }
-        SystemFacts now = find(vm).orElseThrow(() -> noSuchGuest(action.name(), vm));
+        Supplier<SystemFacts> now = () -> find(vm).orElseThrow(() -> noSuchGuest(action.name(), vm));
         switch (action) {
-            case PAUSE -> throw new AssertionError(action);
-            case RESUME -> resume(vm, now);
-            case SAVE -> save(vm, now);
-            case RESTORE -> restore(vm, now);
+            case PAUSE -> pauseAll(vm);
+            case RESUME -> execution.resume(vm, now.get());
+            case SAVE -> execution.save(vm, now.get());
+            case RESTORE -> execution.restore(vm, now.get());
         }
     }
 
@@ -338,51 +337,7 @@ public final class HypervHypervisor implements Hypervisor {
         if (here.isEmpty()) {
             throw noSuchGuest("PAUSE", vm);
         }
-        here.forEach(each -> pause(vm, each));
-    }
-
-    /** Hyper-V does not pause a VM that it moves: the move is ended first, and the VM stays here. */
-    private void pause(VmId vm, SystemFacts now) {
-        if (now.isMigrating() || migration.isMovingFiles(vm, now)) {
-            migration.abandonSending(vm);
-        }
-        if (now.state() != GuestState.PAUSED) {
-            power.letGo(vm, now.guid(), Power.PAUSE, GuestState.PAUSED);
-        }
-    }
-
-    private void resume(VmId vm, SystemFacts now) {
-        if (!now.hasMemory()) {
-            throw noSuchGuest("RESUME", vm);
-        }
-        if (now.state() == GuestState.PAUSED) {
-            refuseIfSending("resume", vm, now);
-            power.change(vm, now.guid(), Power.START, GuestState.RUNNING);
-        }
-    }
-
-    private void save(VmId vm, SystemFacts now) {
-        if (!now.hasMemory()) {
-            throw refused("save", vm, "it is " + now.state(), "save a guest that runs or is paused");
-        }
-        refuseIfSending("save", vm, now);
-        power.change(vm, now.guid(), Power.SAVE, GuestState.SAVED);
-    }
-
-    private void restore(VmId vm, SystemFacts now) {
-        if (now.state() == GuestState.RUNNING) {
-            return;
-        }
-        if (now.state() != GuestState.SAVED) {
-            throw refused("restore", vm, "it is " + now.state(), "restore a guest that is saved");
-        }
-        power.change(vm, now.guid(), Power.START, GuestState.RUNNING);
-    }
-
-    private void refuseIfSending(String act, VmId vm, SystemFacts now) {
-        if (now.isMigrating() || migration.isSending(vm)) {
-            throw refused(act, vm, "it is being moved", "wait for the end of the move or cancel it");
-        }
+        here.forEach(each -> execution.pause(vm, each));
     }
 
     @Override
@@ -392,14 +347,7 @@ public final class HypervHypervisor implements Hypervisor {
 
     private void stop(VmId vm, SystemFacts now, Duration grace, BooleanSupplier isWanted) {
         ran.remove(now.guid());
-        if (migration.isMovingFiles(vm, now)) {
-            migration.abandonSending(vm);
-        }
-        boolean mayShutDown = !grace.isZero() && now.state() == GuestState.RUNNING;
-        boolean isOff = mayShutDown && power.shutDown(vm, now.guid(), grace, isWanted);
-        if (!isOff && isWanted.getAsBoolean()) {
-            power.letGo(vm, now.guid(), Power.TURN_OFF, GuestState.OFF);
-        }
+        execution.stop(vm, now, grace, isWanted);
     }
 
     @Override

@@ -13,7 +13,6 @@ import io.drover.node.port.Loop;
 import io.drover.node.port.NodeObserver;
 import io.drover.node.port.VoterCalls;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -30,18 +29,8 @@ import org.jspecify.annotations.Nullable;
  * started since: so an agent that is merely restarted lets go of nothing, even while the coordination service is away.
  */
 public final class LeaseKeeper {
-    /** A renewal that has not been answered when the next but one is due is of no more use. */
-    private static final double CALL_SHARE = 0.9;
 
     private static final Duration TIDY = Duration.ofSeconds(30);
-
-    /** An agent that is stopped in order is waited for as long as this. */
-    public static final Duration ABSENCE = VoterDesk.LONGER_MOST;
-
-    /** A node that has so much of that left needs no voter. */
-    private static final Duration ABSENCE_LEFT = ABSENCE.dividedBy(2);
-
-    private static final Duration ASK_AGAIN = Duration.ofMillis(50);
 
     private final Loop loop;
     private final VoterDesk desk;
@@ -54,6 +43,8 @@ public final class LeaseKeeper {
     private final NodeObserver observer;
     private final DoubleSupplier chance;
     private final Alarm stateChange;
+    private final RenewalCalls renewals;
+    private final PlannedAbsence absence;
 
     // On the lease's loop only.
     private LeaseHolder holder;
@@ -62,8 +53,6 @@ public final class LeaseKeeper {
     private LeaseState told = LeaseState.NONE;
     private boolean toldHoldMark;
     private Loop.@Nullable Repeated renewing;
-    private Optional<CompletableFuture<Void>> goneAway = Optional.empty();
-    private final VoterClocks clocks = new VoterClocks();
 
     /** What was promised to incarnations before this one counts no more. */
     private boolean isEarlierOver;
@@ -73,7 +62,7 @@ public final class LeaseKeeper {
     private volatile LeaseCount count;
     private volatile boolean isSlow;
     private volatile boolean completesMajority;
-    private volatile Duration clockAhead = Duration.ZERO;
+
     private volatile LeaseTerms terms;
     private volatile Runnable onChange = () -> {};
 
@@ -109,6 +98,8 @@ public final class LeaseKeeper {
         this.log = log;
         this.observer = observer;
         this.chance = chance;
+        this.renewals = new RenewalCalls(loop, access, log, observer, this::voters);
+        this.absence = new PlannedAbsence(loop, this::askAll);
         this.stateChange = new Alarm(loop, this::check);
         this.holder = new LeaseHolder(kept.incarnation(), kept.terms(), kept.voters());
         this.terms = kept.terms();
@@ -270,7 +261,7 @@ public final class LeaseKeeper {
      * right, and while that is not known. Leases do not go by it.
      */
     public Duration clockAhead() {
-        return clockAhead;
+        return renewals.clockAhead();
     }
 
     /** The voters by which it counts. On the lease's loop. */
@@ -313,7 +304,11 @@ public final class LeaseKeeper {
         learn(desk.voters());
         judgeOwnVote();
         if (holder.incarnation() > 0 && !holder.isRevoked()) {
-            holder.voters().members().forEach(this::ask);
+            LeaseHolder asking = holder;
+            for (NodeId voter : asking.voters().members()) {
+                renewals.ask(
+                        voter, asking, isEarlierOver, (renewed, sentAt) -> answered(asking, voter, sentAt, renewed));
+            }
         }
     }
 
@@ -323,49 +318,7 @@ public final class LeaseKeeper {
     }
 
     private static Duration lately(LeaseTerms terms) {
-        return Duration.ofNanos(3 * terms.renewEvery().toNanos());
-    }
-
-    private void ask(NodeId voter) {
-        LeaseHolder asking = holder;
-        Duration deadline = Duration.ofNanos((long) (asking.terms().renewEvery().toNanos() * CALL_SHARE));
-        long sentAt = loop.nanos();
-        CompletionStage<VoterCalls.Renewed> answer = access.renew(voter, request(asking), deadline);
-        loop.when(answer, (renewed, failure) -> {
-            if (failure != null) {
-                log.detail(() -> "voter " + voter + " did not answer: " + failure);
-                observer.voterAsked(voter, NodeObserver.Answer.SILENT);
-            } else {
-                observer.voterAsked(voter, answerOf(renewed));
-                noteClock(voter, sentAt, renewed);
-                answered(asking, voter, sentAt, renewed);
-            }
-        });
-    }
-
-    private VoterCalls.Request request(LeaseHolder asking) {
-        return new VoterCalls.Request(
-                access.self(),
-                asking.incarnation(),
-                asking.voters().version(),
-                asking.wanted(),
-                isEarlierOver,
-                Optional.of(asking.longestWanted()));
-    }
-
-    private void noteClock(NodeId voter, long sentAt, VoterCalls.Renewed renewed) {
-        Instant own = loop.instant();
-        Duration trip = Duration.ofNanos(loop.nanos() - sentAt);
-        (access.isSelf(voter) ? Optional.of(own) : renewed.clock())
-                .ifPresent(shown -> clocks.answered(voter, trip, shown, own));
-        clockAhead = clocks.ahead(holder.voters());
-    }
-
-    private static NodeObserver.Answer answerOf(VoterCalls.Renewed renewed) {
-        if (renewed.granted()) {
-            return NodeObserver.Answer.GRANTED;
-        }
-        return renewed.revoked() ? NodeObserver.Answer.REVOKED : NodeObserver.Answer.REFUSED;
+        return terms.renewEvery().multipliedBy(3);
     }
 
     /** Takes an answer into account, if it is to the lease that is still the present one. */
@@ -376,10 +329,7 @@ public final class LeaseKeeper {
         if (renewed.granted()) {
             holder.granted(voter, sentAt, renewed.promised());
             counted();
-            goneAway.filter(promised -> count.left(loop.nanos())
-                            .filter(left -> left.compareTo(ABSENCE_LEFT) > 0)
-                            .isPresent())
-                    .ifPresent(promised -> promised.complete(null));
+            left().ifPresent(absence::renewed);
         } else if (renewed.revoked()) {
             boolean isNews = !holder.isRevoked();
             holder.revoked();
@@ -440,29 +390,17 @@ public final class LeaseKeeper {
     /** Whether the voters that live would be no majority without this node, and another node counts on one. */
     public boolean isVoteNeeded() {
         // The desk is asked now: another node may have renewed there since this one last did.
-        return completesMajority && desk.isNeeded(lately(terms), ABSENCE_LEFT);
+        return completesMajority && desk.isNeeded(lately(terms), PlannedAbsence.ABSENCE_LEFT);
     }
 
     /**
-     * Has the voters promise for {@link #ABSENCE}, so that guests go on until the next agent comes.
+     * Has the voters promise for {@link PlannedAbsence#ABSENCE}, so that guests go on until the next agent comes.
      *
      * @return ends once a majority has; never, if none does
      */
     public CompletionStage<Void> goAway() {
         CompletableFuture<Void> promised = new CompletableFuture<>();
-        loop.execute(() -> {
-            holder.goesAwayFor(ABSENCE);
-            goneAway = Optional.of(promised);
-            askUntilPromised();
-        });
+        loop.execute(() -> absence.begin(holder, promised));
         return promised;
-    }
-
-    /** A voter promises for long only once it has written that down. */
-    private void askUntilPromised() {
-        if (goneAway.filter(promised -> !promised.isDone()).isPresent()) {
-            askAll();
-            loop.after(ASK_AGAIN, this::askUntilPromised);
-        }
     }
 }

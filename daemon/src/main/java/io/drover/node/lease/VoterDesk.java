@@ -7,6 +7,7 @@ import io.drover.engine.lease.VoterMemory;
 import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
 import io.drover.model.RenewalSeen;
+import io.drover.model.TimeOrder;
 import io.drover.model.VoterSet;
 import io.drover.node.port.Disk;
 import io.drover.node.port.VoterCalls;
@@ -124,25 +125,6 @@ public final class VoterDesk {
         });
     }
 
-    /**
-     * The answer to a renewal.
-     *
-     * @param answer what the voter says
-     * @param promised for how long, if it is granted
-     * @param votersVersion the newest set that it knows
-     */
-    public record Renewal(LeaseVoter.Answer answer, Duration promised, long votersVersion) {
-        /** The same as whoever asks is told it. */
-        public VoterCalls.Renewed toRenewed() {
-            return new VoterCalls.Renewed(
-                    answer instanceof LeaseVoter.Answer.Granted,
-                    promised,
-                    answer instanceof LeaseVoter.Answer.Revoked,
-                    answer instanceof LeaseVoter.Answer.OtherVoters found ? found.known() : VoterSet.NONE,
-                    answer instanceof LeaseVoter.Answer.NotVoting not ? not.why() : "");
-        }
-    }
-
     /** A node asks for a promise. */
     public synchronized Renewal renew(VoterCalls.Request asked) {
         Renewal answer = renew(asked.node(), asked.incarnation(), asked.votersVersion(), asked.least());
@@ -160,7 +142,7 @@ public final class VoterDesk {
      *     that it promises for so long
      */
     public synchronized Renewal renew(NodeId node, long incarnation, long votersVersion, Duration wanted) {
-        Duration least = wanted.compareTo(voter.length()) > 0 ? longer(node, incarnation, wanted) : Duration.ZERO;
+        Duration least = wanted.compareTo(voter.length()) > 0 ? extended(node, incarnation, wanted) : Duration.ZERO;
         LeaseVoter.Answer answer = isOpen
                 ? voter.renew(node, incarnation, votersVersion, least, nanoTime.getAsLong())
                 : new LeaseVoter.Answer.NotVoting("it has just started");
@@ -174,15 +156,15 @@ public final class VoterDesk {
     }
 
     /** How long a promise may be now that should be longer than usual; what it may be later is being written down. */
-    private Duration longer(NodeId node, long incarnation, Duration wanted) {
-        Duration next = shorter(wanted, voter.length().plus(LONGER_MOST));
+    private Duration extended(NodeId node, long incarnation, Duration wanted) {
+        Duration next = TimeOrder.shorter(wanted, voter.length().plus(LONGER_MOST));
         longerAt.put(node, nanoTime.getAsLong());
         if (kept(voter.memory(), node, incarnation).compareTo(next) < 0) {
             // In whole seconds, for what a node needs changes a little all the time.
             voter.remember(node, new LongPromise(incarnation, Duration.ofSeconds(next.toSeconds() + 1)));
             var unused = keep();
         }
-        return shorter(next, kept(written.memory(), node, incarnation));
+        return TimeOrder.shorter(next, kept(written.memory(), node, incarnation));
     }
 
     /** How long a promise a memory covers. */
@@ -191,14 +173,6 @@ public final class VoterDesk {
                 .filter(known -> known.incarnation() >= incarnation)
                 .map(LongPromise::length)
                 .orElse(Duration.ZERO);
-    }
-
-    private static Duration longer(Duration one, Duration other) {
-        return one.compareTo(other) > 0 ? one : other;
-    }
-
-    private static Duration shorter(Duration one, Duration other) {
-        return one.compareTo(other) < 0 ? one : other;
     }
 
     /** The records name the coordinator of this epoch. Nobody from before it is listened to. */
@@ -359,7 +333,7 @@ public final class VoterDesk {
         List<CompletableFuture<Void>> served;
         synchronized (this) {
             // A voter that has lost its disk does not forget that when it is started again.
-            next = new Disk.VoterRecord(voter.memory(), isBlank ? Duration.ZERO : longer(longest, before));
+            next = new Disk.VoterRecord(voter.memory(), isBlank ? Duration.ZERO : TimeOrder.longer(longest, before));
             served = List.copyOf(unwritten);
             unwritten.clear();
         }

@@ -8,23 +8,14 @@ import io.drover.coordination.RecordStore;
 import io.drover.coordination.Transaction;
 import io.drover.engine.coordinator.AwaitedWords;
 import io.drover.engine.coordinator.ClusterView;
-import io.drover.engine.coordinator.Intake;
 import io.drover.engine.coordinator.NodeOrders;
 import io.drover.engine.coordinator.NodeView;
-import io.drover.engine.coordinator.Plan;
 import io.drover.engine.coordinator.Proposal;
 import io.drover.engine.coordinator.Request;
-import io.drover.engine.coordinator.Verdict;
-import io.drover.model.FencingState;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
 import io.drover.model.NodeReport;
-import io.drover.model.OperationId;
-import io.drover.model.Problem;
 import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
-import io.drover.model.RenewalSeen;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
 import io.drover.node.port.Log;
@@ -38,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -52,20 +42,12 @@ import java.util.function.Supplier;
  * but for those of {@link Election.Listener}.
  */
 public final class CoordinatorSeat implements Election.Listener {
-    /** How often a request is decided anew because a record had changed under it. */
-    private static final int TRIES = 5;
-
-    /** So long a request waits for what hosts are about to say: several reports. */
-    private static final Duration HOSTS_WORD = Duration.ofSeconds(5);
 
     /** Time limits are looked at this often. */
     private static final Duration TICK = Duration.ofMillis(500);
 
     /** And this often while a node is silent: each tick more is time in which its VMs do not run. */
     private static final Duration WATCHFUL_TICK = Duration.ofMillis(100);
-
-    /** Reports come once a second. */
-    private static final Duration SILENT_AFTER = Duration.ofMillis(1_300);
 
     /** So long a node that cannot decide leaves the lead to others. */
     private static final Duration STAND_BACK = Duration.ofSeconds(30);
@@ -81,7 +63,7 @@ public final class CoordinatorSeat implements Election.Listener {
     private final Supplier<Duration> clockOff;
     private final RecordMirror mirror;
     private final FencingDesk fencing;
-    private final TreeMap<NodeId, NodeView.Heard> heard = new TreeMap<>();
+    private final LatestReports heard = new LatestReports();
     private final WaitingRequests requests = new WaitingRequests();
     private final List<Runnable> listeners = new ArrayList<>();
     private final List<Loop.Repeated> ticking = new ArrayList<>();
@@ -208,7 +190,7 @@ public final class CoordinatorSeat implements Election.Listener {
                 Topic.LEADERSHIP,
                 lost.coordinator(),
                 "coordinates no more, epoch " + lost.number() + ": " + why));
-        requests.refuseAll(noCoordinator(why));
+        requests.refuseAll(WaitingRequests.noCoordinator(why));
         tellListeners();
     }
 
@@ -241,16 +223,7 @@ public final class CoordinatorSeat implements Election.Listener {
 
     /** Whether a node that may execute VMs is silent now. */
     private boolean isAnyoneSilent() {
-        return mirror.records().nodes().values().stream().anyMatch(this::isSilent);
-    }
-
-    private boolean isSilent(NodeRecord node) {
-        boolean mayExecute = node.fencing() == FencingState.CLEAR || node.fencing() == FencingState.FENCING;
-        if (!mayExecute || node.incarnation() == 0) {
-            return false;
-        }
-        NodeView.Heard last = heard.get(node.id());
-        return last == null || last.at().plus(SILENT_AFTER).isBefore(instant());
+        return mirror.records().nodes().values().stream().anyMatch(node -> heard.isSilent(node, instant()));
     }
 
     /** Whether this node leads and has read the records. */
@@ -273,11 +246,7 @@ public final class CoordinatorSeat implements Election.Listener {
         if (epoch.isEmpty()) {
             return Optional.empty();
         }
-        NodeView.Heard before = heard.get(report.node());
-        heard.put(
-                report.node(),
-                before == null ? new NodeView.Heard(report, instant()) : before.followedBy(report, instant()));
-        if (before == null || !saysTheSame(before.report(), report) || missesSomebody(report)) {
+        if (heard.add(report, instant())) {
             takeUpAgain();
         }
         return Optional.of(isSeated() ? orders(report.node()) : NodeOrders.NONE);
@@ -296,23 +265,6 @@ public final class CoordinatorSeat implements Election.Listener {
         changed();
     }
 
-    private static boolean missesSomebody(NodeReport report) {
-        return report.terms()
-                .filter(terms -> RenewalSeen.isAnyMissed(report.renewals(), terms))
-                .isPresent();
-    }
-
-    /** A report that says the same as the one before is looked at with the next tick. */
-    private static boolean saysTheSame(NodeReport one, NodeReport other) {
-        return one.incarnation() == other.incarnation()
-                && one.guests().equals(other.guests())
-                && one.memoryAvailable() == other.memoryAvailable()
-                && one.lease() == other.lease()
-                && one.votersVersion() == other.votersVersion()
-                && one.isLeaving() == other.isLeaving()
-                && one.health() == other.health();
-    }
-
     /** Calls back on the loop after each change of what the coordinator knows. */
     public void onChange(Runnable listener) {
         listeners.add(listener);
@@ -325,7 +277,7 @@ public final class CoordinatorSeat implements Election.Listener {
 
     /** All that is known; empty while this node does not lead. */
     public Optional<ClusterView> view() {
-        return view(instant(), heard);
+        return view(instant(), heard.byNode());
     }
 
     /** The same with other reports, at another moment: what would be decided then can be asked of the engine. */
@@ -340,23 +292,14 @@ public final class CoordinatorSeat implements Election.Listener {
      * Answers a request once what it changes is stored. Fails with {@link ProblemException} if it is refused or nobody
      * leads here.
      */
-    public CompletionStage<Answer> submit(Request request) {
-        CompletableFuture<Answer> answer = new CompletableFuture<>();
+    public CompletionStage<AcceptedRequest> submit(Request request) {
+        CompletableFuture<AcceptedRequest> answer = new CompletableFuture<>();
         if (!isSeated()) {
-            answer.completeExceptionally(noCoordinator("this node does not coordinate"));
-        } else if (requests.add(request, answer, loop.instant().plus(HOSTS_WORD))) {
+            answer.completeExceptionally(WaitingRequests.noCoordinator("this node does not coordinate"));
+        } else if (requests.add(request, answer, loop.instant())) {
             changed();
         }
         return answer;
-    }
-
-    private static ProblemException noCoordinator(String why) {
-        return new ProblemException(Problem.of(
-                ProblemKind.NO_COORDINATOR,
-                "nobody can decide now",
-                why,
-                "try again in a few seconds",
-                "drover status"));
     }
 
     /** What comes in a burst is looked at together; requests do not wait. */
@@ -387,7 +330,12 @@ public final class CoordinatorSeat implements Election.Listener {
     private void round() {
         Optional<WaitingRequests.Waiting> request = requests.next();
         if (request.isPresent()) {
-            answer(request.get());
+            WaitingRequests.Waiting waiting = request.get();
+            requests.decide(waiting, view().orElseThrow(), loop.instant())
+                    .ifPresentOrElse(
+                            accepted -> store(
+                                    accepted.proposal(), outcome -> requests.conclude(waiting, accepted, outcome)),
+                            this::changed);
             return;
         }
         long begun = loop.nanos();
@@ -410,55 +358,6 @@ public final class CoordinatorSeat implements Election.Listener {
         }
     }
 
-    private void answer(WaitingRequests.Waiting waiting) {
-        ClusterView view = view().orElseThrow();
-        if (loop.instant().isBefore(waiting.patientUntil()) && AwaitedWords.isAwaited(view, waiting.request())) {
-            requests.putAside(waiting);
-            changed();
-            return;
-        }
-        Verdict verdict = Intake.answer(view, waiting.request());
-        if (verdict instanceof Verdict.Refused refused) {
-            waiting.answer().completeExceptionally(new ProblemException(refused.problem()));
-            changed();
-        } else if (verdict instanceof Verdict.Planned planned) {
-            waiting.answer().complete(new Answer(Optional.empty(), planned.plan(), List.of()));
-            changed();
-        } else if (verdict instanceof Verdict.Accepted accepted) {
-            if (accepted.proposal().puts().isEmpty()) {
-                waiting.answer().complete(answerOf(accepted));
-                changed();
-                return;
-            }
-            store(accepted.proposal(), outcome -> conclude(waiting, accepted, outcome));
-        }
-    }
-
-    private void conclude(WaitingRequests.Waiting waiting, Verdict.Accepted accepted, CommitOutcome outcome) {
-        if (outcome instanceof CommitOutcome.Committed) {
-            waiting.answer().complete(answerOf(accepted));
-        } else if (outcome instanceof CommitOutcome.Conflict && waiting.tries() < TRIES) {
-            requests.tryAgain(waiting);
-        } else if (outcome instanceof CommitOutcome.TooLarge tooLarge) {
-            waiting.answer()
-                    .completeExceptionally(new ProblemException(Problem.of(
-                            ProblemKind.USAGE, "the request is refused", tooLarge.text(), "ask for less at once")));
-        } else if (outcome instanceof CommitOutcome.Unknown unknown) {
-            waiting.answer()
-                    .completeExceptionally(noCoordinator("it cannot be said whether the request was stored ("
-                            + unknown.text() + "); repeating it is safe"));
-        } else {
-            waiting.answer().completeExceptionally(noCoordinator("another node has become the coordinator"));
-        }
-    }
-
-    private static Answer answerOf(Verdict.Accepted accepted) {
-        List<String> effects = accepted.proposal().reasons().stream()
-                .map(reason -> reason.subject() + " " + reason.text())
-                .toList();
-        return new Answer(accepted.operation(), accepted.plan(), effects);
-    }
-
     private void store(Proposal proposal, Consumer<CommitOutcome> then) {
         if (epoch.isEmpty()) {
             then.accept(new CommitOutcome.StaleEpoch(0));
@@ -466,7 +365,7 @@ public final class CoordinatorSeat implements Election.Listener {
         }
         Epoch mine = epoch.get();
         Optional<Transaction> transaction =
-                mirror.records().transaction(mine.number(), proposal, this::allReadStepPages);
+                mirror.records().transaction(mine.number(), proposal, heard::allReadStepPages);
         if (transaction.isEmpty()) {
             then.accept(new CommitOutcome.Conflict("a record has changed"));
             return;
@@ -488,10 +387,6 @@ public final class CoordinatorSeat implements Election.Listener {
         });
     }
 
-    private boolean allReadStepPages() {
-        return heard.values().stream().allMatch(last -> last.report().readsStepPages());
-    }
-
     private void stored(Proposal proposal, Transaction transaction, CommitOutcome outcome) {
         if (outcome instanceof CommitOutcome.Committed committed) {
             mirror.records().committed(transaction, committed);
@@ -500,20 +395,6 @@ public final class CoordinatorSeat implements Election.Listener {
             stepDown("epoch " + stale.seen() + " has begun");
         } else {
             transaction.changes().forEach(change -> mirror.reread((RecordKey<?>) change.key()));
-        }
-    }
-
-    /**
-     * What became of an accepted request.
-     *
-     * @param operation the operation that it became, if it became one
-     * @param plan what it is about to do
-     * @param effects what was changed, in words
-     */
-    public record Answer(Optional<OperationId> operation, Plan plan, List<String> effects) {
-        /** Copies the list. */
-        public Answer {
-            effects = List.copyOf(effects);
         }
     }
 }

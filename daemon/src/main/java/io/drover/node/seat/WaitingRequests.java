@@ -1,9 +1,15 @@
 package io.drover.node.seat;
 
+import io.drover.coordination.CommitOutcome;
+import io.drover.engine.coordinator.AwaitedWords;
+import io.drover.engine.coordinator.ClusterView;
+import io.drover.engine.coordinator.Intake;
 import io.drover.engine.coordinator.Request;
+import io.drover.engine.coordinator.Verdict;
 import io.drover.model.Problem;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,6 +24,11 @@ import java.util.concurrent.CompletableFuture;
  */
 final class WaitingRequests {
     private static final int LIMIT = 1_000;
+    /** How often a request is decided anew because a record had changed under it. */
+    private static final int TRIES = 5;
+
+    /** So long a request waits for what hosts are about to say: several reports. */
+    private static final Duration HOSTS_WORD = Duration.ofSeconds(5);
 
     private final Deque<Waiting> queue = new ArrayDeque<>();
     private final List<Waiting> aside = new ArrayList<>();
@@ -28,11 +39,10 @@ final class WaitingRequests {
      * @param patientUntil until when it may wait for the word of hosts
      * @param tries how often a record had changed under it
      */
-    record Waiting(
-            Request request, CompletableFuture<CoordinatorSeat.Answer> answer, Instant patientUntil, int tries) {}
+    record Waiting(Request request, CompletableFuture<AcceptedRequest> answer, Instant patientUntil, int tries) {}
 
     /** Whether there was room for it; otherwise it has been refused. */
-    boolean add(Request request, CompletableFuture<CoordinatorSeat.Answer> answer, Instant patientUntil) {
+    boolean add(Request request, CompletableFuture<AcceptedRequest> answer, Instant now) {
         if (queue.size() + aside.size() >= LIMIT) {
             answer.completeExceptionally(new ProblemException(Problem.of(
                     ProblemKind.REFUSED,
@@ -41,7 +51,7 @@ final class WaitingRequests {
                     "try again in a few seconds")));
             return false;
         }
-        queue.add(new Waiting(request, answer, patientUntil, 0));
+        queue.add(new Waiting(request, answer, now.plus(HOSTS_WORD), 0));
         return true;
     }
 
@@ -51,12 +61,8 @@ final class WaitingRequests {
     }
 
     /** It is decided anew, before all others. */
-    void tryAgain(Waiting waiting) {
+    private void tryAgain(Waiting waiting) {
         queue.addFirst(new Waiting(waiting.request, waiting.answer, waiting.patientUntil, waiting.tries + 1));
-    }
-
-    void putAside(Waiting waiting) {
-        aside.add(waiting);
     }
 
     List<Request> aside() {
@@ -78,5 +84,59 @@ final class WaitingRequests {
         List<Waiting> unanswered = List.copyOf(queue);
         queue.clear();
         unanswered.forEach(waiting -> waiting.answer.completeExceptionally(why));
+    }
+
+    /** Decides a request. Returns the verdict if it has to be stored first; {@link #conclude} then answers it. */
+    Optional<Verdict.Accepted> decide(Waiting waiting, ClusterView view, Instant now) {
+        if (now.isBefore(waiting.patientUntil()) && AwaitedWords.isAwaited(view, waiting.request())) {
+            aside.add(waiting);
+            return Optional.empty();
+        }
+        Verdict verdict = Intake.answer(view, waiting.request());
+        if (verdict instanceof Verdict.Refused refused) {
+            waiting.answer().completeExceptionally(new ProblemException(refused.problem()));
+        } else if (verdict instanceof Verdict.Planned planned) {
+            waiting.answer().complete(new AcceptedRequest(Optional.empty(), planned.plan(), List.of()));
+        } else if (verdict instanceof Verdict.Accepted accepted) {
+            if (!accepted.proposal().puts().isEmpty()) {
+                return Optional.of(accepted);
+            }
+            waiting.answer().complete(answerOf(accepted));
+        }
+        return Optional.empty();
+    }
+
+    static ProblemException noCoordinator(String why) {
+        return new ProblemException(Problem.of(
+                ProblemKind.NO_COORDINATOR,
+                "nobody can decide now",
+                why,
+                "try again in a few seconds",
+                "drover status"));
+    }
+
+    void conclude(Waiting waiting, Verdict.Accepted accepted, CommitOutcome outcome) {
+        if (outcome instanceof CommitOutcome.Committed) {
+            waiting.answer().complete(answerOf(accepted));
+        } else if (outcome instanceof CommitOutcome.Conflict && waiting.tries() < TRIES) {
+            tryAgain(waiting);
+        } else if (outcome instanceof CommitOutcome.TooLarge tooLarge) {
+            waiting.answer()
+                    .completeExceptionally(new ProblemException(Problem.of(
+                            ProblemKind.USAGE, "the request is refused", tooLarge.text(), "ask for less at once")));
+        } else if (outcome instanceof CommitOutcome.Unknown unknown) {
+            waiting.answer()
+                    .completeExceptionally(noCoordinator("it cannot be said whether the request was stored ("
+                            + unknown.text() + "); repeating it is safe"));
+        } else {
+            waiting.answer().completeExceptionally(noCoordinator("another node has become the coordinator"));
+        }
+    }
+
+    private static AcceptedRequest answerOf(Verdict.Accepted accepted) {
+        List<String> effects = accepted.proposal().reasons().stream()
+                .map(reason -> reason.subject() + " " + reason.text())
+                .toList();
+        return new AcceptedRequest(accepted.operation(), accepted.plan(), effects);
     }
 }

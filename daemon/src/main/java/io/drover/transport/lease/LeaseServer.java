@@ -5,6 +5,7 @@ import io.drover.coordination.codec.Times;
 import io.drover.engine.lease.LeaseVoter;
 import io.drover.model.NodeId;
 import io.drover.model.VoterSet;
+import io.drover.node.lease.Renewal;
 import io.drover.node.lease.VoterDesk;
 import io.drover.node.port.Failures;
 import io.drover.node.port.VoterCalls;
@@ -60,7 +61,7 @@ public final class LeaseServer extends LeaseServiceGrpc.LeaseServiceImplBase {
     }
 
     /** The answer of a voter for the wire. */
-    private RenewResponse toProto(VoterDesk.Renewal renewal) {
+    private RenewResponse toProto(Renewal renewal) {
         RenewResponse.Builder response = RenewResponse.newBuilder()
                 .setVoterSetVersion(renewal.votersVersion())
                 .setClock(Times.toProto(clock.instant()));

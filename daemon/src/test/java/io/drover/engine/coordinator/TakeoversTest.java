@@ -157,7 +157,8 @@ class TakeoversTest {
         assertThat(fencingAfterARound(proved)).isEqualTo(FencingState.FENCED);
         for (ClusterView since :
                 List.of(seen(13, FencingState.FENCING, 3, VOTERS), seen(13, FencingState.CLEAR, 2, VOTERS))) {
-            assertThat(fencingAfterARound(since.withTakeovers(proved.takeovers()).withFindings(proved.findings())))
+            assertThat(fencingAfterARound(
+                            since.withTakeovers(proved.takeovers()).withFindings(proved.findings())))
                     .isNotEqualTo(FencingState.FENCED);
         }
     }

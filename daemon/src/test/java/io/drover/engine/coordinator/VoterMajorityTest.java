@@ -61,7 +61,7 @@ class VoterMajorityTest {
     void votersThatHaveNotSaidWhatIsOnTheirDisksAreNotReliedUpon() {
         ClusterView view = cluster.view();
         assertThat(Voters.next(view)).isPresent();
-        assertThat(VoterChoice.next(view.withFindings( Findings.NONE))).isEmpty();
+        assertThat(VoterChoice.next(view.withFindings(Findings.NONE))).isEmpty();
     }
 
     @Test

@@ -354,7 +354,7 @@ class LeaseKeeperTest {
         askAs(C, Duration.ZERO);
         assertThat(keeper.isVoteNeeded()).isTrue();
 
-        askAs(C, LeaseKeeper.ABSENCE);
+        askAs(C, PlannedAbsence.ABSENCE);
 
         assertThat(keeper.isVoteNeeded()).isFalse();
     }

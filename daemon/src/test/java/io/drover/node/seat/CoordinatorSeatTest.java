@@ -98,13 +98,13 @@ class CoordinatorSeatTest {
         return records.find(KEY).orElseThrow().value();
     }
 
-    private CompletableFuture<CoordinatorSeat.Answer> ask(String setting, String value) {
+    private CompletableFuture<AcceptedRequest> ask(String setting, String value) {
         return seat.submit(new Request.SetVm(
                         new Request.Context("admin", "", false, ""), VM, new TreeMap<>(Map.of(setting, value))))
                 .toCompletableFuture();
     }
 
-    private static void assertNobodyDecides(CompletableFuture<CoordinatorSeat.Answer> answer) {
+    private static void assertNobodyDecides(CompletableFuture<AcceptedRequest> answer) {
         assertThat(answer).isCompletedExceptionally();
         assertThatThrownBy(answer::join)
                 .cause()
@@ -158,7 +158,7 @@ class CoordinatorSeatTest {
         ClusterView view = seat.view().orElseThrow();
         assertThat(view.vms()).containsOnlyKeys(VM);
         assertThat(view.unreadable()).containsOnlyKeys("vms/own");
-        CompletableFuture<CoordinatorSeat.Answer> answer = add();
+        CompletableFuture<AcceptedRequest> answer = add();
         assertThat(answer).isCompletedExceptionally();
         assertThatThrownBy(answer::join).hasMessageContaining("too old to read its record");
     }
@@ -236,7 +236,7 @@ class CoordinatorSeatTest {
     void requestIsAnsweredOnceItIsStored() {
         elect();
 
-        CompletableFuture<CoordinatorSeat.Answer> answer = ask("priority", "high");
+        CompletableFuture<AcceptedRequest> answer = ask("priority", "high");
         loop.pass(Duration.ofSeconds(5));
         assertThat(answer).isNotDone();
         assertThat(seat.isIdle()).isFalse();
@@ -252,7 +252,7 @@ class CoordinatorSeatTest {
     void requestUnderWhichARecordHasChangedIsDecidedAnew() {
         elect();
 
-        CompletableFuture<CoordinatorSeat.Answer> answer = ask("priority", "high");
+        CompletableFuture<AcceptedRequest> answer = ask("priority", "high");
         records.put(KEY, vm().assignedTo(SELF));
         store.storeNext();
         assertThat(answer).as("it was decided upon what is no longer so").isNotDone();
@@ -268,8 +268,8 @@ class CoordinatorSeatTest {
     void requestsAreDecidedOneAfterTheOther() {
         elect();
 
-        CompletableFuture<CoordinatorSeat.Answer> first = ask("priority", "high");
-        CompletableFuture<CoordinatorSeat.Answer> second = ask("maxRestarts", "7");
+        CompletableFuture<AcceptedRequest> first = ask("priority", "high");
+        CompletableFuture<AcceptedRequest> second = ask("maxRestarts", "7");
         store.storeNext();
         assertThat(first).isCompleted();
         assertThat(second).isNotDone();
@@ -340,7 +340,7 @@ class CoordinatorSeatTest {
                 .orElseThrow();
     }
 
-    private CompletableFuture<CoordinatorSeat.Answer> add() {
+    private CompletableFuture<AcceptedRequest> add() {
         return seat.submit(new Request.AddVm(
                         new Request.Context("admin", "", false, ""),
                         VmSpec.of(OWN, 1L << 20),
@@ -354,7 +354,7 @@ class CoordinatorSeatTest {
         elect();
         assertThat(report(1, false).listings()).isEmpty();
 
-        CompletableFuture<CoordinatorSeat.Answer> answer = add();
+        CompletableFuture<AcceptedRequest> answer = add();
         assertThat(report(2, false).listings()).containsExactly(OWN);
         store.storeAll();
         assertThat(answer).isNotDone();
@@ -373,7 +373,7 @@ class CoordinatorSeatTest {
         elect();
         report(1, false);
 
-        CompletableFuture<CoordinatorSeat.Answer> answer = add();
+        CompletableFuture<AcceptedRequest> answer = add();
         loop.pass(Duration.ofSeconds(4));
         report(2, false);
         assertThat(answer).isNotDone();
@@ -387,8 +387,8 @@ class CoordinatorSeatTest {
     @Test
     void whoeverWaitsIsToldWhenThisNodeCoordinatesNoMore() {
         elect();
-        CompletableFuture<CoordinatorSeat.Answer> beingStored = ask("priority", "high");
-        CompletableFuture<CoordinatorSeat.Answer> waiting = ask("maxRestarts", "7");
+        CompletableFuture<AcceptedRequest> beingStored = ask("priority", "high");
+        CompletableFuture<AcceptedRequest> waiting = ask("maxRestarts", "7");
 
         seat.resigned("the connection is gone");
 

@@ -1,0 +1,61 @@
+package io.drover.sim.shell;
+
+import io.drover.model.NodeId;
+import io.drover.sim.kernel.Program;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** Carries calls between agents over the simulated network. */
+final class AgentNetwork {
+    private final Map<String, NodeId> nodesAt = new HashMap<>();
+    private boolean isInstant;
+    private final Cluster cluster;
+
+    AgentNetwork(Cluster cluster) {
+        this.cluster = cluster;
+    }
+
+    void add(NodeId node) {
+        nodesAt.put(AgentCalls.addressOf(node), node);
+    }
+
+    /** Whose agent is reached at an address; empty at that of a second agent, which answers nobody. */
+    Optional<NodeId> nodeAt(String address) {
+        return Optional.ofNullable(nodesAt.get(address));
+    }
+
+    /** From now on what agents ask each other is answered at once, or again only over the network. */
+    void isInstant(boolean isInstant) {
+        this.isInstant = isInstant;
+    }
+
+    /** Asks the agent at an address something that it answers when it can; nothing comes back if it cannot be asked. */
+    <T> void ask(NodeId from, String address, BiConsumer<Agent, Consumer<T>> question, Consumer<T> answer) {
+        nodeAt(address).ifPresent(to -> ask(from, to, question, answer));
+    }
+
+    private <T> void ask(NodeId from, NodeId to, BiConsumer<Agent, Consumer<T>> question, Consumer<T> answer) {
+        int here = cluster.machine(from).number();
+        int there = cluster.machine(to).number();
+        Program asking = cluster.machine(from).agent();
+        int life = asking.life();
+        if (isInstant) {
+            cluster.agent(to)
+                    .filter(other -> other.machine().agent().isResponsive()
+                            && cluster.world().network().links(here, there))
+                    .ifPresent(other -> question.accept(other, answer));
+            return;
+        }
+        cluster.world().network().send(here, there, cluster.machine(to).agent(), () -> {
+            Agent other = cluster.agent(to).orElse(null);
+            if (other != null) {
+                question.accept(
+                        other,
+                        found -> cluster.world().network().send(there, here, asking, life, () -> answer.accept(found)));
+            }
+        });
+    }
+}

@@ -1,0 +1,86 @@
+package io.drover.sim.shell;
+
+import io.drover.coordination.RecordKey;
+import io.drover.engine.guard.Deadlines;
+import io.drover.engine.lease.VoterMemory;
+import io.drover.model.DesiredState;
+import io.drover.model.FencingState;
+import io.drover.model.NodeHome;
+import io.drover.model.NodeId;
+import io.drover.model.NodeRecord;
+import io.drover.model.NodeRecordBuilder;
+import io.drover.model.VmRecord;
+import io.drover.model.VoterSet;
+import io.drover.node.port.Disk;
+import io.drover.sim.world.Machine;
+import io.drover.sim.world.World;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Writes the records, disks and guests with which a simulated cluster begins. */
+final class InitialState {
+    private final Cluster cluster;
+    private final World world;
+
+    InitialState(Cluster cluster, World world) {
+        this.cluster = cluster;
+        this.world = world;
+    }
+
+    void seed(TreeSet<NodeId> voters) {
+        world.ensemble().seed(RecordKey.CONFIG, cluster.plan().settings());
+        VoterSet set = new VoterSet(1, voters, voters, true);
+        world.ensemble().seed(RecordKey.VOTERS, set);
+        TreeMap<NodeId, String> addresses = new TreeMap<>();
+        cluster.plan().nodes().forEach(node -> addresses.put(node.id(), AgentCalls.addressOf(node.id())));
+        for (ClusterPlan.Node node : cluster.plan().nodes()) {
+            boolean votes = cluster.votes(node.id());
+            NodeRecord record =
+                    node.isWitness() ? NodeRecord.unseenWitness(node.id()) : NodeRecord.unseen(node.id(), votes);
+            NodeRecord joined = NodeRecordBuilder.builder(record.joined())
+                    .home(home(node.id()))
+                    .build();
+            world.ensemble()
+                    .seed(
+                            RecordKey.of(node.id()),
+                            node.isPowered() ? joined : joined.withFencing(FencingState.LEFT, ""));
+            Disk.LeaseRecord lease =
+                    new Disk.LeaseRecord(joined.incarnation(), joined.incarnation(), set, cluster.terms(), addresses);
+            cluster.machine(node.id()).disk().seed(votes ? VoterMemory.EMPTY.knowing(set) : VoterMemory.EMPTY, lease);
+        }
+        cluster.plan().vms().forEach(this::seed);
+        // As if the agents had held their leases until just now.
+        for (Machine machine : world.machines()) {
+            long now = machine.clock().read();
+            long ends = now + cluster.terms().duration().toNanos();
+            long pause = cluster.terms().pauseBefore().toNanos();
+            machine.page()
+                    .write(new Deadlines(
+                            1,
+                            ends - pause / 2,
+                            ends,
+                            ends + cluster.terms().keepPaused().toNanos() + pause));
+        }
+    }
+
+    private void seed(ClusterPlan.Vm vm) {
+        VmRecord record = VmRecord.added(vm.spec(), vm.isRunning() ? DesiredState.RUNNING : DesiredState.OFF);
+        Optional<Machine> host = vm.owner().map(cluster::machine).filter(Machine::isPowered);
+        if (vm.isRunning() && host.isPresent()) {
+            NodeId owner = host.get().id();
+            record = record.assignedTo(owner).claimedBy(owner, 1);
+            world.ensemble().seed(RecordKey.of(record.id()), record);
+            world.ensemble().seedAssignment(record, owner);
+            host.get().hypervisor().place(vm.spec());
+        } else {
+            record = vm.owner().map(record::stopped).orElse(record);
+            world.ensemble().seed(RecordKey.of(record.id()), record);
+        }
+        cluster.ledger().added(record.id(), vm.isRunning());
+    }
+
+    private NodeHome home(NodeId node) {
+        return new NodeHome(cluster.folder(node).id(), Cluster.cards(node), AgentCalls.addressOf(node));
+    }
+}

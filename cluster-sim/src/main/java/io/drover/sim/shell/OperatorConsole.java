@@ -1,0 +1,77 @@
+package io.drover.sim.shell;
+
+import io.drover.engine.coordinator.Request;
+import io.drover.model.ProblemException;
+import io.drover.model.ProblemKind;
+import io.drover.node.seat.AcceptedRequest;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
+/** Sends requests to the coordinator as an operator would, and repeats them while there is none. */
+public final class OperatorConsole {
+    private static final long SECOND = 1_000_000_000L;
+
+    /** An operator asks once a second, for longer than hosts take to boot and to elect a coordinator. */
+    private static final int ASKS = 90;
+
+    private int shift;
+
+    private final Cluster cluster;
+
+    OperatorConsole(Cluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /**
+     * Asks the coordinator for something, whoever that is; waits a while for there to be one.
+     *
+     * @param answer takes why it is refused, or not answered; empty if it is accepted
+     */
+    public void submit(Request request, Consumer<String> answer) {
+        submit(request, answer, 0, shift);
+    }
+
+    /** Whoever waits for an answer now asks no more. */
+    public void changeShift() {
+        shift++;
+    }
+
+    private void submit(Request request, Consumer<String> answer, int asked, int ofShift) {
+        Consumer<String> again = why -> {
+            if (asked >= ASKS || ofShift != shift) {
+                answer.accept(why);
+            } else {
+                cluster.world().kernel().after(SECOND, () -> submit(request, answer, asked + 1, ofShift));
+            }
+        };
+        Optional<Agent> coordinator = cluster.coordinator();
+        if (ofShift != shift) {
+            again.accept("nobody waits for the answer any more");
+            return;
+        }
+        if (coordinator.isEmpty() || !coordinator.get().machine().agent().isResponsive()) {
+            again.accept("nobody coordinates");
+            return;
+        }
+        CompletableFuture<AcceptedRequest> found =
+                coordinator.get().node().seat().submit(request).toCompletableFuture();
+        var unused = found.whenComplete((accepted, failure) -> {
+            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            if (cause == null) {
+                answer.accept("");
+            } else if (cause instanceof ProblemException refused
+                    && refused.problem().kind() != ProblemKind.NO_COORDINATOR) {
+                answer.accept(
+                        refused.problem().what() + ": " + refused.problem().why());
+            } else {
+                again.accept(String.valueOf(cause.getMessage()));
+            }
+        });
+        cluster.world()
+                .kernel()
+                .after(10 * SECOND, () -> found.completeExceptionally(new TimeoutException("no answer")));
+    }
+}

@@ -1,0 +1,163 @@
+package io.drover.sim.world;
+
+import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.hypervisor.SendListener;
+import io.drover.hypervisor.SendOptions;
+import io.drover.model.GuestState;
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.model.VmSpec;
+import io.drover.sim.kernel.Program;
+import io.drover.sim.world.Hypervisor.Done;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Moves guests and their registrations between simulated hypervisors. */
+public final class GuestTransfers {
+    private static final long MILLI = 1_000_000L;
+
+    /** How long the last part of a guest's state may take to arrive once its target was told to let it run. */
+    private static final long ARRIVAL_LIMIT = 30_000 * MILLI;
+
+    private static final long LOOK_AGAIN = 5 * MILLI;
+
+    private final Hypervisor host;
+    private final HypervisorCalls calls;
+
+    GuestTransfers(Hypervisor host, HypervisorCalls calls) {
+        this.host = host;
+        this.calls = calls;
+    }
+
+    /** Which other host that lives has a VM registered, having executed it last. */
+    Optional<NodeId> registeredElsewhere(VmId vm) {
+        if (!host.world.hasRegistrations()) {
+            return Optional.empty();
+        }
+        return host.world
+                .storage()
+                .lastWriter(vm)
+                .filter(last -> !last.equals(host.self))
+                .filter(last -> host.world.machine(last).isUp())
+                .filter(last ->
+                        host.world.machine(last).hypervisor().transfers().isRegistered(vm));
+    }
+
+    private boolean isRegistered(VmId vm) {
+        Guest guest = host.guests.get(vm);
+        return guest != null && (guest.state == GuestState.OFF || guest.state == GuestState.SAVED);
+    }
+
+    /** Hands the registration of a guest that is off or saved over to a host that does not have it. */
+    public void handOver(Program caller, VmId vm, Machine target, Done done) {
+        calls.call(caller, calls.startTime(), done, () -> {
+            Guest guest = host.guests.get(vm);
+            if (guest == null || target.hypervisor().guest(vm) != null) {
+                return Optional.empty();
+            }
+            if (!isRegistered(vm)) {
+                return Hypervisor.failure(
+                        Kind.REFUSED, "cannot hand VM '" + vm + "' over from " + host.self + ": it is " + guest.state);
+            }
+            if (!target.isAwake()) {
+                return Hypervisor.failure(
+                        Kind.UNREACHABLE, "cannot hand VM '" + vm + "' over: " + target.id() + " is down");
+            }
+            Guest arrived = new Guest(guest.spec, guest.state);
+            arrived.savedAfter = guest.savedAfter;
+            arrived.intrusionsThen = guest.intrusionsThen;
+            host.remove(guest, "is handed over to " + target.id());
+            target.hypervisor().transfers().register(arrived);
+            return Optional.empty();
+        });
+    }
+
+    private void register(Guest guest) {
+        VmId vm = guest.spec.id();
+        host.guests.put(vm, guest);
+        host.world.storage().register(vm, host.self);
+        host.become(guest, guest.state, "is registered");
+    }
+
+    /**
+     * Target: lets a guest run as soon as all of its state is here; a pause takes that word back.
+     *
+     * @param decidedAt virtual time at which the caller saw that it may
+     */
+    public void resumeArriving(Program caller, VmId vm, long decidedAt, Done done) {
+        Guest meant = host.guests.get(vm);
+        calls.begin(caller, calls.quickTime(), done, told -> {
+            if (meant != null) {
+                meant.isAwaited = true;
+            }
+            awaitArrival(vm, meant, decidedAt, host.kernel.now() + ARRIVAL_LIMIT, told);
+        });
+    }
+
+    private void awaitArrival(VmId vm, @Nullable Guest meant, long decidedAt, long end, Done done) {
+        if (meant == null || host.guests.get(vm) != meant) {
+            done.accept(calls.gone(vm));
+        } else if (!meant.isAwaited) {
+            done.accept(Hypervisor.failure(Kind.REFUSED, "cannot resume VM '" + vm + "': it was paused meanwhile"));
+        } else if (meant.state != GuestState.INCOMING || host.kernel.now() > end) {
+            done.accept(host.resumeNow(vm, decidedAt));
+        } else {
+            calls.after(LOOK_AGAIN, () -> awaitArrival(vm, meant, decidedAt, end, done));
+        }
+    }
+
+    /** Makes ready to receive a guest. */
+    public void receive(Program caller, VmSpec vm, Done done) {
+        calls.call(caller, host.dice.between(50 * MILLI, 200 * MILLI), done, () -> {
+            Guest present = host.guests.get(vm.id());
+            if (present != null && present.state != GuestState.OFF) {
+                return Hypervisor.failure(Kind.REFUSED, "cannot receive VM '" + vm.id() + "': it is here already");
+            }
+            if (host.memoryFree() < vm.memory()) {
+                return Hypervisor.failure(Kind.OUT_OF_MEMORY, "no room for VM '" + vm.id() + "' on " + host.self);
+            }
+            Guest guest = new Guest(vm, GuestState.INCOMING);
+            host.guests.put(vm.id(), guest);
+            host.become(guest, GuestState.INCOMING, "is expected");
+            return Optional.empty();
+        });
+    }
+
+    /** Begins to send a guest, which goes on as it is; the listener is told of progress and of the outcome. */
+    public void send(Program caller, VmId vm, Machine target, SendOptions options, SendListener listener, Done done) {
+        calls.callOn(vm, caller, calls.quickTime(), done, () -> {
+            Guest guest = host.guests.get(vm);
+            if (guest == null || !guest.holdsDisks() || guest.sending != null) {
+                return Hypervisor.failure(Kind.REFUSED, "cannot send VM '" + vm + "' from " + host.self);
+            }
+            guest.sending = new Sending(host, guest, target, options, caller, listener);
+            guest.sending.begin();
+            return Optional.empty();
+        });
+    }
+
+    /** Asks for the end of a sending; what it comes to is told to its listener. */
+    public void cancelSending(Program caller, VmId vm, Done done) {
+        calls.callOn(vm, caller, calls.quickTime(), done, () -> {
+            Guest guest = host.guests.get(vm);
+            if (guest != null && guest.sending != null) {
+                guest.sending.cancel();
+            }
+            return Optional.empty();
+        });
+    }
+
+    /** Destroys what has been received. */
+    public void discard(Program caller, VmId vm, Done done) {
+        calls.callOn(vm, caller, calls.quickTime(), done, () -> {
+            Guest guest = host.guests.get(vm);
+            if (guest != null && guest.holdsDisks()) {
+                return Hypervisor.failure(Kind.REFUSED, "cannot discard VM '" + vm + "': it is " + guest.state);
+            }
+            if (guest != null) {
+                host.remove(guest, "is discarded");
+            }
+            return Optional.empty();
+        });
+    }
+}

@@ -1,0 +1,70 @@
+package io.drover.sim.world;
+
+import io.drover.hypervisor.HypervisorException;
+import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.model.GuestState;
+import io.drover.model.VmId;
+import io.drover.sim.kernel.Program;
+import io.drover.sim.world.Hypervisor.Done;
+import java.util.Optional;
+
+/** Saves the memory of simulated guests, and restores it. */
+public final class SavedGuests {
+    private final Hypervisor host;
+    private final HypervisorCalls calls;
+
+    SavedGuests(Hypervisor host, HypervisorCalls calls) {
+        this.host = host;
+        this.calls = calls;
+    }
+
+    /** Writes a guest's memory to the disk and ends it. */
+    public void save(Program caller, VmId vm, Done done) {
+        long decidedAt = host.kernel.now();
+        calls.callOn(vm, caller, calls.startTime(), done, () -> {
+            Guest guest = host.guests.get(vm);
+            if (guest == null || !guest.holdsDisks() || guest.sending != null) {
+                return Hypervisor.failure(Kind.REFUSED, "cannot save VM '" + vm + "' on " + host.self);
+            }
+            if (host.world.faults().isDue(vm, GuestFaults.Act.STOP, host.self)) {
+                return Hypervisor.failure(Kind.FAILED, "VM '" + vm + "' is not saved");
+            }
+            guest.savedAfter = host.world.storage().openings(vm);
+            guest.intrusionsThen = host.world.storage().intrusions(vm);
+            host.become(guest, GuestState.SAVED, "is saved", calls.isLate(decidedAt));
+            return Optional.empty();
+        });
+    }
+
+    /**
+     * Brings a saved guest back and lets it go on.
+     *
+     * @param decidedAt virtual time at which the caller saw that it may
+     */
+    public void restore(Program caller, VmId vm, long decidedAt, Done done) {
+        calls.call(caller, calls.startTime(), done, () -> {
+            Guest guest = host.guests.get(vm);
+            if (guest != null && guest.state == GuestState.RUNNING) {
+                return Optional.empty();
+            }
+            if (guest == null || guest.state != GuestState.SAVED) {
+                return Hypervisor.failure(
+                        Kind.REFUSED, "cannot restore VM '" + vm + "' on " + host.self + ": it is not saved");
+            }
+            if (host.memoryFree() < guest.spec.memory()) {
+                return Hypervisor.failure(Kind.OUT_OF_MEMORY, "no room for VM '" + vm + "' on " + host.self);
+            }
+            if (guest.intrusionsThen != host.world.storage().intrusions(vm)) {
+                host.become(guest, GuestState.OFF, "has memory that is older than its disks");
+                return Hypervisor.failure(Kind.REFUSED, "the disks of VM '" + vm + "' have changed since it was saved");
+            }
+            boolean isOutdated = guest.savedAfter != host.world.storage().openings(vm);
+            Optional<HypervisorException> failed =
+                    host.execute(guest.spec, guest, "is restored", calls.isLate(decidedAt));
+            if (failed.isEmpty() && isOutdated) {
+                host.world.truth().goesOnFromOldMemory(vm, host.self);
+            }
+            return failed;
+        });
+    }
+}

@@ -1,0 +1,50 @@
+package io.drover.node.lease;
+
+import io.drover.engine.lease.LeaseHolder;
+import io.drover.node.port.Loop;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Obtains the long promise that keeps guests running while their agent is stopped. Runs on the lease's loop. */
+public final class PlannedAbsence {
+
+    /** An agent that is stopped in order is waited for as long as this. */
+    public static final Duration ABSENCE = VoterDesk.LONGER_MOST;
+
+    /** A node that has so much of that left needs no voter. */
+    static final Duration ABSENCE_LEFT = ABSENCE.dividedBy(2);
+
+    private static final Duration ASK_AGAIN = Duration.ofMillis(50);
+    private Optional<CompletableFuture<Void>> goneAway = Optional.empty();
+
+    private final Loop loop;
+    private final Runnable askAll;
+
+    PlannedAbsence(Loop loop, Runnable askAll) {
+        this.loop = loop;
+        this.askAll = askAll;
+    }
+
+    /** Asks the voters until a majority has promised, and then completes the future. */
+    void begin(LeaseHolder holder, CompletableFuture<Void> promised) {
+        holder.goesAwayFor(ABSENCE);
+        goneAway = Optional.of(promised);
+        askUntilPromised();
+    }
+
+    /** A voter has granted a renewal, and this much of the lease is left. */
+    void renewed(Duration left) {
+        if (left.compareTo(ABSENCE_LEFT) > 0) {
+            goneAway.ifPresent(promised -> promised.complete(null));
+        }
+    }
+
+    /** A voter promises for long only once it has written that down. */
+    private void askUntilPromised() {
+        if (goneAway.filter(promised -> !promised.isDone()).isPresent()) {
+            askAll.run();
+            loop.after(ASK_AGAIN, this::askUntilPromised);
+        }
+    }
+}

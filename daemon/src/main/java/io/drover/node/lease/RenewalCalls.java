@@ -1,0 +1,84 @@
+package io.drover.node.lease;
+
+import io.drover.engine.lease.LeaseHolder;
+import io.drover.model.NodeId;
+import io.drover.model.VoterSet;
+import io.drover.node.port.Log;
+import io.drover.node.port.Loop;
+import io.drover.node.port.NodeObserver;
+import io.drover.node.port.VoterCalls;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.ObjLongConsumer;
+import java.util.function.Supplier;
+
+/** Sends renewals to voters, counts their answers and compares their clocks. Runs on the lease's loop. */
+final class RenewalCalls {
+    /** A renewal that has not been answered when the next but one is due is of no more use. */
+    private static final double CALL_SHARE = 0.9;
+
+    private final VoterClocks clocks = new VoterClocks();
+    private volatile Duration clockAhead = Duration.ZERO;
+    private final Loop loop;
+    private final VoterAccess access;
+    private final Log log;
+    private final NodeObserver observer;
+    private final Supplier<VoterSet> voters;
+
+    RenewalCalls(Loop loop, VoterAccess access, Log log, NodeObserver observer, Supplier<VoterSet> voters) {
+        this.loop = loop;
+        this.access = access;
+        this.log = log;
+        this.observer = observer;
+        this.voters = voters;
+    }
+
+    /** See {@link LeaseKeeper#clockAhead}. Any thread may ask. */
+    Duration clockAhead() {
+        return clockAhead;
+    }
+
+    /** Asks one voter for a promise. The listener gets the answer and the time of asking, in nanoseconds, unless the voter is silent. */
+    void ask(NodeId voter, LeaseHolder asking, boolean isEarlierOver, ObjLongConsumer<VoterCalls.Renewed> listener) {
+        Duration deadline = Duration.ofNanos((long) (asking.terms().renewEvery().toNanos() * CALL_SHARE));
+        long sentAt = loop.nanos();
+        CompletionStage<VoterCalls.Renewed> answer = access.renew(voter, request(asking, isEarlierOver), deadline);
+        loop.when(answer, (renewed, failure) -> {
+            if (failure != null) {
+                log.detail(() -> "voter " + voter + " did not answer: " + failure);
+                observer.voterAsked(voter, NodeObserver.Answer.SILENT);
+            } else {
+                observer.voterAsked(voter, answerOf(renewed));
+                noteClock(voter, sentAt, renewed);
+                listener.accept(renewed, sentAt);
+            }
+        });
+    }
+
+    private VoterCalls.Request request(LeaseHolder asking, boolean isEarlierOver) {
+        return new VoterCalls.Request(
+                access.self(),
+                asking.incarnation(),
+                asking.voters().version(),
+                asking.wanted(),
+                isEarlierOver,
+                Optional.of(asking.longestWanted()));
+    }
+
+    private void noteClock(NodeId voter, long sentAt, VoterCalls.Renewed renewed) {
+        Instant own = loop.instant();
+        Duration trip = Duration.ofNanos(loop.nanos() - sentAt);
+        (access.isSelf(voter) ? Optional.of(own) : renewed.clock())
+                .ifPresent(shown -> clocks.answered(voter, trip, shown, own));
+        clockAhead = clocks.ahead(voters.get());
+    }
+
+    private static NodeObserver.Answer answerOf(VoterCalls.Renewed renewed) {
+        if (renewed.granted()) {
+            return NodeObserver.Answer.GRANTED;
+        }
+        return renewed.revoked() ? NodeObserver.Answer.REVOKED : NodeObserver.Answer.REFUSED;
+    }
+}

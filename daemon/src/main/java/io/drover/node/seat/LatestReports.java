@@ -1,0 +1,66 @@
+package io.drover.node.seat;
+
+import io.drover.engine.coordinator.NodeView;
+import io.drover.model.FencingState;
+import io.drover.model.NodeId;
+import io.drover.model.NodeRecord;
+import io.drover.model.NodeReport;
+import io.drover.model.RenewalSeen;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The latest report of each node during this leadership. Runs on the node's loop. */
+final class LatestReports {
+
+    /** Reports come once a second. */
+    private static final Duration SILENT_AFTER = Duration.ofMillis(1_300);
+
+    private final TreeMap<NodeId, NodeView.Heard> heard = new TreeMap<>();
+
+    /** Keeps a report, and returns whether it needs a round before the next tick. */
+    boolean add(NodeReport report, Instant now) {
+        NodeView.Heard before = heard.get(report.node());
+        heard.put(report.node(), before == null ? new NodeView.Heard(report, now) : before.followedBy(report, now));
+        return before == null || !saysTheSame(before.report(), report) || missesSomebody(report);
+    }
+
+    Map<NodeId, NodeView.Heard> byNode() {
+        return heard;
+    }
+
+    void clear() {
+        heard.clear();
+    }
+
+    boolean isSilent(NodeRecord node, Instant now) {
+        boolean mayExecute = node.fencing() == FencingState.CLEAR || node.fencing() == FencingState.FENCING;
+        if (!mayExecute || node.incarnation() == 0) {
+            return false;
+        }
+        NodeView.Heard last = heard.get(node.id());
+        return last == null || last.at().plus(SILENT_AFTER).isBefore(now);
+    }
+
+    private static boolean missesSomebody(NodeReport report) {
+        return report.terms()
+                .filter(terms -> RenewalSeen.isAnyMissed(report.renewals(), terms))
+                .isPresent();
+    }
+
+    /** A report that says the same as the one before is looked at with the next tick. */
+    private static boolean saysTheSame(NodeReport one, NodeReport other) {
+        return one.incarnation() == other.incarnation()
+                && one.guests().equals(other.guests())
+                && one.memoryAvailable() == other.memoryAvailable()
+                && one.lease() == other.lease()
+                && one.votersVersion() == other.votersVersion()
+                && one.isLeaving() == other.isLeaving()
+                && one.health() == other.health();
+    }
+
+    boolean allReadStepPages() {
+        return heard.values().stream().allMatch(last -> last.report().readsStepPages());
+    }
+}
