@@ -301,7 +301,7 @@ public final class Picture {
                                         .getNumber()
                         || status.getDrainStatus() == io.drover.proto.v1.DrainStatus.DRAIN_STATUS_FAILED
                         || status.getClosedForCount() > 0;
-            default -> true;
+            case NODE_STATE_ISOLATED, NODE_STATE_QUARANTINED, NODE_STATE_DOWN, NODE_STATE_UNSPECIFIED, UNRECOGNIZED -> true;
         };
         String what = "node " + status.getName() + " is "
                 + status.getState().name().substring("NODE_STATE_".length()).toLowerCase(java.util.Locale.ROOT);

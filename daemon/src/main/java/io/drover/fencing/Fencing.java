@@ -1,5 +1,6 @@
 package io.drover.fencing;
 
+import io.drover.model.PowerState;
 import io.drover.config.FencingConfig;
 import io.drover.model.NodeId;
 import java.util.Collections;
@@ -65,7 +66,7 @@ public final class Fencing implements AutoCloseable {
         return Collections.unmodifiableSortedSet(others);
     }
 
-    /** Asks the node's devices for its power. A node without devices is {@link PowerReading.Power#UNKNOWN}. */
+    /** Asks the node's devices for its power. A node without devices is {@link PowerState#UNKNOWN}. */
     public PowerReading read(NodeId node) {
         NodeDevices devices = nodes.get(node);
         return devices == null ? withoutDevices(node) : devices.read();

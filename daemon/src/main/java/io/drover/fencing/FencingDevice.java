@@ -1,5 +1,6 @@
 package io.drover.fencing;
 
+import io.drover.model.PowerState;
 /**
  * One device that supplies a node with power, or tells the node's power supply what to do: a baseboard controller, an
  * outlet. Methods block until the deadline at most, may be called by any thread and at the same time, and may be
@@ -12,7 +13,7 @@ public interface FencingDevice extends AutoCloseable {
 
     /**
      * Asks whether there is power. A device that cannot be asked, or that is not the one meant, answers
-     * {@link PowerReading.Power#UNKNOWN} and why; nothing is thrown. The words need not name the
+     * {@link PowerState#UNKNOWN} and why; nothing is thrown. The words need not name the
      * device.
      */
     PowerReading read(Deadline deadline);

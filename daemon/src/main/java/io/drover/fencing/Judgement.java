@@ -1,6 +1,6 @@
 package io.drover.fencing;
 
-import io.drover.fencing.PowerReading.Power;
+import io.drover.model.PowerState;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
@@ -20,9 +20,9 @@ final class Judgement {
 
     static PowerReading of(List<Answer> answers) {
         List<PowerReading> readings = answers.stream().map(Answer::reading).toList();
-        if (readings.stream().anyMatch(each -> each.power() == Power.ON)) {
+        if (readings.stream().anyMatch(each -> each.power() == PowerState.ON)) {
             boolean contradicted = readings.stream().anyMatch(PowerReading::isOff);
-            return new PowerReading(Power.ON, contradicted ? join(readings) : join(saying(Power.ON, readings)));
+            return new PowerReading(PowerState.ON, contradicted ? join(readings) : join(saying(PowerState.ON, readings)));
         }
         SortedMap<Integer, List<PowerReading>> levels = new TreeMap<>(answers.stream()
                 .collect(Collectors.groupingBy(
@@ -30,11 +30,11 @@ final class Judgement {
         return levels.values().stream()
                 .filter(level -> level.stream().allMatch(PowerReading::isOff))
                 .findFirst()
-                .map(level -> new PowerReading(Power.OFF, join(level)))
-                .orElseGet(() -> new PowerReading(Power.UNKNOWN, join(readings)));
+                .map(level -> new PowerReading(PowerState.OFF, join(level)))
+                .orElseGet(() -> new PowerReading(PowerState.UNKNOWN, join(readings)));
     }
 
-    private static List<PowerReading> saying(Power power, Collection<PowerReading> readings) {
+    private static List<PowerReading> saying(PowerState power, Collection<PowerReading> readings) {
         return readings.stream().filter(each -> each.power() == power).toList();
     }
 

@@ -2,7 +2,7 @@ package io.drover.fencing;
 
 import io.drover.fencing.Judgement.Answer;
 import io.drover.fencing.PlacedDevice.Order;
-import io.drover.fencing.PowerReading.Power;
+import io.drover.model.PowerState;
 import io.drover.model.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ final class NodeDevices implements AutoCloseable {
         try {
             Deadline asked = Deadline.after(ON_LATELY);
             PowerReading reading = Judgement.of(answers());
-            onLately = reading.power() == Power.ON ? asked : Deadline.after(Duration.ZERO);
+            onLately = reading.power() == PowerState.ON ? asked : Deadline.after(Duration.ZERO);
             return reading;
         } catch (InterruptedException e) {
             return interrupted();
@@ -119,7 +119,7 @@ final class NodeDevices implements AutoCloseable {
     private List<PlacedDevice> answering(List<Failure> failures) throws InterruptedException {
         List<PlacedDevice> failed = failures.stream().map(Failure::device).toList();
         return answers().stream()
-                .filter(answer -> answer.reading().power() == Power.ON && failed.contains(answer.device()))
+                .filter(answer -> answer.reading().power() == PowerState.ON && failed.contains(answer.device()))
                 .map(Answer::device)
                 .toList();
     }

@@ -3,7 +3,7 @@
  * Adapters live in rooms below and never know each other.
  *
  * <p>Nothing here decides that a node is fenced: the room asks and acts, the engine judges the answers. What it vouches
- * for is that an answer {@link io.drover.fencing.PowerReading.Power#OFF} was read from the devices meant, after it was
+ * for is that an answer {@link io.drover.model.PowerState#OFF} was read from the devices meant, after it was
  * asked for.
  */
 @NullMarked

@@ -1,8 +1,8 @@
 package io.drover.guard;
 
 import io.drover.disk.ClusteredFile;
-import io.drover.hypervisor.GuestControl;
-import io.drover.hypervisor.GuestStatus;
+import io.drover.model.GuestControl;
+import io.drover.model.GuestStatus;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.Restraint;
 import io.drover.model.GuestState;

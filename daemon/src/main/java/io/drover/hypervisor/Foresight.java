@@ -1,5 +1,6 @@
 package io.drover.hypervisor;
 
+import io.drover.model.GuestStatus;
 import io.drover.model.GuestState;
 import io.drover.model.StoragePlan;
 import io.drover.model.VmSpec;
@@ -55,7 +56,7 @@ public final class Foresight {
         } else if (!isInMemory) {
             objections.add(Objection.blocking(
                     "INVALID_STATE", "VM '" + vm.id() + "' is " + guest.get().state(), "move a guest that runs"));
-        } else if (guest.get().sending()) {
+        } else if (guest.get().isSending()) {
             objections.add(Objection.blocking(
                     "INVALID_STATE", "VM '" + vm.id() + "' is being sent already", "wait for the end of that"));
         }

@@ -1,5 +1,6 @@
 package io.drover.metrics;
 
+import io.drover.model.MigrationResult;
 import com.codahale.metrics.Counter;
 import io.drover.coordination.CommitOutcome;
 import io.drover.coordination.Coordination.Connection;
@@ -80,7 +81,7 @@ public final class DroverMetrics {
                 "drover_migrations",
                 "Migrations that this node was the source of, by how they ended.",
                 "result",
-                Arrays.stream(MigrationOutcome.values()).map(Labels::of).toList());
+                Arrays.stream(MigrationResult.Outcome.values()).map(Labels::of).toList());
         refusals = new LabelledCounter(
                 registry, "drover_migration_refusals", "Offers that targets refused.", "reason", List.of());
         commits = new LabelledCounter(
@@ -154,11 +155,11 @@ public final class DroverMetrics {
      * @param duration from the offer to the end
      * @param bytes bytes sent
      */
-    public void migrationEnded(MigrationOutcome outcome, Duration blackout, Duration duration, long bytes) {
+    public void migrationEnded(MigrationResult.Outcome outcome, Duration blackout, Duration duration, long bytes) {
         migrations.increment(Labels.of(outcome));
         migrationTime.took(duration);
         migrationBytes.inc(bytes);
-        if (outcome == MigrationOutcome.SUCCEEDED) {
+        if (outcome == MigrationResult.Outcome.SUCCEEDED) {
             blackoutTime.took(blackout);
         }
     }

@@ -1,5 +1,7 @@
 package io.drover.metrics;
 
+import io.drover.model.LeaseAction;
+import io.drover.model.RenewalOutcome;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
@@ -15,27 +17,7 @@ import java.util.function.Supplier;
  * nothing blocks.
  */
 public final class LeaseMetrics {
-    /** What became of a request to a voter. */
-    public enum Answer {
-        /** It promises. */
-        GRANTED,
-        /** It promises this incarnation nothing more. */
-        REVOKED,
-        /** It knows of another set of voters, or does not vote. */
-        REFUSED,
-        /** It did not answer in time, or nobody knows where it is. */
-        SILENT
-    }
 
-    /** What the agent did to a guest because of the lease. */
-    public enum Deed {
-        /** It stands still, its memory in place. */
-        PAUSED,
-        /** It executes again. */
-        RESUMED,
-        /** It was turned off. */
-        TURNED_OFF
-    }
 
     /** Close at the low end, where it matters how little was left. */
     private static final double[] MARGINS = {0, 0.25, 0.5, 1, 1.5, 2, 2.5, 3, 3.5, 4, 6, 8, 10, 15, 20, 30, 60};
@@ -65,7 +47,7 @@ public final class LeaseMetrics {
                 .help("Guests that this agent paused, resumed or turned off because of its lease.")
                 .labelNames("deed")
                 .register(registry);
-        for (Deed deed : Deed.values()) {
+        for (LeaseAction deed : LeaseAction.values()) {
             guests.initLabelValues(Labels.of(deed));
         }
         GaugeWithCallback.builder()
@@ -78,14 +60,14 @@ public final class LeaseMetrics {
                 .help("Requests for a promise that this node answered as a voter.")
                 .labelNames("answer")
                 .callback(callback -> {
-                    callback.call((double) granted.getAsLong(), Labels.of(Answer.GRANTED));
-                    callback.call((double) refused.getAsLong(), Labels.of(Answer.REFUSED));
+                    callback.call((double) granted.getAsLong(), Labels.of(RenewalOutcome.GRANTED));
+                    callback.call((double) refused.getAsLong(), Labels.of(RenewalOutcome.REFUSED));
                 })
                 .register(registry);
     }
 
     /** A voter was asked for a promise. */
-    public void asked(String voter, Answer answer) {
+    public void asked(String voter, RenewalOutcome answer) {
         renewals.labelValues(voter, Labels.of(answer)).inc();
     }
 
@@ -99,7 +81,7 @@ public final class LeaseMetrics {
     }
 
     /** A guest was paused, resumed or turned off. */
-    public void did(Deed deed) {
+    public void did(LeaseAction deed) {
         guests.labelValues(Labels.of(deed)).inc();
     }
 

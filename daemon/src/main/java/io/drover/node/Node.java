@@ -4,7 +4,7 @@ import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordStore;
 import io.drover.coordination.Versioned;
 import io.drover.engine.agent.NodeEvent;
-import io.drover.engine.agent.SeenGuest;
+import io.drover.model.GuestStatus;
 import io.drover.engine.agent.Subject;
 import io.drover.engine.coordinator.ClusterView;
 import io.drover.engine.coordinator.Proposal;
@@ -183,7 +183,7 @@ public final class Node {
                 ? List.of()
                 : keeper.inventory().stream()
                         .filter(guest -> guest.state().isHere())
-                        .map(SeenGuest::vm)
+                        .map(GuestStatus::vm)
                         .toList();
     }
 

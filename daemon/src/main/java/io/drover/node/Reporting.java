@@ -1,7 +1,7 @@
 package io.drover.node;
 
 import io.drover.engine.agent.NodeEvent;
-import io.drover.engine.agent.SeenGuest;
+import io.drover.model.GuestStatus;
 import io.drover.engine.coordinator.CancelOrder;
 import io.drover.engine.coordinator.NodeOrders;
 import io.drover.hypervisor.HostFacts;
@@ -158,7 +158,7 @@ final class Reporting {
     private NodeReport next(Subject now) {
         GuestKeeper keeper = now.keeper;
         List<GuestReport> guests = new ArrayList<>();
-        for (SeenGuest guest : keeper.inventory()) {
+        for (GuestStatus guest : keeper.inventory()) {
             String message = guest.message().isEmpty() ? keeper.trouble(guest.vm()) : guest.message();
             guests.add(new GuestReport(
                     guest.vm(),

@@ -1,5 +1,6 @@
 package io.drover.runtime;
 
+import io.drover.model.PowerState;
 import io.drover.engine.coordinator.Takeover;
 import io.drover.fencing.Fencing;
 import io.drover.fencing.FencingException;
@@ -38,17 +39,13 @@ record HostPower(Fencing fencing, Workers workers) implements Power {
     }
 
     private static Reading reading(PowerReading found) {
-        Takeover.Power.State state = switch (found.power()) {
-            case ON -> Takeover.Power.State.ON;
-            case OFF -> Takeover.Power.State.OFF;
-            case UNKNOWN -> Takeover.Power.State.UNKNOWN;
-        };
-        return new Reading(state, found.words());
+        
+        return new Reading(found.power(), found.words());
     }
 
     private static Reading unknown(Throwable failure) {
         Throwable cause = Failures.cause(failure);
         String words = cause instanceof FencingException ? String.valueOf(cause.getMessage()) : String.valueOf(cause);
-        return new Reading(Takeover.Power.State.UNKNOWN, words);
+        return new Reading(PowerState.UNKNOWN, words);
     }
 }

@@ -1,11 +1,13 @@
 package io.drover.runtime;
 
+import io.drover.model.LeaseAction;
+import io.drover.model.RenewalOutcome;
 import io.drover.coordination.CommitOutcome;
 import io.drover.engine.coordinator.ClusterView;
 import io.drover.engine.migration.RefusalCause;
 import io.drover.metrics.DroverMetrics;
 import io.drover.metrics.LeaseMetrics;
-import io.drover.metrics.MigrationOutcome;
+
 import io.drover.model.MigrationResult;
 import io.drover.model.NodeId;
 import io.drover.node.port.NodeObserver;
@@ -44,8 +46,8 @@ final class NodeMeter implements NodeObserver {
     }
 
     @Override
-    public void voterAsked(NodeId voter, Answer answer) {
-        metrics.lease().asked(voter.value(), LeaseMetrics.Answer.valueOf(answer.name()));
+    public void voterAsked(NodeId voter, RenewalOutcome answer) {
+        metrics.lease().asked(voter.value(), answer);
     }
 
     @Override
@@ -54,14 +56,14 @@ final class NodeMeter implements NodeObserver {
     }
 
     @Override
-    public void did(Deed deed) {
-        metrics.lease().did(LeaseMetrics.Deed.valueOf(deed.name()));
+    public void did(LeaseAction deed) {
+        metrics.lease().did(deed);
     }
 
     @Override
     public void moveEnded(MigrationResult result) {
         metrics.migrationEnded(
-                MigrationOutcome.valueOf(result.outcome().name()),
+                result.outcome(),
                 result.blackout(),
                 result.duration(),
                 result.bytes());

@@ -1,6 +1,6 @@
 package io.drover.fencing;
 
-import io.drover.fencing.PowerReading.Power;
+import io.drover.model.PowerState;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -13,10 +13,10 @@ final class FakeDevice implements FencingDevice {
     final List<String> orders = new CopyOnWriteArrayList<>();
 
     /** What it answers to a question. */
-    volatile Power power = Power.ON;
+    volatile PowerState power = PowerState.ON;
 
     /** What an order makes of its power; may throw. */
-    volatile UnaryOperator<Power> onOff = before -> Power.OFF;
+    volatile UnaryOperator<PowerState> onOff = before -> PowerState.OFF;
 
     /** Whether it keeps every caller waiting, deadline or not. */
     volatile boolean hangs;
@@ -53,7 +53,7 @@ final class FakeDevice implements FencingDevice {
     @Override
     public void requestOn(Deadline deadline) {
         orders.add("on");
-        power = Power.ON;
+        power = PowerState.ON;
     }
 
     @Override

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.config.FencingConfig;
-import io.drover.fencing.PowerReading.Power;
+import io.drover.model.PowerState;
 import io.drover.model.NodeId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -50,7 +50,7 @@ public abstract class FencingDeviceContract {
 
     @Test
     void systemThatRunsIsReadAsOn() {
-        assertThat(device(password()).read(limit()).power()).isEqualTo(Power.ON);
+        assertThat(device(password()).read(limit()).power()).isEqualTo(PowerState.ON);
     }
 
     @Test
@@ -69,7 +69,7 @@ public abstract class FencingDeviceContract {
 
         device.requestOff(limit());
 
-        assertThat(device.read(limit()).power()).isEqualTo(Power.OFF);
+        assertThat(device.read(limit()).power()).isEqualTo(PowerState.OFF);
         assertThat(hasPower()).isFalse();
     }
 
@@ -79,7 +79,7 @@ public abstract class FencingDeviceContract {
 
         device.requestOn(limit());
 
-        await().atMost(PATIENCE).until(() -> device.read(limit()).power() == Power.ON);
+        await().atMost(PATIENCE).until(() -> device.read(limit()).power() == PowerState.ON);
         assertThat(hasPower()).isTrue();
     }
 
@@ -87,10 +87,10 @@ public abstract class FencingDeviceContract {
     void wrongPasswordProvesNothingAndSwitchesNothing() {
         FencingDevice device = device(password("wrong"));
 
-        assertThat(device.read(limit()).power()).isEqualTo(Power.UNKNOWN);
+        assertThat(device.read(limit()).power()).isEqualTo(PowerState.UNKNOWN);
         assertThatExceptionOfType(FencingException.class).isThrownBy(() -> device.requestOff(limit()));
         assertThat(hasPower()).isTrue();
-        assertThat(device(password()).read(limit()).power()).isEqualTo(Power.ON);
+        assertThat(device(password()).read(limit()).power()).isEqualTo(PowerState.ON);
     }
 
     @Test
@@ -101,7 +101,7 @@ public abstract class FencingDeviceContract {
 
         PowerReading reading = device.read(limit());
 
-        assertThat(reading.power()).isEqualTo(Power.UNKNOWN);
+        assertThat(reading.power()).isEqualTo(PowerState.UNKNOWN);
         assertThat(reading.words()).contains("its permissions are rw-r----- (expected: rw-------");
         assertThatExceptionOfType(FencingException.class).isThrownBy(() -> device.requestOff(limit()));
         assertThat(hasPower()).isTrue();
@@ -114,7 +114,7 @@ public abstract class FencingDeviceContract {
 
         PowerReading reading = device.read(Deadline.after(Duration.ofMillis(300)));
 
-        assertThat(reading.power()).isEqualTo(Power.UNKNOWN);
+        assertThat(reading.power()).isEqualTo(PowerState.UNKNOWN);
         assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(PATIENCE);
         assertThatExceptionOfType(FencingException.class)
                 .isThrownBy(() -> device.requestOff(Deadline.after(Duration.ofMillis(300))));
@@ -122,7 +122,7 @@ public abstract class FencingDeviceContract {
 
     @Test
     void manyOrdersAtTheSameTimeEndInOff() throws Exception {
-        assertThat(switchOffByMany()).containsOnly(Power.OFF);
+        assertThat(switchOffByMany()).containsOnly(PowerState.OFF);
         assertThat(hasPower()).isFalse();
     }
 
@@ -139,7 +139,7 @@ public abstract class FencingDeviceContract {
         for (Future<PowerReading> answer : answers) {
             assertThat(answer.get(PATIENCE.toSeconds() * 2, TimeUnit.SECONDS))
                     .extracting(PowerReading::power)
-                    .isEqualTo(Power.ON);
+                    .isEqualTo(PowerState.ON);
         }
     }
 
@@ -151,7 +151,7 @@ public abstract class FencingDeviceContract {
         PowerReading reading = device.read(limit());
 
         assertThat(Thread.interrupted()).isTrue();
-        assertThat(reading.power()).isEqualTo(Power.UNKNOWN);
+        assertThat(reading.power()).isEqualTo(PowerState.UNKNOWN);
     }
 
     @Test
@@ -186,7 +186,7 @@ public abstract class FencingDeviceContract {
     }
 
     /** Orders the node off from several threads at the same time, and returns what each of them was told. */
-    protected List<Power> switchOffByMany() throws Exception {
+    protected List<PowerState> switchOffByMany() throws Exception {
         FencingDevice device = device(password());
         try (Fencing fencing = fencing(device)) {
             ExecutorService callers = Executors.newFixedThreadPool(8);
@@ -195,7 +195,7 @@ public abstract class FencingDeviceContract {
                 answers.add(callers.submit(() -> fencing.powerOff(NODE)));
             }
             callers.shutdown();
-            List<Power> told = new ArrayList<>();
+            List<PowerState> told = new ArrayList<>();
             for (Future<PowerReading> answer : answers) {
                 told.add(answer.get(PATIENCE.toSeconds() * 2, TimeUnit.SECONDS).power());
             }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.config.FencingConfig;
-import io.drover.fencing.PowerReading.Power;
+import io.drover.model.PowerState;
 import io.drover.model.NodeId;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,7 +52,7 @@ class FencingTest {
         "OFF, ON, OFF, ON",
         "ON, UNKNOWN, UNKNOWN, ON"
     })
-    void nodeIsOffIfAWholeLevelSaysSoAndNobodyTheOpposite(Power first, Power a, Power b, Power expected) {
+    void nodeIsOffIfAWholeLevelSaysSoAndNobodyTheOpposite(PowerState first, PowerState a, PowerState b, PowerState expected) {
         controller.power = first;
         outletA.power = a;
         outletB.power = b;
@@ -62,21 +62,21 @@ class FencingTest {
 
     @Test
     void readingNamesTheDevicesThatSaySo() {
-        controller.power = Power.UNKNOWN;
-        outletA.power = Power.OFF;
-        outletB.power = Power.OFF;
+        controller.power = PowerState.UNKNOWN;
+        outletA.power = PowerState.OFF;
+        outletB.power = PowerState.OFF;
 
         assertThat(fencing.read(NODE).words()).isEqualTo("pdu a: says OFF; pdu b: says OFF");
-        outletB.power = Power.ON;
+        outletB.power = PowerState.ON;
         assertThat(fencing.read(NODE).words()).contains("bmc: says UNKNOWN", "pdu a: says OFF", "pdu b: says ON");
     }
 
     @Test
     void firstLevelIsEnoughWhenItWorks() {
-        outletA.power = Power.UNKNOWN;
-        outletB.power = Power.UNKNOWN;
+        outletA.power = PowerState.UNKNOWN;
+        outletB.power = PowerState.UNKNOWN;
 
-        assertThat(fencing.powerOff(NODE).power()).isEqualTo(Power.OFF);
+        assertThat(fencing.powerOff(NODE).power()).isEqualTo(PowerState.OFF);
 
         assertThat(controller.orders).containsExactly("off");
         assertThat(outletA.orders).isEmpty();
@@ -85,23 +85,23 @@ class FencingTest {
 
     @Test
     void nodeThatIsOffAlreadyGetsNoOrder() {
-        controller.power = Power.OFF;
-        outletA.power = Power.UNKNOWN;
-        outletB.power = Power.UNKNOWN;
+        controller.power = PowerState.OFF;
+        outletA.power = PowerState.UNKNOWN;
+        outletB.power = PowerState.UNKNOWN;
 
-        assertThat(fencing.powerOff(NODE).power()).isEqualTo(Power.OFF);
+        assertThat(fencing.powerOff(NODE).power()).isEqualTo(PowerState.OFF);
 
         assertThat(controller.orders).isEmpty();
     }
 
     @Test
     void nodeThatSaidOnJustNowIsNotAskedBeforeTheOrder() {
-        outletA.power = Power.UNKNOWN;
-        outletB.power = Power.UNKNOWN;
-        assertThat(fencing.read(NODE).power()).isEqualTo(Power.ON);
-        controller.power = Power.OFF;
+        outletA.power = PowerState.UNKNOWN;
+        outletB.power = PowerState.UNKNOWN;
+        assertThat(fencing.read(NODE).power()).isEqualTo(PowerState.ON);
+        controller.power = PowerState.OFF;
 
-        assertThat(fencing.powerOff(NODE).power()).isEqualTo(Power.OFF);
+        assertThat(fencing.powerOff(NODE).power()).isEqualTo(PowerState.OFF);
 
         assertThat(controller.orders)
                 .as("a question would have found it off, and no order had followed")
@@ -110,24 +110,24 @@ class FencingTest {
 
     @Test
     void nodeThatSaidOffBeforeIsAskedAgain() {
-        controller.power = Power.OFF;
-        outletA.power = Power.UNKNOWN;
-        outletB.power = Power.UNKNOWN;
-        assertThat(fencing.read(NODE).power()).isEqualTo(Power.OFF);
-        controller.power = Power.ON;
-        controller.onOff = before -> Power.ON;
+        controller.power = PowerState.OFF;
+        outletA.power = PowerState.UNKNOWN;
+        outletB.power = PowerState.UNKNOWN;
+        assertThat(fencing.read(NODE).power()).isEqualTo(PowerState.OFF);
+        controller.power = PowerState.ON;
+        controller.onOff = before -> PowerState.ON;
 
-        assertThat(fencing.powerOff(NODE).power()).isNotEqualTo(Power.OFF);
+        assertThat(fencing.powerOff(NODE).power()).isNotEqualTo(PowerState.OFF);
     }
 
     @Test
     void nextLevelFollowsWhenTheFirstIsDead() {
-        controller.power = Power.UNKNOWN;
+        controller.power = PowerState.UNKNOWN;
         controller.onOff = before -> {
             throw new FencingException("no answer");
         };
 
-        assertThat(fencing.powerOff(NODE).power()).isEqualTo(Power.OFF);
+        assertThat(fencing.powerOff(NODE).power()).isEqualTo(PowerState.OFF);
 
         assertThat(controller.orders).containsExactly("off");
         assertThat(outletA.orders).containsExactly("off");
@@ -139,11 +139,11 @@ class FencingTest {
         controller.onOff = before -> before;
         // With its outlets the controller loses its own power.
         outletA.onOff = before -> {
-            controller.power = Power.UNKNOWN;
-            return Power.OFF;
+            controller.power = PowerState.UNKNOWN;
+            return PowerState.OFF;
         };
 
-        assertThat(fencing.powerOff(NODE).power()).isEqualTo(Power.OFF);
+        assertThat(fencing.powerOff(NODE).power()).isEqualTo(PowerState.OFF);
 
         assertThat(outletB.orders).containsExactly("off");
     }
@@ -151,14 +151,14 @@ class FencingTest {
     @Test
     void allLevelsThatFailAreNamedInTheAnswer() {
         controller.onOff = before -> before;
-        outletA.power = Power.UNKNOWN;
+        outletA.power = PowerState.UNKNOWN;
         outletA.onOff = before -> {
             throw new FencingException("no answer");
         };
 
         PowerReading reading = fencing.powerOff(NODE);
 
-        assertThat(reading.power()).isEqualTo(Power.ON);
+        assertThat(reading.power()).isEqualTo(PowerState.ON);
         assertThat(reading.words())
                 .startsWith("level 1 took the order and is not off after 300 ms; pdu a: no answer; ")
                 .contains("bmc: says ON");
@@ -167,13 +167,13 @@ class FencingTest {
     @Test
     void orderThatADeviceWithPowerDidNotTakeIsGivenOnceMore() {
         controller.onOff = before -> {
-            controller.onOff = again -> Power.OFF;
+            controller.onOff = again -> PowerState.OFF;
             throw new FencingException("connection reset");
         };
-        outletA.power = Power.UNKNOWN;
-        outletB.power = Power.UNKNOWN;
+        outletA.power = PowerState.UNKNOWN;
+        outletB.power = PowerState.UNKNOWN;
 
-        assertThat(fencing.powerOff(NODE).power()).isEqualTo(Power.OFF);
+        assertThat(fencing.powerOff(NODE).power()).isEqualTo(PowerState.OFF);
 
         assertThat(controller.orders).containsExactly("off", "off");
         assertThat(outletA.orders).isEmpty();
@@ -181,9 +181,9 @@ class FencingTest {
 
     @Test
     void powerComesBackFromTheLastLevelOn() {
-        List.of(controller, outletA, outletB).forEach(each -> each.power = Power.OFF);
+        List.of(controller, outletA, outletB).forEach(each -> each.power = PowerState.OFF);
 
-        assertThat(fencing.powerOn(NODE).power()).isEqualTo(Power.ON);
+        assertThat(fencing.powerOn(NODE).power()).isEqualTo(PowerState.ON);
 
         assertThat(List.of(controller, outletA, outletB))
                 .allSatisfy(each -> assertThat(each.orders).containsExactly("on"));
@@ -202,25 +202,25 @@ class FencingTest {
     void nodeWithoutDevicesIsUnknown() {
         PowerReading reading = fencing.powerOff(new NodeId("node9"));
 
-        assertThat(reading.power()).isEqualTo(Power.UNKNOWN);
+        assertThat(reading.power()).isEqualTo(PowerState.UNKNOWN);
         assertThat(reading.words()).isEqualTo("node9 has no fencing device in the configuration");
-        assertThat(fencing.read(new NodeId("node9")).power()).isEqualTo(Power.UNKNOWN);
+        assertThat(fencing.read(new NodeId("node9")).power()).isEqualTo(PowerState.UNKNOWN);
     }
 
     @Test
     void deviceThatIgnoresItsDeadlineIsGivenUpAndHoldsUpNoOther() {
         controller.timeout = Duration.ofMillis(200);
         controller.hangs = true;
-        outletA.power = Power.OFF;
-        outletB.power = Power.OFF;
+        outletA.power = PowerState.OFF;
+        outletB.power = PowerState.OFF;
         fencing.close();
         fencing = of(Map.of(controller, 1, outletA, 2, outletB, 2));
 
         PowerReading first = fencing.read(NODE);
-        controller.power = Power.OFF;
+        controller.power = PowerState.OFF;
 
-        assertThat(first.power()).isEqualTo(Power.OFF);
-        assertThat(fencing.read(NODE).power()).isEqualTo(Power.OFF);
+        assertThat(first.power()).isEqualTo(PowerState.OFF);
+        assertThat(fencing.read(NODE).power()).isEqualTo(PowerState.OFF);
     }
 
     @Test
@@ -232,7 +232,7 @@ class FencingTest {
 
         PowerReading reading = fencing.read(NODE);
 
-        assertThat(reading.power()).isEqualTo(Power.UNKNOWN);
+        assertThat(reading.power()).isEqualTo(PowerState.UNKNOWN);
         assertThat(reading.words()).isEqualTo("bmc: no answer within 200 ms");
     }
 
@@ -250,7 +250,7 @@ class FencingTest {
 
         fencing.close();
 
-        assertThat(answer.get(10, TimeUnit.SECONDS).power()).isNotEqualTo(Power.OFF);
+        assertThat(answer.get(10, TimeUnit.SECONDS).power()).isNotEqualTo(PowerState.OFF);
         assertThat(controller.closed).isTrue();
         assertThat(fencing.read(NODE).words()).contains("bmc: it is no longer used");
     }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.config.HypervisorConfig;
 import io.drover.disk.ClusteredFile;
-import io.drover.hypervisor.GuestControl;
-import io.drover.hypervisor.GuestStatus;
+import io.drover.model.GuestControl;
+import io.drover.model.GuestStatus;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.simulated.SimulatedHypervisor;
 import io.drover.model.GuestState;

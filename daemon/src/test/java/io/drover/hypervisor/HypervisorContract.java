@@ -1,5 +1,7 @@
 package io.drover.hypervisor;
 
+import io.drover.model.GuestControl;
+import io.drover.model.GuestStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
@@ -310,7 +312,7 @@ public abstract class HypervisorContract {
         LiveMigration.Outgoing outgoing = host(A).migration().send(VM, incoming.endpoint(), at(SLOW), told);
         awaitThat("progress", () -> told.steps().size() >= 2);
         assertThat(told.steps().get(0).percent()).isLessThan(50);
-        assertThat(host(A).guests().get(0).sending()).isTrue();
+        assertThat(host(A).guests().get(0).isSending()).isTrue();
         outgoing.cancel();
         assertThat(outcome(told).kind()).isEqualTo("cancelled");
         assertStillRunning(A);
@@ -387,7 +389,7 @@ public abstract class HypervisorContract {
                 .isEmpty();
         assertThat(host(B).guests()).isEmpty();
         assertThat(host(B).load().memoryFree()).isEqualTo(host(B).facts().memory());
-        assertThat(host(A).guests().get(0).sending()).isFalse();
+        assertThat(host(A).guests().get(0).isSending()).isFalse();
         assertStillRunning(A);
     }
 
@@ -477,7 +479,7 @@ public abstract class HypervisorContract {
         restartAgent(A);
         assertThat(state(A)).contains(GuestState.RUNNING);
         host(A).migration().abandonSending(VM);
-        assertThat(host(A).guests().get(0).sending()).isFalse();
+        assertThat(host(A).guests().get(0).isSending()).isFalse();
         assertStillRunning(A);
         host(A).migration().abandonSending(VM);
         host(A).migration().abandonSending(new VmId("nobody"));

@@ -1,5 +1,8 @@
 package io.drover.metrics;
 
+import io.drover.model.MigrationResult;
+import io.drover.model.LeaseAction;
+import io.drover.model.RenewalOutcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Duration;
@@ -74,9 +77,9 @@ class DroverMetricsTest {
 
     @Test
     void leasesFencingAndTakeOversAreShown() {
-        metrics.lease().asked("node2", LeaseMetrics.Answer.SILENT);
+        metrics.lease().asked("node2", RenewalOutcome.SILENT);
         metrics.lease().renewed(millis(3400));
-        metrics.lease().did(LeaseMetrics.Deed.PAUSED);
+        metrics.lease().did(LeaseAction.PAUSED);
         metrics.lease().leftFrom(() -> Optional.of(millis(2500)));
         metrics.lease().voterFrom(() -> 7, () -> 2);
         metrics.fencing().requested("redfish https://b", FencingMetrics.Request.OFF, "taken", millis(700));
@@ -122,8 +125,8 @@ class DroverMetricsTest {
 
     @Test
     void migrationsAreCountedByResultWithTheirTimesAndBytes() {
-        metrics.migrationEnded(MigrationOutcome.SUCCEEDED, millis(80), millis(1500), 1000);
-        metrics.migrationEnded(MigrationOutcome.FAILED, millis(9000), millis(500), 24);
+        metrics.migrationEnded(MigrationResult.Outcome.SUCCEEDED, millis(80), millis(1500), 1000);
+        metrics.migrationEnded(MigrationResult.Outcome.FAILED, millis(9000), millis(500), 24);
 
         assertThat(lines())
                 .contains(
@@ -220,7 +223,7 @@ class DroverMetricsTest {
 
     @Test
     void everyMetricHasAHelpTextForPeopleAndALegalNameAndIsThereOnce() {
-        metrics.migrationEnded(MigrationOutcome.SUCCEEDED, millis(80), millis(1500), 1000);
+        metrics.migrationEnded(MigrationResult.Outcome.SUCCEEDED, millis(80), millis(1500), 1000);
         metrics.refused(RejectReason.REJECT_REASON_NO_SLOT);
         metrics.statusFrom(DroverMetricsTest::picture);
         Pattern name = Pattern.compile("drover(_[a-z]+)+");

@@ -1,8 +1,8 @@
 package io.drover.runtime;
 
 import io.drover.hypervisor.Counterpart;
-import io.drover.hypervisor.GuestControl;
-import io.drover.hypervisor.GuestStatus;
+import io.drover.model.GuestControl;
+import io.drover.model.GuestStatus;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
 import io.drover.hypervisor.Hypervisor;

@@ -9,8 +9,8 @@ import io.drover.engine.migration.MigrationOffer;
 import io.drover.engine.migration.Recovery;
 import io.drover.engine.migration.Refusal;
 import io.drover.engine.migration.RefusalCause;
-import io.drover.hypervisor.GuestControl;
-import io.drover.hypervisor.GuestStatus;
+import io.drover.model.GuestControl;
+import io.drover.model.GuestStatus;
 import io.drover.hypervisor.HostFacts;
 import io.drover.model.ClusterSettings;
 import io.drover.model.GuestState;
@@ -175,7 +175,7 @@ final class TestAgent implements AutoCloseable, MoveHost, MovePlace.Knowledge, N
                 record.value(),
                 new Recovery.Situation(
                         guest.map(GuestStatus::state),
-                        guest.filter(GuestStatus::sending).isPresent(),
+                        guest.filter(GuestStatus::isSending).isPresent(),
                         false,
                         Duration.ZERO,
                         false,

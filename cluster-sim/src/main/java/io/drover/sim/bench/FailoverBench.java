@@ -1,5 +1,6 @@
 package io.drover.sim.bench;
 
+import io.drover.sim.lab.LabSetup;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Timestamp;
 import io.drover.coordination.codec.Times;
@@ -144,11 +145,11 @@ final class FailoverBench extends Bench {
             return;
         }
         require(vms <= REAL_MOST, "--vms", vms, "1 to " + REAL_MOST + " with real guests");
-        Optional<String> hindrance = isLoopback ? Optional.of("--loopback") : LabCluster.namespaceHindrance();
+        Optional<String> hindrance = isLoopback ? Optional.of("--loopback") : LabSetup.namespaceHindrance();
         boolean isNamespaced = hindrance.isEmpty();
         if (fencing == Fencing.IPMI) {
             require(isNamespaced, "--fencing", "ipmi", "none: " + hindrance.orElse(""));
-            LabCluster.deviceHindrance().ifPresent(why -> require(false, "--fencing", "ipmi", "none: " + why));
+            LabSetup.deviceHindrance().ifPresent(why -> require(false, "--fencing", "ipmi", "none: " + why));
         }
         Set<Integer> devices = fencing == Fencing.IPMI ? Set.of(1, 2, 3) : Set.of();
         Path root = Files.createDirectories(folder.resolve("lab"));

@@ -27,7 +27,7 @@ final class FencedHoldsNoLease extends Invariant {
             if (record.filter(
                             node -> node.fencing() == FencingState.FENCED && node.incarnation() == agent.incarnation())
                     .isPresent()) {
-                broken(cluster.describe(agent.machine().id()) + " ("
+                broken(cluster.console().describe(agent.machine().id()) + " ("
                         + record.get().fencingProof() + ")");
             }
         }

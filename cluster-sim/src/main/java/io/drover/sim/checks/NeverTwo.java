@@ -66,7 +66,7 @@ final class NeverTwo extends Invariant {
             broken(vm + " executes on " + holder + ", and only its lock kept " + host + " from executing it too ("
                     + what + "); its record says "
                     + executions.record(vm).map(record -> record.phase()).orElseThrow()
-                    + ", the nodes " + cluster.describe(holder) + " and " + cluster.describe(host));
+                    + ", the nodes " + cluster.console().describe(holder) + " and " + cluster.console().describe(host));
         }
     }
 }

@@ -42,7 +42,7 @@ final class OwnerExecutes extends Invariant {
         executions.hosts(vm).forEach((host, execution) -> {
             if (!record.phase().nodes().contains(host) && !execution.isLate()) {
                 broken(vm + " on " + host + " " + what + ", its record says " + record.phase() + "; "
-                        + cluster.describe(host));
+                        + cluster.console().describe(host));
             }
         });
     }

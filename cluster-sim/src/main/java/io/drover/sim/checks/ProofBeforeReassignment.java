@@ -41,14 +41,14 @@ final class ProofBeforeReassignment extends Invariant {
             boolean stays = after.phase() instanceof Phase.Migrating migrating
                     && migrating.source().equals(placed.owner());
             if (!stays && !isGone(placed.owner())) {
-                broken(text(before, after) + ", " + placed.owner() + " is " + cluster.describe(placed.owner()));
+                broken(text(before, after) + ", " + placed.owner() + " is " + cluster.console().describe(placed.owner()));
             }
         } else if (before.phase() instanceof Phase.Migrating migrating) {
             boolean isNobodyGone = !isGone(migrating.source()) && !isGone(migrating.target());
             if (isNobodyGone || executions.areMeant(before.id())) {
                 broken(text(before, after) + ", it executes on "
-                        + executions.hosts(before.id()).keySet() + "; " + cluster.describe(migrating.source())
-                        + ", " + cluster.describe(migrating.target()));
+                        + executions.hosts(before.id()).keySet() + "; " + cluster.console().describe(migrating.source())
+                        + ", " + cluster.console().describe(migrating.target()));
             }
         }
     }

@@ -49,7 +49,7 @@ final class StoppedForAReason extends Invariant {
                         && record.stopRequest().isEmpty());
         boolean isAsked = cluster.world().kernel().now() - askedUntil.getOrDefault(vm, Long.MIN_VALUE / 2) < HEARD;
         if (!isExecuting && !isLate && !isAsked && BY_DROVER.contains(why) && owned.isPresent() && holdsLease(host)) {
-            broken(vm + " on " + host + " " + why + ", and nobody wants that; " + cluster.describe(host));
+            broken(vm + " on " + host + " " + why + ", and nobody wants that; " + cluster.console().describe(host));
         }
     }
 

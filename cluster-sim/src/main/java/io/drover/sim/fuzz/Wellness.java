@@ -94,7 +94,7 @@ final class Wellness {
                                 stored.incarnation() == agent.incarnation() && stored.fencing() == FencingState.CLEAR)
                         .isPresent();
         if (!isMember || agent.leaseState() != LeaseState.HELD) {
-            return Optional.of(cluster.describe(id));
+            return Optional.of(cluster.console().describe(id));
         }
         return Optional.empty();
     }

@@ -91,16 +91,6 @@ public final class LabCluster implements AutoCloseable {
         keeper.start();
     }
 
-    /** Why this machine cannot give nodes networks of their own; empty if it can. */
-    public static Optional<String> namespaceHindrance() {
-        return LabNetwork.hindrance();
-    }
-
-    /** Why this machine cannot have fencing devices; empty if it can. */
-    public static Optional<String> deviceHindrance() {
-        return PowerSwitch.hindrance();
-    }
-
     /**
      * Lays a cluster out, and starts none of its agents.
      *

@@ -78,7 +78,7 @@ final class LabRunCommand implements Callable<Integer> {
         if (scenarios.isEmpty()) {
             return USAGE;
         }
-        Optional<String> hindrance = isLoopback ? Optional.empty() : LabCluster.namespaceHindrance();
+        Optional<String> hindrance = isLoopback ? Optional.empty() : LabSetup.namespaceHindrance();
         boolean isNamespaced = !isLoopback && hindrance.isEmpty();
         hindrance.ifPresent(why -> err.println("all nodes share loopback: " + why));
         List<Scenario> playable = new ArrayList<>();
@@ -99,7 +99,7 @@ final class LabRunCommand implements Callable<Integer> {
         List<String> refusals = new ArrayList<>(Refusals.of(file, scenario, isNamespaced));
         boolean hasDevices = scenario.plan().nodes().stream().anyMatch(node -> node.hasFencing());
         if (hasDevices && refusals.isEmpty()) {
-            LabCluster.deviceHindrance().ifPresent(why -> refusals.add(file + ":1: nodes: " + why));
+            LabSetup.deviceHindrance().ifPresent(why -> refusals.add(file + ":1: nodes: " + why));
         }
         return refusals;
     }

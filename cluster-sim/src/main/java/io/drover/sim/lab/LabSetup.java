@@ -1,5 +1,6 @@
 package io.drover.sim.lab;
 
+import java.util.Optional;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +14,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Gives each node of a lab its ports, its fencing device and its configuration file. */
-final class LabSetup {
+public final class LabSetup {
     private static final int GRPC = 7443;
     private static final int HTTP = 7480;
     private static final int PORTS_OF_NODE = 5;
@@ -86,4 +87,10 @@ final class LabSetup {
                 .map(entry -> "    " + entry.getKey() + ":\n" + entry.getValue().device())
                 .collect(Collectors.joining("", "fencing:\n  nodes:\n", ""));
     }
+
+/** Why this machine cannot give nodes their own networks; empty if it can. */
+public static Optional<String> namespaceHindrance() { return LabNetwork.hindrance(); }
+
+/** Why this machine cannot have fencing devices; empty if it can. */
+public static Optional<String> deviceHindrance() { return PowerSwitch.hindrance(); }
 }

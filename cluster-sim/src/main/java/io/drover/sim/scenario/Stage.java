@@ -131,7 +131,7 @@ public final class Stage {
         } else if (act instanceof Act.SlowToLetGo slow) {
             hosts.slowToLetGo(slow.node(), slow.pausing(), slow.turningOff());
         } else if (act instanceof Act.ListGuests list) {
-            machine(list.node()).hypervisor().lists(list.extent());
+            machine(list.node()).hypervisor().listings().lists(list.extent());
         } else if (act instanceof Act.LoseGuard loss) {
             hosts.loseGuard(loss.node(), loss.hangs());
         } else if (act instanceof Act.Sleep sleep) {
@@ -233,7 +233,7 @@ public final class Stage {
             machine.freezeBeforeNothing();
             machine.hypervisor().calls().hangNextCall(0);
             machine.letsGoAsUsual();
-            machine.hypervisor().lists(Listing.Extent.ALL);
+            machine.hypervisor().listings().lists(Listing.Extent.ALL);
             machine.disk().slow(0);
             machine.agent().thaw();
             if (machine.isUp() && !cluster.isServing(machine.id())) {

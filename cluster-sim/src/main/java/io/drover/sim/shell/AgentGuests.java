@@ -1,7 +1,7 @@
 package io.drover.sim.shell;
 
-import io.drover.hypervisor.GuestControl;
-import io.drover.hypervisor.GuestStatus;
+import io.drover.model.GuestControl;
+import io.drover.model.GuestStatus;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
 import io.drover.hypervisor.HypervisorException;
@@ -86,7 +86,7 @@ final class AgentGuests implements Guests, GuestMoves {
     @Override
     public CompletionStage<List<GuestStatus>> look() {
         CompletableFuture<List<GuestStatus>> found = new CompletableFuture<>();
-        hypervisor.look(program, listing -> {
+        hypervisor.listings().look(program, listing -> {
             if (listing.isWhole() || cluster.defects().has(Defect.UNLISTED_IS_OFF)) {
                 found.complete(listing.guests());
             } else {

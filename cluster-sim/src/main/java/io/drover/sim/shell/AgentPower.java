@@ -1,6 +1,6 @@
 package io.drover.sim.shell;
 
-import io.drover.engine.coordinator.Takeover.Power.State;
+import io.drover.model.PowerState;
 import io.drover.model.NodeId;
 import io.drover.node.port.Power;
 import io.drover.sim.kernel.Program;
@@ -24,9 +24,9 @@ record AgentPower(Cluster cluster, Program program, Collection<NodeId> nodes) im
         return answer;
     }
 
-    private Reading reading(State state) {
-        boolean isTrusted = state == State.UNKNOWN && cluster.defects().has(Defect.SILENT_DEVICE_IS_OFF);
-        return new Reading(isTrusted ? State.OFF : state, "");
+    private Reading reading(PowerState state) {
+        boolean isTrusted = state == PowerState.UNKNOWN && cluster.defects().has(Defect.SILENT_DEVICE_IS_OFF);
+        return new Reading(isTrusted ? PowerState.OFF : state, "");
     }
 
     @Override
@@ -35,7 +35,7 @@ record AgentPower(Cluster cluster, Program program, Collection<NodeId> nodes) im
         int life = program.life();
         cluster.machine(node).baseboard().powerOff(isTaken -> program.run(life, () -> taken.complete(isTaken)));
         return taken.thenCompose(isTaken -> isTaken && cluster.defects().has(Defect.TRUST_ACKNOWLEDGED_OFF)
-                ? CompletableFuture.completedStage(new Reading(State.OFF, "it says so"))
+                ? CompletableFuture.completedStage(new Reading(PowerState.OFF, "it says so"))
                 : read(node));
     }
 }

@@ -396,22 +396,4 @@ public final class Cluster {
             new HostShutdown(this, machine, boots).begin();
         }
     }
-
-    /** A node as it really is, in words. */
-    public String describe(NodeId node) {
-        Machine machine = machine(node);
-        String process = !machine.isPowered()
-                ? "has no power"
-                : !machine.agent().isRunning()
-                        ? "has no agent"
-                        : machine.agent().isFrozen() ? "is frozen" : "runs";
-        String lease = agent(node)
-                .map(agent -> agent.leaseState() + " in incarnation " + agent.incarnation())
-                .orElse("none");
-        String stored = world.ensemble()
-                .truth(RecordKey.of(node))
-                .map(record -> record.fencing() + " in incarnation " + record.incarnation())
-                .orElse("unknown");
-        return node + " " + process + ", its lease " + lease + ", its record " + stored;
-    }
 }

@@ -5,7 +5,7 @@ import io.drover.engine.coordinator.ClusterView;
 import io.drover.engine.coordinator.FencingDuties;
 import io.drover.engine.coordinator.NodeView;
 import io.drover.engine.lease.LeaseVoter;
-import io.drover.hypervisor.GuestStatus;
+import io.drover.model.GuestStatus;
 import io.drover.model.DesiredState;
 import io.drover.model.GuestState;
 import io.drover.model.LeaseState;

@@ -1,5 +1,8 @@
 package io.drover.sim.shell;
 
+import io.drover.sim.world.Machine;
+import io.drover.model.NodeId;
+import io.drover.coordination.RecordKey;
 import io.drover.engine.coordinator.Request;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
@@ -74,4 +77,25 @@ public final class OperatorConsole {
                 .kernel()
                 .after(10 * SECOND, () -> found.completeExceptionally(new TimeoutException("no answer")));
     }
+
+
+
+    /** A node as it really is, in words. */
+    public String describe(NodeId node) {
+        Machine machine = cluster.machine(node);
+        String process = !machine.isPowered()
+                ? "has no power"
+                : !machine.agent().isRunning()
+                        ? "has no agent"
+                        : machine.agent().isFrozen() ? "is frozen" : "runs";
+        String lease = cluster.agent(node)
+                .map(agent -> agent.leaseState() + " in incarnation " + agent.incarnation())
+                .orElse("none");
+        String stored = cluster.world().ensemble()
+                .truth(RecordKey.of(node))
+                .map(record -> record.fencing() + " in incarnation " + record.incarnation())
+                .orElse("unknown");
+        return node + " " + process + ", its lease " + lease + ", its record " + stored;
+    }
+
 }

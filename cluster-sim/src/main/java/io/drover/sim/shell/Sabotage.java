@@ -1,5 +1,6 @@
 package io.drover.sim.shell;
 
+import io.drover.engine.coordinator.FindingsBuilder;
 import io.drover.engine.coordinator.ClusterView;
 import io.drover.engine.coordinator.Findings;
 import io.drover.engine.coordinator.NodeView;
@@ -50,17 +51,7 @@ final class Sabotage {
                 && revocations.equals(real.revocations());
         return isSame
                 ? view
-                : view.withFindings(new Findings(
-                        real.self(),
-                        real.fenceable(),
-                        real.powers(),
-                        real.knownSince(),
-                        real.sessionlessSince(),
-                        real.startingSince(),
-                        knownSince,
-                        real.leaseKnownSince(),
-                        onDisk,
-                        revocations));
+                : view.withFindings(FindingsBuilder.builder(real).votersKnownSince(knownSince).votersOnDisk(onDisk).revocations(revocations).build());
     }
 
     List<Proposal> decisions(ClusterView view, List<Proposal> proposals) {

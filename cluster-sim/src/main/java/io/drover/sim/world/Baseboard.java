@@ -1,5 +1,6 @@
 package io.drover.sim.world;
 
+import io.drover.model.PowerState;
 import io.drover.engine.coordinator.Takeover;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.kernel.Kernel;
@@ -50,23 +51,23 @@ public final class Baseboard {
     }
 
     /** Asks for the power state. */
-    public void status(Consumer<Takeover.Power.State> answer) {
+    public void status(Consumer<PowerState> answer) {
         if (mood == Mood.SILENT) {
-            kernel.after(giveUp(), () -> answer.accept(Takeover.Power.State.UNKNOWN));
+            kernel.after(giveUp(), () -> answer.accept(PowerState.UNKNOWN));
             return;
         }
         // What it says was so when it looked, not when the answer arrives.
         kernel.after(patience(ANSWER_SLOWEST) / 2, () -> {
-            Takeover.Power.State state = state();
+            PowerState state = state();
             kernel.after(patience(ANSWER_SLOWEST) / 2, () -> answer.accept(state));
         });
     }
 
-    private Takeover.Power.State state() {
+    private PowerState state() {
         if (mood == Mood.VAGUE) {
-            return Takeover.Power.State.UNKNOWN;
+            return PowerState.UNKNOWN;
         }
-        return machine.isPowered() ? Takeover.Power.State.ON : Takeover.Power.State.OFF;
+        return machine.isPowered() ? PowerState.ON : PowerState.OFF;
     }
 
     /** Commands the power off; the answer says only whether the command was taken. */

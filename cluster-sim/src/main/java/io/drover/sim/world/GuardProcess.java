@@ -1,6 +1,6 @@
 package io.drover.sim.world;
 
-import io.drover.hypervisor.GuestStatus;
+import io.drover.model.GuestStatus;
 import io.drover.model.GuestState;
 import io.drover.model.VmId;
 import io.drover.node.guard.Grip;

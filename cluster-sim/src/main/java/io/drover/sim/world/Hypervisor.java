@@ -1,6 +1,6 @@
 package io.drover.sim.world;
 
-import io.drover.hypervisor.GuestStatus;
+import io.drover.model.GuestStatus;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.model.GuestState;
@@ -39,8 +39,7 @@ public final class Hypervisor {
 
     private final HypervisorCalls calls = new HypervisorCalls(this);
     private final GuestTransfers transfers = new GuestTransfers(this, calls);
-    private final SavedGuests saved = new SavedGuests(this, calls);
-    private Listing.Extent lists = Listing.Extent.ALL;
+    private final SavedGuests saved = new SavedGuests(this, calls); private final GuestListings listings = new GuestListings(this, calls);
 
     Hypervisor(Kernel kernel, Dice dice, Machine machine, World world) {
         this.kernel = kernel;
@@ -63,7 +62,10 @@ public final class Hypervisor {
         return transfers;
     }
 
-    /** Its saved guests. */
+    /** Its answers to a request for all guests. */
+public GuestListings listings() { return listings; }
+
+/** Its saved guests. */
     public SavedGuests saved() {
         return saved;
     }
@@ -114,31 +116,6 @@ public final class Hypervisor {
     /** Bytes that new guests could have. */
     public long memoryFree() {
         return Math.max(0, machine.memory() - memoryTaken());
-    }
-
-    /** Looks at all guests, for a caller. */
-    public void look(Program caller, Consumer<Listing> found) {
-        int life = caller.life();
-        calls.after(calls.quickTime(), () -> {
-            if (machine.isUp()) {
-                Listing seen = listing();
-                caller.run(life, () -> found.accept(seen));
-            }
-        });
-    }
-
-    private Listing listing() {
-        return switch (lists) {
-            case ALL -> new Listing(guests(), true);
-            case SOME ->
-                new Listing(guests().stream().filter(guest -> dice.chance(0.5)).toList(), false);
-            case NONE -> new Listing(List.of(), false);
-        };
-    }
-
-    /** It names so many of its guests from now on. */
-    public void lists(Listing.Extent extent) {
-        lists = extent;
     }
 
     // ---- acting

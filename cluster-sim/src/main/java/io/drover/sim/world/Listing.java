@@ -1,6 +1,6 @@
 package io.drover.sim.world;
 
-import io.drover.hypervisor.GuestStatus;
+import io.drover.model.GuestStatus;
 import java.util.List;
 
 /**

@@ -1,5 +1,8 @@
 package io.drover.sim.world;
 
+import io.drover.coordination.WriteEvidence;
+
+import io.drover.coordination.WriteEvidence.Fate;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -11,62 +14,29 @@ import org.jspecify.annotations.Nullable;
 final class Settlement {
     private Settlement() {}
 
-    /** What is found out. */
-    enum Settled {
-        STORED,
-        NOT_STORED,
-        UNKNOWN
-    }
-
-    private enum Evidence {
-        OURS,
-        SOMEONE_ELSES,
-        UNCHANGED,
-        GONE,
-        SILENT
-    }
-
     /** Finds it out, from the records as they are after everything that was sent before. */
-    static Settled of(
+    static Fate of(
             List<Write> writes, long writeId, boolean isSameSession, Function<Write, @Nullable Stamp> present) {
-        List<Evidence> evidence = writes.stream()
+        List<WriteEvidence> evidence = writes.stream()
                 .map(write -> evidence(write, writeId, present.apply(write)))
                 .toList();
-        if (evidence.contains(Evidence.OURS)) {
-            return Settled.STORED;
-        }
-        if (evidence.contains(Evidence.SOMEONE_ELSES)) {
-            return Settled.NOT_STORED;
-        }
-        if (evidence.contains(Evidence.UNCHANGED)) {
-            // Of an ended session it may still be on its way, for all that its sender knows.
-            return isSameSession ? Settled.NOT_STORED : Settled.UNKNOWN;
-        }
-        boolean areAllGone = !evidence.isEmpty() && evidence.stream().allMatch(each -> each == Evidence.GONE);
-        return areAllGone ? Settled.STORED : Settled.UNKNOWN;
+        return WriteEvidence.judge(evidence, isSameSession);
     }
 
-    private static Evidence evidence(Write write, long writeId, @Nullable Stamp present) {
+    private static WriteEvidence evidence(Write write, long writeId, @Nullable Stamp present) {
         if (present != null && present.writeId() == writeId) {
-            return Evidence.OURS;
+            return WriteEvidence.OURS;
         }
         return switch (write.act()) {
-            case CREATE -> present == null ? Evidence.UNCHANGED : ofPresent(present, 0);
-            case UPDATE -> present == null ? Evidence.SILENT : ofPresent(present, write.version() + 1);
+            case CREATE -> present == null ? WriteEvidence.UNCHANGED : WriteEvidence.ofVersion(present.version(), 0);
+            case UPDATE -> present == null ? WriteEvidence.SILENT : WriteEvidence.ofVersion(present.version(), write.version() + 1);
             case DELETE -> {
                 if (present == null) {
-                    yield Evidence.GONE;
+                    yield WriteEvidence.GONE;
                 }
-                yield present.version() == write.version() ? Evidence.UNCHANGED : Evidence.SOMEONE_ELSES;
+                yield present.version() == write.version() ? WriteEvidence.UNCHANGED : WriteEvidence.SOMEONE_ELSES;
             }
-            case CHECK, FOLLOW -> Evidence.SILENT;
+            case CHECK, FOLLOW -> WriteEvidence.SILENT;
         };
-    }
-
-    private static Evidence ofPresent(Stamp present, int ourVersion) {
-        if (present.version() == ourVersion) {
-            return Evidence.SOMEONE_ELSES;
-        }
-        return present.version() < ourVersion ? Evidence.UNCHANGED : Evidence.SILENT;
     }
 }

@@ -1,5 +1,7 @@
 package io.drover.sim.world;
 
+import io.drover.coordination.WriteEvidence;
+import io.drover.coordination.WriteEvidence.Fate;
 import io.drover.coordination.CommitOutcome;
 import io.drover.coordination.Coordination;
 import io.drover.coordination.CoordinationException;
@@ -14,7 +16,6 @@ import io.drover.node.port.Failures;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.kernel.Kernel;
 import io.drover.sim.kernel.Program;
-import io.drover.sim.world.Settlement.Settled;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +52,7 @@ public final class StoreClient implements RecordStore {
     private final List<Deferred> deferred = new ArrayList<>();
     private boolean isForgetful;
 
-    private record Lost(List<Write> writes, long writeId, long session, Consumer<Settled> then, long since) {}
+    private record Lost(List<Write> writes, long writeId, long session, Consumer<Fate> then, long since) {}
 
     /** Connects a process; it begins to look for a server at once. */
     public StoreClient(World world, Machine host) {
@@ -73,7 +74,7 @@ public final class StoreClient implements RecordStore {
             return;
         }
         link.breakCalls();
-        List.copyOf(lost).forEach(write -> write.then.accept(Settled.UNKNOWN));
+        List.copyOf(lost).forEach(write -> write.then.accept(Fate.UNKNOWN));
         List.copyOf(deferred).forEach(waiting -> waiting.fail(CLOSED));
         link.endSession();
         drop();
@@ -297,7 +298,7 @@ public final class StoreClient implements RecordStore {
         return answer;
     }
 
-    private static void settle(Settled found, CompletableFuture<WritePipeline.Result> answer) {
+    private static void settle(Fate found, CompletableFuture<WritePipeline.Result> answer) {
         switch (found) {
             case STORED -> answer.complete(new WritePipeline.Result.Applied());
             case NOT_STORED ->
@@ -328,13 +329,13 @@ public final class StoreClient implements RecordStore {
                                     Optional.empty(),
                                     of,
                                     result -> {
-                                        Settled found = found(write);
+                                        Fate found = found(write);
                                         link.reply(id, () -> write.then.accept(found));
                                     })));
         }
     }
 
-    private Settled found(Lost lostWrite) {
+    private Fate found(Lost lostWrite) {
         return Settlement.of(
                 lostWrite.writes,
                 lostWrite.writeId,
@@ -358,7 +359,7 @@ public final class StoreClient implements RecordStore {
         for (Lost write : List.copyOf(lost)) {
             if (kernel.now() - write.since > SETTLE_LIMIT) {
                 lost.remove(write);
-                write.then.accept(Settled.UNKNOWN);
+                write.then.accept(Fate.UNKNOWN);
             }
         }
     }

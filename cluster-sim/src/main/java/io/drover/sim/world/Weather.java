@@ -1,5 +1,6 @@
 package io.drover.sim.world;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 /**
  * How badly the world behaves all the time, beside the faults that come at a moment. Probabilities are 0 to 1.
  *
@@ -14,6 +15,7 @@ package io.drover.sim.world;
  * @param lagNanos how much later at the most
  * @param refusal a ZooKeeper server has too much to do, and refuses to read
  */
+@RecordBuilder
 public record Weather(
         double loss,
         double doubling,
@@ -36,46 +38,16 @@ public record Weather(
 
     /** With the network of another. */
     public Weather withNetwork(Weather other) {
-        return new Weather(
-                other.loss,
-                other.doubling,
-                other.delay,
-                other.delayNanos,
-                callFailure,
-                callHang,
-                hangNanos,
-                lag,
-                lagNanos,
-                refusal);
+        return WeatherBuilder.builder(this).loss(other.loss).doubling(other.doubling).delay(other.delay).delayNanos(other.delayNanos).build();
     }
 
     /** With the hypervisors of another. */
     public Weather withHypervisor(Weather other) {
-        return new Weather(
-                loss,
-                doubling,
-                delay,
-                delayNanos,
-                other.callFailure,
-                other.callHang,
-                other.hangNanos,
-                lag,
-                lagNanos,
-                refusal);
+        return WeatherBuilder.builder(this).callFailure(other.callFailure).callHang(other.callHang).hangNanos(other.hangNanos).build();
     }
 
     /** With the coordination service of another. */
     public Weather withZooKeeper(Weather other) {
-        return new Weather(
-                loss,
-                doubling,
-                delay,
-                delayNanos,
-                callFailure,
-                callHang,
-                hangNanos,
-                other.lag,
-                other.lagNanos,
-                other.refusal);
+        return WeatherBuilder.builder(this).lag(other.lag).lagNanos(other.lagNanos).refusal(other.refusal).build();
     }
 }

@@ -2,8 +2,8 @@ package io.drover.sim.contract;
 
 import io.drover.hypervisor.Counterpart;
 import io.drover.hypervisor.Foresight;
-import io.drover.hypervisor.GuestControl;
-import io.drover.hypervisor.GuestStatus;
+import io.drover.model.GuestControl;
+import io.drover.model.GuestStatus;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
 import io.drover.hypervisor.Hypervisor;
@@ -72,7 +72,7 @@ final class WorldHypervisor implements Hypervisor {
     @Override
     public List<GuestStatus> guests() {
         AtomicReference<List<GuestStatus>> found = new AtomicReference<>();
-        hypervisor.look(agent, listing -> found.set(listing.guests()));
+        hypervisor.listings().look(agent, listing -> found.set(listing.guests()));
         hosts.await("a look at all guests", () -> found.get() != null);
         return found.get();
     }

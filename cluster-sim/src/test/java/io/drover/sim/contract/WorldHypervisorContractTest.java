@@ -3,7 +3,7 @@ package io.drover.sim.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.drover.hypervisor.GuestControl;
+import io.drover.model.GuestControl;
 import io.drover.hypervisor.GuestSpecs;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorContract;

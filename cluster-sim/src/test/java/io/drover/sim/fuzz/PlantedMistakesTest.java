@@ -1,5 +1,6 @@
 package io.drover.sim.fuzz;
 
+import io.drover.model.PowerState;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -32,8 +33,8 @@ class PlantedMistakesTest {
                 new PlantedMistake(
                         "a fencing device that does not answer says off",
                         "engine.coordinator.Fencing",
-                        "said.state() == Takeover.Power.State.OFF",
-                        "said.state() != Takeover.Power.State.ON",
+                        "said.state() == PowerState.OFF",
+                        "said.state() != PowerState.ON",
                         Profile.FENCING,
                         60),
                 new PlantedMistake(

@@ -3,7 +3,7 @@ package io.drover.sim.hypervadapter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.drover.hypervisor.GuestStatus;
+import io.drover.model.GuestStatus;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.hyperv.HypervHypervisor;
 import io.drover.hypervisor.hyperv.VmUse;

@@ -7,7 +7,7 @@ import static io.drover.sim.hypervadapter.TwoHosts.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.drover.hypervisor.GuestStatus;
+import io.drover.model.GuestStatus;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.GuestState;
 import io.drover.sim.hyperv.EmulatedHosts;

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
-import io.drover.hypervisor.GuestControl;
+import io.drover.model.GuestControl;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
@@ -404,7 +404,7 @@ class MisbehavingMovesTest {
         source = site.one;
         assertThat(source.guests())
                 .singleElement()
-                .satisfies(guest -> assertThat(guest.sending()).isTrue());
+                .satisfies(guest -> assertThat(guest.isSending()).isTrue());
         refused(Kind.REFUSED, () -> send(incoming));
         await("that it has left").atMost(SOON).until(() -> state(source).isEmpty());
         incoming.resume();
@@ -423,7 +423,7 @@ class MisbehavingMovesTest {
         source.migration().abandonSending(VM);
         assertThat(source.guests())
                 .singleElement()
-                .satisfies(guest -> assertThat(guest.sending()).isFalse());
+                .satisfies(guest -> assertThat(guest.isSending()).isFalse());
         incoming.discard();
         assertThat(state(target)).isEmpty();
         executesOnlyOn("HV1");

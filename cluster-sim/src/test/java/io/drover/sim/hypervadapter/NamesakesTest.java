@@ -6,8 +6,8 @@ import static io.drover.sim.hypervadapter.TwoHosts.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.drover.hypervisor.GuestControl;
-import io.drover.hypervisor.GuestStatus;
+import io.drover.model.GuestControl;
+import io.drover.model.GuestStatus;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.model.GuestState;
 import io.drover.model.HostAspect;

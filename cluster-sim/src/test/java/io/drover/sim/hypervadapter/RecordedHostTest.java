@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.config.HypervisorConfig;
 import io.drover.hostsetup.MigrationSettings;
-import io.drover.hypervisor.GuestStatus;
+import io.drover.model.GuestStatus;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.hyperv.HostAdministration;
 import io.drover.hypervisor.hyperv.HypervHypervisor;

@@ -10,7 +10,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.drover.disk.ClusteredFile;
 import io.drover.guard.PortRestraint;
-import io.drover.hypervisor.GuestControl;
+import io.drover.model.GuestControl;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.LiveMigration;
@@ -141,7 +141,7 @@ class SilentHostTest {
         host.migration().send(VM, incoming.endpoint(), new SendOptions(0, Duration.ofMillis(30), SOON), told);
         await("that it is on its way")
                 .atMost(SOON)
-                .until(() -> host.guests().stream().anyMatch(guest -> guest.vm().equals(VM) && guest.sending()));
+                .until(() -> host.guests().stream().anyMatch(guest -> guest.vm().equals(VM) && guest.isSending()));
         site.hosts.misbehave("HV1", Misbehaviour.SERVICE_ENDED, true);
 
         assertThat(told.await().kind()).isEqualTo("unclear");

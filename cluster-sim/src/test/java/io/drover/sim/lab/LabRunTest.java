@@ -55,7 +55,7 @@ class LabRunTest {
     @Test
     void shortCutRestartsNobodyAndALongOneMovesTheVmOnce() {
         assumeTrue(Shell.run("id", "-u").strip().equals("0"), "network namespaces need root");
-        assertThat(LabCluster.namespaceHindrance()).as("why not").isEmpty();
+        assertThat(LabSetup.namespaceHindrance()).as("why not").isEmpty();
 
         Run run = run(
                 "lab", "run", "--dir", folder.toString(), scenario("cuts.yaml").toString());

@@ -45,7 +45,7 @@ class OwnNameLabTest {
     @BeforeAll
     static void start(@TempDir Path folder) {
         assumeTrue(Shell.run("id", "-u").strip().equals("0"), "network namespaces need root");
-        assertThat(LabCluster.namespaceHindrance()).as("why not").isEmpty();
+        assertThat(LabSetup.namespaceHindrance()).as("why not").isEmpty();
         cluster = LabCluster.of(folder, new LabCluster.Layout(List.of(512L, 512L, 512L), 3, true, Set.of()));
         ALL.forEach(cluster::powerOn);
         cluster.awaitAllWell(ALL);

@@ -28,7 +28,7 @@ final class Problems {
     static boolean worthAnotherTry(StatusRuntimeException failure, Problem problem) {
         return switch (problem.getKind()) {
             case PROBLEM_KIND_NO_COORDINATOR, PROBLEM_KIND_UNREACHABLE -> true;
-            default -> silent(failure) || failure.getStatus().getCode() == Status.Code.UNAVAILABLE;
+            case PROBLEM_KIND_FAILED, PROBLEM_KIND_USAGE, PROBLEM_KIND_REFUSED, PROBLEM_KIND_DEADLINE, PROBLEM_KIND_UNSPECIFIED, UNRECOGNIZED -> silent(failure) || failure.getStatus().getCode() == Status.Code.UNAVAILABLE;
         };
     }
 

@@ -101,7 +101,7 @@ public final class LiveDisplay implements ProgressDisplay {
             case STEP_STATE_DONE ->
                 bar(100) + " done " + target
                         + (step.hasBlackout() ? "  blackout " + Quantities.duration(step.getBlackout()) : "");
-            default ->
+            case STEP_STATE_WAITING, STEP_STATE_FAILED, STEP_STATE_CANCELLED, STEP_STATE_UNSPECIFIED, UNRECOGNIZED ->
                 pad(Words.lower(step.getState()), BAR + 2) + "       "
                         + OperationView.withRemedy(step.getMessage(), step.getRemedy());
         };
@@ -129,7 +129,7 @@ public final class LiveDisplay implements ProgressDisplay {
             case STEP_STATE_RUNNING -> 0;
             case STEP_STATE_FAILED, STEP_STATE_CANCELLED -> 1;
             case STEP_STATE_WAITING -> 2;
-            default -> 3;
+            case STEP_STATE_DONE, STEP_STATE_UNSPECIFIED, UNRECOGNIZED -> 3;
         };
     }
 

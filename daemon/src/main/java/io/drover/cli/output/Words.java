@@ -35,7 +35,7 @@ public final class Words {
                 switch (state) {
                     case NODE_STATE_UP -> Colour.GREEN;
                     case NODE_STATE_JOINING, NODE_STATE_PAUSED -> Colour.YELLOW;
-                    default -> Colour.RED;
+                    case NODE_STATE_ISOLATED, NODE_STATE_QUARANTINED, NODE_STATE_DOWN, NODE_STATE_UNSPECIFIED, UNRECOGNIZED -> Colour.RED;
                 });
     }
 
@@ -45,7 +45,7 @@ public final class Words {
             case DRAIN_STATUS_IN_PROGRESS -> cell(status, Colour.YELLOW);
             case DRAIN_STATUS_FAILED -> cell(status, Colour.RED);
             case DRAIN_STATUS_COMPLETED -> cell(status, Colour.PLAIN);
-            default -> new Table.Cell("", Colour.PLAIN);
+            case DRAIN_STATUS_NOT_INITIATED, DRAIN_STATUS_UNSPECIFIED, UNRECOGNIZED -> new Table.Cell("", Colour.PLAIN);
         };
     }
 
@@ -57,7 +57,7 @@ public final class Words {
                     case VM_STATE_RUNNING -> Colour.GREEN;
                     case VM_STATE_OFF, VM_STATE_SAVED -> Colour.PLAIN;
                     case VM_STATE_FAILED, VM_STATE_UNMONITORED -> Colour.RED;
-                    default -> Colour.YELLOW;
+                    case VM_STATE_PAUSED, VM_STATE_STARTING, VM_STATE_STOPPING, VM_STATE_MIGRATING, VM_STATE_UNSPECIFIED, UNRECOGNIZED -> Colour.YELLOW;
                 });
     }
 
@@ -68,7 +68,7 @@ public final class Words {
                 switch (state) {
                     case OPERATION_STATE_COMPLETED -> Colour.GREEN;
                     case OPERATION_STATE_FAILED -> Colour.RED;
-                    default -> Colour.YELLOW;
+                    case OPERATION_STATE_RUNNING, OPERATION_STATE_CANCELLED, OPERATION_STATE_UNSPECIFIED, UNRECOGNIZED -> Colour.YELLOW;
                 });
     }
 
@@ -79,7 +79,7 @@ public final class Words {
                 switch (state) {
                     case STEP_STATE_DONE -> Colour.GREEN;
                     case STEP_STATE_FAILED -> Colour.RED;
-                    default -> Colour.YELLOW;
+                    case STEP_STATE_WAITING, STEP_STATE_RUNNING, STEP_STATE_CANCELLED, STEP_STATE_UNSPECIFIED, UNRECOGNIZED -> Colour.YELLOW;
                 });
     }
 
@@ -90,7 +90,7 @@ public final class Words {
                 switch (severity) {
                     case SEVERITY_ERROR -> Colour.RED;
                     case SEVERITY_WARNING -> Colour.YELLOW;
-                    default -> Colour.PLAIN;
+                    case SEVERITY_INFO, SEVERITY_UNSPECIFIED, UNRECOGNIZED -> Colour.PLAIN;
                 });
     }
 
@@ -102,7 +102,7 @@ public final class Words {
                     case HEALTH_LEVEL_HEALTHY -> Colour.GREEN;
                     case HEALTH_LEVEL_WARNING -> Colour.YELLOW;
                     case HEALTH_LEVEL_CRITICAL, HEALTH_LEVEL_FATAL -> Colour.RED;
-                    default -> Colour.PLAIN;
+                    case HEALTH_LEVEL_UNSPECIFIED, UNRECOGNIZED -> Colour.PLAIN;
                 });
     }
 
@@ -125,7 +125,7 @@ public final class Words {
                 switch (state) {
                     case FENCING_STATE_FENCING -> Colour.RED;
                     case FENCING_STATE_FENCED -> Colour.YELLOW;
-                    default -> Colour.PLAIN;
+                    case FENCING_STATE_CLEAR, FENCING_STATE_LEFT, FENCING_STATE_UNSPECIFIED, UNRECOGNIZED -> Colour.PLAIN;
                 });
     }
 

@@ -1,5 +1,8 @@
 package io.drover.coordination.zookeeper;
 
+import io.drover.coordination.WriteEvidence;
+
+import io.drover.coordination.WriteEvidence.Fate;
 import io.drover.coordination.codec.RecordCodec;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +27,7 @@ final class Settlement {
     private final String writeId;
     private final SessionHandle sentIn;
     private final long deadlineNanos;
-    private final CompletableFuture<Verdict> verdict = new CompletableFuture<>();
+    private final CompletableFuture<Fate> verdict = new CompletableFuture<>();
 
     private Settlement(
             AsyncClient client,
@@ -41,29 +44,7 @@ final class Settlement {
         this.deadlineNanos = System.nanoTime() + limit.toNanos();
     }
 
-    /** What became of it. */
-    enum Verdict {
-        /** It is stored. */
-        STORED,
-        /** It is not, and never will be. */
-        NOT_STORED,
-        /** Nobody can tell. */
-        UNKNOWN
-    }
 
-    /** What one record tells. */
-    enum Evidence {
-        /** It has the transaction's write id. */
-        OURS,
-        /** Someone else has written it in the place of the transaction. */
-        SOMEONE_ELSES,
-        /** It is as it was before. */
-        UNCHANGED,
-        /** It was to be deleted and is gone. */
-        GONE,
-        /** It has changed so much since that it tells nothing. */
-        SILENT
-    }
 
     /**
      * Looks, again and again until the service answers or the limit has passed. Fails only if this connection is
@@ -71,7 +52,7 @@ final class Settlement {
      *
      * @param sentIn the session in which the transaction was sent
      */
-    static CompletableFuture<Verdict> of(
+    static CompletableFuture<Fate> of(
             AsyncClient client,
             Layout layout,
             List<PlannedWrite<?>> writes,
@@ -80,7 +61,7 @@ final class Settlement {
             Duration limit) {
         Settlement settlement = new Settlement(client, layout, writes, writeId, sentIn, limit);
         client.endWithConnection(settlement.verdict);
-        var timer = client.thread().schedule(limit, () -> settlement.verdict.complete(Verdict.UNKNOWN));
+        var timer = client.thread().schedule(limit, () -> settlement.verdict.complete(Fate.UNKNOWN));
         settlement.look();
         return settlement.verdict.whenComplete((found, error) -> timer.cancel(false));
     }
@@ -89,7 +70,7 @@ final class Settlement {
         if (verdict.isDone()) {
             return;
         }
-        List<CompletableFuture<Evidence>> reads;
+        List<CompletableFuture<WriteEvidence>> reads;
         CompletableFuture<Void> synced = client.sync(layout.root());
         reads = writes.stream()
                 .map(write -> synced.thenCompose(done -> client.get(layout.path(write.key())))
@@ -100,58 +81,38 @@ final class Settlement {
                     if (error == null) {
                         boolean sameSession =
                                 client.session().filter(sentIn::isSame).isPresent();
-                        verdict.complete(judge(
+                        verdict.complete(WriteEvidence.judge(
                                 reads.stream().map(CompletableFuture::join).toList(), sameSession));
                     } else if (System.nanoTime() - deadlineNanos >= 0) {
-                        verdict.complete(Verdict.UNKNOWN);
+                        verdict.complete(Fate.UNKNOWN);
                     } else {
                         client.thread().later(PAUSE, this::look);
                     }
                 });
     }
 
-    static Verdict judge(List<Evidence> evidence, boolean sameSession) {
-        if (evidence.contains(Evidence.OURS)) {
-            return Verdict.STORED;
-        }
-        if (evidence.contains(Evidence.SOMEONE_ELSES)) {
-            return Verdict.NOT_STORED;
-        }
-        if (evidence.contains(Evidence.UNCHANGED)) {
-            return sameSession ? Verdict.NOT_STORED : Verdict.UNKNOWN;
-        }
-        // Whoever wanted records to be gone and finds them gone has what he wanted, even if someone else deleted them.
-        boolean allGone = !evidence.isEmpty() && evidence.stream().allMatch(each -> each == Evidence.GONE);
-        return allGone ? Verdict.STORED : Verdict.UNKNOWN;
-    }
-
     /** What the record that is there now tells about a write. */
-    static Evidence evidence(PlannedWrite<?> write, Optional<Stored> found, String writeId) {
+    static WriteEvidence evidence(PlannedWrite<?> write, Optional<Stored> found, String writeId) {
         return switch (write.action()) {
             case CREATE ->
-                found.map(stored -> ofPresent(write, stored, 0, writeId)).orElse(Evidence.UNCHANGED);
+                found.map(stored -> ofPresent(write, stored, 0, writeId)).orElse(WriteEvidence.UNCHANGED);
             case UPDATE ->
                 found.map(stored -> ofPresent(write, stored, write.version() + 1, writeId))
-                        .orElse(Evidence.SILENT);
+                        .orElse(WriteEvidence.SILENT);
             case DELETE ->
                 found.map(stored -> stored.stat().getVersion() == write.version()
-                                ? Evidence.UNCHANGED
-                                : Evidence.SOMEONE_ELSES)
-                        .orElse(Evidence.GONE);
+                                ? WriteEvidence.UNCHANGED
+                                : WriteEvidence.SOMEONE_ELSES)
+                        .orElse(WriteEvidence.GONE);
             // Whether a record was only looked at cannot be seen in it.
-            case CHECK -> Evidence.SILENT;
+            case CHECK -> WriteEvidence.SILENT;
         };
     }
 
-    private static Evidence ofPresent(PlannedWrite<?> write, Stored stored, int ourVersion, String writeId) {
+    private static WriteEvidence ofPresent(PlannedWrite<?> write, Stored stored, int ourVersion, String writeId) {
         if (RecordCodec.provenance(write.key(), stored.bytes()).getWriteId().equals(writeId)) {
-            return Evidence.OURS;
+            return WriteEvidence.OURS;
         }
-        int version = stored.stat().getVersion();
-        if (version == ourVersion) {
-            return Evidence.SOMEONE_ELSES;
-        }
-        // Below: as it was before. Above: someone may have written after us, or instead of us.
-        return version < ourVersion ? Evidence.UNCHANGED : Evidence.SILENT;
+        return WriteEvidence.ofVersion(stored.stat().getVersion(), ourVersion);
     }
 }

@@ -1,5 +1,6 @@
 package io.drover.engine.agent;
 
+import io.drover.model.GuestControl;
 import io.drover.engine.migration.Recovery;
 import io.drover.model.Phase;
 import io.drover.model.Severity;
@@ -114,10 +115,10 @@ final class Deeds {
         return switch (kind) {
             case START ->
                 new NodeDecision.Start(vm.id, id, vm.seenRecord().record().spec());
-            case RESTORE -> new NodeDecision.Control(vm.id, id, GuestAction.RESTORE);
-            case RESUME, RECOVERY_RESUME -> new NodeDecision.Control(vm.id, id, GuestAction.RESUME);
-            case PAUSE -> new NodeDecision.Control(vm.id, id, GuestAction.PAUSE);
-            case SAVE, SET_ASIDE -> new NodeDecision.Control(vm.id, id, GuestAction.SAVE);
+            case RESTORE -> new NodeDecision.Control(vm.id, id, GuestControl.RESTORE);
+            case RESUME, RECOVERY_RESUME -> new NodeDecision.Control(vm.id, id, GuestControl.RESUME);
+            case PAUSE -> new NodeDecision.Control(vm.id, id, GuestControl.PAUSE);
+            case SAVE, SET_ASIDE -> new NodeDecision.Control(vm.id, id, GuestControl.SAVE);
             case STOP, TURN_OFF -> new NodeDecision.Stop(vm.id, id, grace);
             case FORGET, RECOVERY_DESTROY -> new NodeDecision.Forget(vm.id, id);
             case HAND_OVER ->

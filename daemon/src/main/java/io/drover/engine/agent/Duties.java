@@ -1,5 +1,6 @@
 package io.drover.engine.agent;
 
+import io.drover.model.GuestStatus;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
 import io.drover.model.GuestState;
@@ -86,7 +87,7 @@ public final class Duties {
      * What the record of a VM that this node has and runs does not say, and its hypervisor does: by what identifier it is known, and where
      * its definition is. Another host needs that when this one is dead, and then nobody can be asked.
      */
-    public static Optional<Duty> identify(VmRecord record, SeenGuest guest) {
+    public static Optional<Duty> identify(VmRecord record, GuestStatus guest) {
         VmSpec known = record.spec().knownAs(guest.hypervisorId(), guest.definition());
         return known.equals(record.spec())
                 ? Optional.empty()

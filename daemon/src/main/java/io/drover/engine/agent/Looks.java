@@ -1,5 +1,6 @@
 package io.drover.engine.agent;
 
+import io.drover.model.GuestStatus;
 import io.drover.model.GuestState;
 import io.drover.model.Severity;
 import io.drover.model.TimeOrder;
@@ -42,7 +43,7 @@ final class Looks {
         core.decide(new NodeDecision.Look(looking));
     }
 
-    void answered(long id, List<SeenGuest> guests) {
+    void answered(long id, List<GuestStatus> guests) {
         if (id == looking) {
             see(id, guests);
             ended();
@@ -65,11 +66,11 @@ final class Looks {
         }
     }
 
-    private void see(long id, List<SeenGuest> guests) {
+    private void see(long id, List<GuestStatus> guests) {
         boolean isFirst = core.lastLook == 0;
         core.lastLook = id;
-        Map<VmId, List<SeenGuest>> found = new HashMap<>();
-        for (SeenGuest guest : guests) {
+        Map<VmId, List<GuestStatus>> found = new HashMap<>();
+        for (GuestStatus guest : guests) {
             found.computeIfAbsent(guest.vm(), unused -> new ArrayList<>()).add(guest);
             core.tracked(guest.vm());
         }
@@ -80,7 +81,7 @@ final class Looks {
             }
             boolean wasBlind = vm.touched != 0;
             vm.touched = 0;
-            SeenGuest before = vm.seen;
+            GuestStatus before = vm.seen;
             if (vm.see(found.getOrDefault(vm.id, List.of()))) {
                 core.tell(
                         Severity.WARNING,
@@ -111,7 +112,7 @@ final class Looks {
         vm.isAfterMigration = false;
     }
 
-    private void changes(TrackedVm vm, @Nullable SeenGuest before) {
+    private void changes(TrackedVm vm, @Nullable GuestStatus before) {
         boolean wasThere =
                 before != null && (before.state() == GuestState.RUNNING || before.state() == GuestState.PAUSED);
         if (wasThere && vm.isOff() && (core.lease.isMarked() || !core.lease.isHeld())) {

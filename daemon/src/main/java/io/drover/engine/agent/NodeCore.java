@@ -1,5 +1,6 @@
 package io.drover.engine.agent;
 
+import io.drover.model.GuestStatus;
 import io.drover.model.ClusterSettings;
 import io.drover.model.FencingState;
 import io.drover.model.GuestState;
@@ -349,8 +350,8 @@ public final class NodeCore {
     }
 
     /** What is known of each guest on this host, in the order of names. */
-    public Collection<SeenGuest> guests() {
-        List<SeenGuest> guests = new ArrayList<>(core.vms.size());
+    public Collection<GuestStatus> guests() {
+        List<GuestStatus> guests = new ArrayList<>(core.vms.size());
         for (TrackedVm vm : core.vms.values()) {
             if (vm.seen != null) {
                 guests.add(vm.seen);

@@ -1,5 +1,6 @@
 package io.drover.engine.agent;
 
+import io.drover.model.GuestControl;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.Reason;
@@ -16,7 +17,7 @@ import java.util.TreeSet;
  * answered by an event with the same id; ids grow and are never used twice.
  *
  * <p>For each VM at most one write and one call of the hypervisor are under way, with one exception: {@link Control} with
- * {@link GuestAction#PAUSE} and {@link Stop} without grace may come while a call about the same guest has not ended.
+ * {@link GuestControl#PAUSE} and {@link Stop} without grace may come while a call about the same guest has not ended.
  */
 public sealed interface NodeDecision {
     // ---- answered by what was read
@@ -48,7 +49,7 @@ public sealed interface NodeDecision {
     record Start(VmId vm, long id, VmSpec spec) implements NodeDecision {}
 
     /** Act on a guest's execution. {@code RESUME} and {@code RESTORE} are begun only by the lease, as above. */
-    record Control(VmId vm, long id, GuestAction action) implements NodeDecision {}
+    record Control(VmId vm, long id, GuestControl action) implements NodeDecision {}
 
     /**
      * Stop a guest.

@@ -1,5 +1,6 @@
 package io.drover.engine.agent;
 
+import io.drover.model.GuestStatus;
 import io.drover.model.Assignments;
 import io.drover.model.ClusterSettings;
 import io.drover.model.LeaseState;
@@ -93,7 +94,7 @@ public sealed interface NodeEvent {
     // ---- the hypervisor
 
     /** Every guest of this host, as it was at some moment after the look was asked for. */
-    record Looked(long id, List<SeenGuest> guests) implements NodeEvent {
+    record Looked(long id, List<GuestStatus> guests) implements NodeEvent {
         /** Copies the list. */
         public Looked {
             guests = List.copyOf(guests);

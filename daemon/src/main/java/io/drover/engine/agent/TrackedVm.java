@@ -1,5 +1,6 @@
 package io.drover.engine.agent;
 
+import io.drover.model.GuestStatus;
 import io.drover.model.Assignment;
 import io.drover.model.BackOff;
 import io.drover.model.GuestState;
@@ -45,7 +46,7 @@ final class TrackedVm {
 
     // ---- the guest
     @Nullable
-    SeenGuest seen;
+    GuestStatus seen;
     /** Another one of its name, which is none of the cluster's, was here at the last look. */
     boolean hasNamesake;
     /** Several here may be it: none of them is told from the others. */
@@ -151,9 +152,9 @@ final class TrackedVm {
      *
      * @return whether a namesake has turned up
      */
-    boolean see(List<SeenGuest> named) {
+    boolean see(List<GuestStatus> named) {
         SeenVm known = record;
-        List<SeenGuest> fitting = named.stream()
+        List<GuestStatus> fitting = named.stream()
                 .filter(guest -> known == null || guest.isOf(known.record().spec()))
                 .toList();
         seen = fitting.stream().findFirst().orElse(null);
@@ -238,7 +239,7 @@ final class TrackedVm {
         if (seen != null) {
             seen = seen.in(state);
         } else if (state == GuestState.RUNNING && record != null) {
-            seen = new SeenGuest(id, state, false, record.record().spec().memory(), "");
+            seen = new GuestStatus(id, state, record.record().spec().memory(), false, "");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.drover.engine.agent;
 
+import io.drover.model.GuestStatus;
 import io.drover.model.DesiredState;
 import io.drover.model.GuestState;
 import io.drover.model.Phase;
@@ -103,7 +104,7 @@ final class VmReconciler {
             return handOver;
         }
         Optional<Duty> next = core.duties.next(seen.record(), vm.local(), core.settings, core.now);
-        SeenGuest guest = vm.seen;
+        GuestStatus guest = vm.seen;
         if (next.isPresent() || guest == null || guest.state() != GuestState.RUNNING || vm.isAmbiguous) {
             return next;
         }

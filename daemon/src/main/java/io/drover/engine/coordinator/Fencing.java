@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator;
 
+import io.drover.model.PowerState;
 import io.drover.engine.lease.ReleaseProof;
 import io.drover.model.FencingState;
 import io.drover.model.LeaseTerms;
@@ -56,7 +57,7 @@ final class Fencing {
     static Optional<String> proof(Takeover takeover, ClusterView view) {
         Optional<String> power = takeover.power()
                 .filter(said ->
-                        said.state() == Takeover.Power.State.OFF && !said.at().isBefore(takeover.since()))
+                        said.state() == PowerState.OFF && !said.at().isBefore(takeover.since()))
                 .map(said -> "its fencing device, asked at " + time(said.at()) + ", says that it has no power");
         return power.or(() -> release(takeover, view));
     }

@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator;
 
+import io.drover.model.PowerState;
 import io.drover.model.FencingState;
 import io.drover.model.NodeId;
 import java.time.Duration;
@@ -37,7 +38,7 @@ public final class FencingDuties {
             return;
         }
         boolean isOff = takeover.power()
-                .filter(power -> power.state() == Takeover.Power.State.OFF)
+                .filter(power -> power.state() == PowerState.OFF)
                 .isPresent();
         boolean isTold = takeover.power().filter(Takeover.Power::offSent).isPresent();
         if (!isOff) {

@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import java.time.Instant;
@@ -29,6 +30,7 @@ import java.util.TreeSet;
  * @param revocations by voter: what it has said it has on its disk, the highest revoked incarnation of each node, once
  *     the last promise that it had made to the node has ended
  */
+@RecordBuilder
 public record Findings(
         Optional<NodeId> self,
         SortedSet<NodeId> fenceable,

@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator;
 
+import io.drover.model.PowerState;
 import io.drover.model.FencingState;
 import io.drover.model.GuestState;
 import io.drover.model.NodeId;
@@ -58,7 +59,7 @@ final class StrangerNotes {
      */
     private static boolean isWithoutPower(ClusterView view, NodeView node) {
         return Optional.ofNullable(view.findings().powers().get(node.id()))
-                .filter(power -> power.state() == Takeover.Power.State.OFF
+                .filter(power -> power.state() == PowerState.OFF
                         && power.at().isAfter(SignsOfLife.lastOrKnown(node, view)))
                 .isPresent();
     }

@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator;
 
+import io.drover.model.PowerState;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.FencingState;
 import io.drover.model.NodeId;
@@ -106,7 +107,7 @@ public record Suspicion(NodeId node, String why) {
     private static boolean isOff(NodeView node, ClusterView view) {
         Takeover.Power power = view.findings().powers().get(node.id());
         return power != null
-                && power.state() == Takeover.Power.State.OFF
+                && power.state() == PowerState.OFF
                 && power.at().isAfter(SignsOfLife.lastOrKnown(node, view));
     }
 

@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator;
 
+import io.drover.model.PowerState;
 import io.drover.model.NodeId;
 import java.time.Instant;
 import java.util.Collections;
@@ -39,15 +40,6 @@ public record Takeover(
      * @param at when it was asked, by this coordinator's clock
      * @param offSent whether this coordinator has told it to switch the node off
      */
-    public record Power(State state, Instant at, boolean offSent) {
-        /** What it says. */
-        public enum State {
-            /** It supplies the node. */
-            ON,
-            /** It says itself that the node has no power: a proof. */
-            OFF,
-            /** It does not answer, or not in words that mean anything: no proof of anything. */
-            UNKNOWN
-        }
+    public record Power(PowerState state, Instant at, boolean offSent) {
     }
 }

@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator;
 
+import io.drover.model.PowerState;
 import io.drover.engine.lease.Drift;
 import io.drover.model.FencingState;
 import io.drover.model.NodeId;
@@ -223,10 +224,10 @@ public final class Takeovers {
      * @param receivedAt when the answer came
      * @param state what it says; {@code UNKNOWN} if it does not answer
      */
-    public void power(NodeId node, Instant sentAt, Instant receivedAt, Takeover.Power.State state) {
+    public void power(NodeId node, Instant sentAt, Instant receivedAt, PowerState state) {
         Instant sent = offSentAt.get(node);
         boolean isStubborn =
-                sent != null && state != Takeover.Power.State.OFF && !receivedAt.isBefore(sent.plus(OFF_PATIENCE));
+                sent != null && state != PowerState.OFF && !receivedAt.isBefore(sent.plus(OFF_PATIENCE));
         if (isStubborn) {
             offSentAt.remove(node);
         }
@@ -244,7 +245,7 @@ public final class Takeovers {
         Takeover takeover = takeovers.get(node);
         if (takeover != null) {
             Takeover.Power before =
-                    takeover.power().orElse(new Takeover.Power(Takeover.Power.State.UNKNOWN, at, false));
+                    takeover.power().orElse(new Takeover.Power(PowerState.UNKNOWN, at, false));
             put(takeover, new Takeover.Power(before.state(), before.at(), true));
         }
     }

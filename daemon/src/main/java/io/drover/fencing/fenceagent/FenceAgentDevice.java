@@ -6,7 +6,7 @@ import io.drover.fencing.FencingDevice;
 import io.drover.fencing.FencingException;
 import io.drover.fencing.PasswordFile;
 import io.drover.fencing.PowerReading;
-import io.drover.fencing.PowerReading.Power;
+import io.drover.model.PowerState;
 import io.drover.fencing.Secret;
 import io.drover.fencing.fenceagent.AgentRun.Result;
 import java.util.List;
@@ -67,13 +67,13 @@ public final class FenceAgentDevice implements FencingDevice {
     public PowerReading read(Deadline deadline) {
         try {
             Answer answer = run("status", deadline);
-            Power power = power(answer.result());
-            if (power != Power.UNKNOWN) {
+            PowerState power = power(answer.result());
+            if (power != PowerState.UNKNOWN) {
                 spare.prepare();
             }
-            return new PowerReading(power, answer.words() + (power == Power.UNKNOWN ? EXPECTED : ""));
+            return new PowerReading(power, answer.words() + (power == PowerState.UNKNOWN ? EXPECTED : ""));
         } catch (FencingException e) {
-            return new PowerReading(Power.UNKNOWN, String.valueOf(e.getMessage()));
+            return new PowerReading(PowerState.UNKNOWN, String.valueOf(e.getMessage()));
         }
     }
 
@@ -81,16 +81,16 @@ public final class FenceAgentDevice implements FencingDevice {
      * The exit code of off is also that of an agent that was called wrongly, and of a shell that does not understand its
      * script; either may be silent. So it counts only together with the words.
      */
-    private static Power power(Result status) {
+    private static PowerState power(Result status) {
         List<String> said = STATUS.matcher(status.output())
                 .results()
                 .map(line -> line.group(1).toUpperCase(Locale.ROOT))
                 .distinct()
                 .toList();
         if (status.code() == OFF && said.equals(List.of("OFF"))) {
-            return Power.OFF;
+            return PowerState.OFF;
         }
-        return status.code() == 0 && !said.contains("OFF") ? Power.ON : Power.UNKNOWN;
+        return status.code() == 0 && !said.contains("OFF") ? PowerState.ON : PowerState.UNKNOWN;
     }
 
     @Override

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.drover.answer.Words;
 import io.drover.config.FencingConfig.Identity;
 import io.drover.fencing.PowerReading;
-import io.drover.fencing.PowerReading.Power;
+import io.drover.model.PowerState;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -33,16 +33,16 @@ record ComputerSystem(String path, JsonNode resource) {
     PowerReading power() {
         if (resource.at("/Status/State").asText("").equals("Absent")) {
             return new PowerReading(
-                    Power.UNKNOWN, path + " says Status.State 'Absent' (expected: a system that is there)");
+                    PowerState.UNKNOWN, path + " says Status.State 'Absent' (expected: a system that is there)");
         }
         String state = text("PowerState");
-        Power power = switch (state) {
-            case "Off" -> Power.OFF;
+        PowerState power = switch (state) {
+            case "Off" -> PowerState.OFF;
             // Paused keeps its memory, and a switch that is under way may still be refused.
-            case "On", "PoweringOn", "PoweringOff", "Paused" -> Power.ON;
-            default -> Power.UNKNOWN;
+            case "On", "PoweringOn", "PoweringOff", "Paused" -> PowerState.ON;
+            default -> PowerState.UNKNOWN;
         };
-        String expected = power == Power.UNKNOWN ? " (expected: On or Off)" : "";
+        String expected = power == PowerState.UNKNOWN ? " (expected: On or Off)" : "";
         return new PowerReading(power, path + " says PowerState '" + state + "'" + expected);
     }
 

@@ -8,7 +8,7 @@ import io.drover.fencing.FencingDevice;
 import io.drover.fencing.FencingException;
 import io.drover.fencing.PasswordFile;
 import io.drover.fencing.PowerReading;
-import io.drover.fencing.PowerReading.Power;
+import io.drover.model.PowerState;
 import io.drover.fencing.Secret;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,22 +51,22 @@ public final class RedfishDevice implements FencingDevice {
         try {
             return inSession(deadline, session -> enrolled(session).power());
         } catch (FencingException e) {
-            return new PowerReading(Power.UNKNOWN, String.valueOf(e.getMessage()));
+            return new PowerReading(PowerState.UNKNOWN, String.valueOf(e.getMessage()));
         }
     }
 
     @Override
     public void requestOff(Deadline deadline) {
         // Nothing softer will do: a shutdown that the node is asked for lets its guests run on.
-        reset(Power.OFF, List.of("ForceOff"), deadline);
+        reset(PowerState.OFF, List.of("ForceOff"), deadline);
     }
 
     @Override
     public void requestOn(Deadline deadline) {
-        reset(Power.ON, List.of("On", "ForceOn"), deadline);
+        reset(PowerState.ON, List.of("On", "ForceOn"), deadline);
     }
 
-    private void reset(Power wanted, List<String> types, Deadline deadline) {
+    private void reset(PowerState wanted, List<String> types, Deadline deadline) {
         inSession(deadline, session -> {
             ComputerSystem system = enrolled(session);
             // Controllers refuse to switch off what is off.

@@ -2,8 +2,8 @@ package io.drover.hypervisor.hyperv;
 
 import io.drover.config.HypervisorConfig;
 import io.drover.hostsetup.WantedSettings;
-import io.drover.hypervisor.GuestControl;
-import io.drover.hypervisor.GuestStatus;
+import io.drover.model.GuestControl;
+import io.drover.model.GuestStatus;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostFinding;
 import io.drover.hypervisor.HostLoad;

@@ -1,6 +1,6 @@
 package io.drover.hypervisor.hyperv;
 
-import io.drover.hypervisor.GuestControl;
+import io.drover.model.GuestControl;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.LiveMigration;

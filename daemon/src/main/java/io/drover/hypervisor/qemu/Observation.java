@@ -1,7 +1,7 @@
 package io.drover.hypervisor.qemu;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.drover.hypervisor.GuestStatus;
+import io.drover.model.GuestStatus;
 import io.drover.model.GuestState;
 import io.drover.model.VmSpec;
 import java.util.Map;

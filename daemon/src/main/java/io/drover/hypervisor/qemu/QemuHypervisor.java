@@ -2,8 +2,8 @@ package io.drover.hypervisor.qemu;
 
 import io.drover.config.HypervisorConfig;
 import io.drover.hypervisor.Foresight;
-import io.drover.hypervisor.GuestControl;
-import io.drover.hypervisor.GuestStatus;
+import io.drover.model.GuestControl;
+import io.drover.model.GuestStatus;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
 import io.drover.hypervisor.Hypervisor;

@@ -1,5 +1,6 @@
 package io.drover.node.guests;
 
+import io.drover.model.LeaseAction;
 import io.drover.coordination.Change;
 import io.drover.coordination.CommitOutcome;
 import io.drover.coordination.RecordKey;
@@ -9,10 +10,10 @@ import io.drover.coordination.Versioned;
 import io.drover.engine.agent.FailureKind;
 import io.drover.engine.agent.NodeDecision;
 import io.drover.engine.agent.NodeEvent;
-import io.drover.engine.agent.SeenGuest;
+import io.drover.model.GuestStatus;
 import io.drover.engine.agent.Subject;
-import io.drover.hypervisor.GuestControl;
-import io.drover.hypervisor.GuestStatus;
+import io.drover.model.GuestControl;
+import io.drover.model.GuestStatus;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.Assignments;
 import io.drover.model.ClusterSettings;
@@ -25,7 +26,6 @@ import io.drover.node.port.Guests;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
 import io.drover.node.port.NodeObserver;
-import io.drover.node.port.NodeObserver.Deed;
 import io.drover.node.port.Permit;
 import java.util.Collection;
 import java.util.HashMap;
@@ -109,7 +109,7 @@ final class DeedRunner {
             control(control);
         } else if (decision instanceof NodeDecision.Stop stop) {
             boolean isByLease = stop.grace().isZero() && !permits.isLeaseHeld();
-            Optional<Deed> deed = isByLease ? Optional.of(Deed.TURNED_OFF) : Optional.empty();
+            Optional<LeaseAction> deed = isByLease ? Optional.of(LeaseAction.TURNED_OFF) : Optional.empty();
             Stop wanted = new Stop();
             stops.put(stop.id(), wanted);
             call(stop.vm(), stop.id(), guests.stop(stop.vm(), stop.grace(), wanted), deed);
@@ -190,23 +190,9 @@ final class DeedRunner {
                 log.detail(() -> "the hypervisor could not be looked at: " + failure.getMessage());
                 back.accept(new NodeEvent.LookFailed(id, String.valueOf(failure.getMessage())));
             } else {
-                back.accept(new NodeEvent.Looked(id, seen(found)));
+                back.accept(new NodeEvent.Looked(id, List.copyOf(found)));
             }
         });
-    }
-
-    private static List<SeenGuest> seen(Collection<GuestStatus> found) {
-        return found.stream()
-                .map(guest -> new SeenGuest(
-                        guest.vm(),
-                        guest.state(),
-                        guest.sending(),
-                        guest.memory(),
-                        guest.message(),
-                        guest.hypervisorId(),
-                        guest.definition(),
-                        guest.isShutDown()))
-                .toList();
     }
 
     private void control(NodeDecision.Control control) {
@@ -214,9 +200,9 @@ final class DeedRunner {
         long id = control.id();
         switch (control.action()) {
             case PAUSE ->
-                call(vm, id, guests.control(vm, GuestControl.PAUSE, Permit.NOT_NEEDED), Optional.of(Deed.PAUSED));
+                call(vm, id, guests.control(vm, GuestControl.PAUSE, Permit.NOT_NEEDED), Optional.of(LeaseAction.PAUSED));
             case RESUME ->
-                call(vm, id, guests.control(vm, GuestControl.RESUME, permits.issue()), Optional.of(Deed.RESUMED));
+                call(vm, id, guests.control(vm, GuestControl.RESUME, permits.issue()), Optional.of(LeaseAction.RESUMED));
             case SAVE -> call(vm, id, guests.control(vm, GuestControl.SAVE, Permit.NOT_NEEDED));
             case RESTORE -> call(vm, id, guests.control(vm, GuestControl.RESTORE, permits.issue()));
         }
@@ -231,7 +217,7 @@ final class DeedRunner {
      *
      * @param counted what it does because of the lease, to be counted if it succeeds
      */
-    private void call(VmId vm, long id, CompletionStage<Void> call, Optional<Deed> counted) {
+    private void call(VmId vm, long id, CompletionStage<Void> call, Optional<LeaseAction> counted) {
         calls++;
         loop.when(call, (done, failure) -> {
             calls--;

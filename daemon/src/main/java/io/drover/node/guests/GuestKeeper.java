@@ -6,7 +6,7 @@ import io.drover.coordination.Versioned;
 import io.drover.engine.agent.NodeCore;
 import io.drover.engine.agent.NodeDecision;
 import io.drover.engine.agent.NodeEvent;
-import io.drover.engine.agent.SeenGuest;
+import io.drover.model.GuestStatus;
 import io.drover.engine.agent.Subject;
 import io.drover.model.ClusterSettings;
 import io.drover.model.LeaseState;
@@ -218,7 +218,7 @@ public final class GuestKeeper {
     }
 
     /** What the hypervisor said last of each guest. */
-    public Collection<SeenGuest> inventory() {
+    public Collection<GuestStatus> inventory() {
         return core.guests();
     }
 

@@ -33,4 +33,6 @@ record LeaseCount(long incarnation, LeaseMoments own, LeaseMoments inherited, bo
                         Duration.ofNanos(left.givesUpAt() - now)))
                 : Optional.empty();
     }
+
+boolean isRevoked(long asked) { return incarnation == asked && revoked; }
 }

@@ -115,8 +115,8 @@ public final class LeaseKeeper {
         page.setStopped(false);
         loop.execute(this::askAll);
         // Not all nodes at the same moment.
-        Duration first = kept.terms().renewEvery();
-        loop.after(Duration.ofNanos((long) (first.toNanos() * chance.getAsDouble())), this::renewAgainAndAgain);
+        long first = (long) (kept.terms().renewEvery().toNanos() * chance.getAsDouble());
+        loop.after(Duration.ofNanos(first), this::renewAgainAndAgain);
         loop.every(TIDY, () -> noted("tidy", desk.tidy()));
     }
 
@@ -132,7 +132,7 @@ public final class LeaseKeeper {
     public void renew() {
         loop.execute(() -> {
             askAll();
-            noticeHoldMark();
+            boolean isSet = page.isHeld(); if (isSet != toldHoldMark) { toldHoldMark = isSet; onChange.run(); }
         });
     }
 
@@ -206,14 +206,6 @@ public final class LeaseKeeper {
         noted("keep the length of leases", desk.termsAre(next).thenRun(() -> loop.execute(() -> terms = next)));
     }
 
-    private void noted(String what, CompletionStage<Void> done) {
-        var unused = done.whenComplete((nothing, failure) -> {
-            if (failure != null) {
-                log.detail(() -> "voter: cannot " + what + ": " + failure);
-            }
-        });
-    }
-
     /** Nodes are reached there; those that are not among them, where they were before. */
     public void addressesAre(Map<NodeId, String> found) {
         loop.execute(() -> {
@@ -242,8 +234,7 @@ public final class LeaseKeeper {
 
     /** Whether a voter has said that it promises an incarnation nothing more. */
     public boolean isRevoked(long incarnation) {
-        LeaseCount now = count;
-        return now.incarnation() == incarnation && now.revoked();
+        return count.isRevoked(incarnation);
     }
 
     /** Time until the lease ends; negative if it has, empty if there is none. */
@@ -290,14 +281,6 @@ public final class LeaseKeeper {
         loop.execute(() -> toldHoldMark = isSet);
     }
 
-    private void noticeHoldMark() {
-        boolean isSet = page.isHeld();
-        if (isSet != toldHoldMark) {
-            toldHoldMark = isSet;
-            onChange.run();
-        }
-    }
-
     private void askAll() {
         // Timers stood still while the host was suspended; the lease did not.
         check();
@@ -313,8 +296,7 @@ public final class LeaseKeeper {
     }
 
     private void judgeOwnVote() {
-        completesMajority = holder.needs(
-                access.self(), loop.nanos() - lately(holder.terms()).toNanos());
+        long since = loop.nanos() - lately(holder.terms()).toNanos(); completesMajority = holder.needs(access.self(), since);
     }
 
     private static Duration lately(LeaseTerms terms) {
@@ -403,4 +385,15 @@ public final class LeaseKeeper {
         loop.execute(() -> absence.begin(holder, promised));
         return promised;
     }
+
+
+
+    private void noted(String what, CompletionStage<Void> done) {
+        var unused = done.whenComplete((nothing, failure) -> {
+            if (failure != null) {
+                log.detail(() -> "voter: cannot " + what + ": " + failure);
+            }
+        });
+    }
+
 }

@@ -1,5 +1,6 @@
 package io.drover.node.lease;
 
+import io.drover.model.RenewalOutcome;
 import io.drover.engine.lease.LeaseHolder;
 import io.drover.model.NodeId;
 import io.drover.model.VoterSet;
@@ -48,7 +49,7 @@ final class RenewalCalls {
         loop.when(answer, (renewed, failure) -> {
             if (failure != null) {
                 log.detail(() -> "voter " + voter + " did not answer: " + failure);
-                observer.voterAsked(voter, NodeObserver.Answer.SILENT);
+                observer.voterAsked(voter, RenewalOutcome.SILENT);
             } else {
                 observer.voterAsked(voter, answerOf(renewed));
                 noteClock(voter, sentAt, renewed);
@@ -75,10 +76,10 @@ final class RenewalCalls {
         clockAhead = clocks.ahead(voters.get());
     }
 
-    private static NodeObserver.Answer answerOf(VoterCalls.Renewed renewed) {
+    private static RenewalOutcome answerOf(VoterCalls.Renewed renewed) {
         if (renewed.granted()) {
-            return NodeObserver.Answer.GRANTED;
+            return RenewalOutcome.GRANTED;
         }
-        return renewed.revoked() ? NodeObserver.Answer.REVOKED : NodeObserver.Answer.REFUSED;
+        return renewed.revoked() ? RenewalOutcome.REVOKED : RenewalOutcome.REFUSED;
     }
 }

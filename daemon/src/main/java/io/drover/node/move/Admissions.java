@@ -8,7 +8,7 @@ import io.drover.engine.migration.MigrationEvent;
 import io.drover.engine.migration.MigrationOffer;
 import io.drover.engine.migration.Refusal;
 import io.drover.engine.migration.RefusalCause;
-import io.drover.hypervisor.GuestStatus;
+import io.drover.model.GuestStatus;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.DiskSpec;

@@ -10,7 +10,7 @@ import io.drover.engine.migration.GuestAct;
 import io.drover.engine.migration.MigrationAction;
 import io.drover.engine.migration.MigrationEvent;
 import io.drover.engine.migration.MigrationStep;
-import io.drover.hypervisor.GuestStatus;
+import io.drover.model.GuestStatus;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.GuestState;
 import io.drover.model.MigrationResult;
@@ -259,7 +259,7 @@ abstract class MoveSession {
     private CompletionStage<MigrationEvent> look() {
         return status().thenApply(status -> new MigrationEvent.GuestSeen(
                 status.map(GuestStatus::state),
-                status.filter(GuestStatus::sending).isPresent()));
+                status.filter(GuestStatus::isSending).isPresent()));
     }
 
     /** Makes certain that the guest does not execute here, and leaves nothing of it. */

@@ -8,7 +8,7 @@ import io.drover.engine.migration.MigrationOffer;
 import io.drover.engine.migration.MigrationStep;
 import io.drover.engine.migration.MigrationTerms;
 import io.drover.engine.migration.SourceMigration;
-import io.drover.hypervisor.GuestControl;
+import io.drover.model.GuestControl;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.SendListener;
 import io.drover.hypervisor.SendOptions;

@@ -1,5 +1,7 @@
 package io.drover.node.port;
 
+import io.drover.model.LeaseAction;
+import io.drover.model.RenewalOutcome;
 import io.drover.coordination.CommitOutcome;
 import io.drover.engine.coordinator.ClusterView;
 import io.drover.engine.migration.RefusalCause;
@@ -9,27 +11,7 @@ import java.time.Duration;
 
 /** Is told what a node does, to measure it. On the node's loops: it must not block. By itself it does nothing. */
 public interface NodeObserver {
-    /** What became of a request to a voter. */
-    enum Answer {
-        /** It promises. */
-        GRANTED,
-        /** It promises this incarnation nothing more. */
-        REVOKED,
-        /** It knows of another set of voters, or does not vote. */
-        REFUSED,
-        /** It did not answer in time, or nobody knows where it is. */
-        SILENT
-    }
 
-    /** What was done to a guest because of the lease. */
-    enum Deed {
-        /** It stands still, its memory in place. */
-        PAUSED,
-        /** It executes again. */
-        RESUMED,
-        /** It was turned off. */
-        TURNED_OFF
-    }
 
     /** This node leads from now on. */
     default void elected(long epoch) {}
@@ -44,7 +26,7 @@ public interface NodeObserver {
     default void committed(CommitOutcome outcome, Duration took) {}
 
     /** A voter was asked for a promise. */
-    default void voterAsked(NodeId voter, Answer answer) {}
+    default void voterAsked(NodeId voter, RenewalOutcome answer) {}
 
     /**
      * A majority has renewed the lease.
@@ -54,7 +36,7 @@ public interface NodeObserver {
     default void leaseRenewed(Duration before) {}
 
     /** A guest was paused, resumed or turned off because of the lease. */
-    default void did(Deed deed) {}
+    default void did(LeaseAction deed) {}
 
     /** A move away from this node has ended. */
     default void moveEnded(MigrationResult result) {}

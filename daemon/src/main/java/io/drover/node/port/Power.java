@@ -1,5 +1,6 @@
 package io.drover.node.port;
 
+import io.drover.model.PowerState;
 import io.drover.engine.coordinator.Takeover;
 import io.drover.model.NodeId;
 import java.util.Collection;
@@ -21,5 +22,5 @@ public interface Power {
      *
      * @param words who says so, or why nobody does; for people
      */
-    record Reading(Takeover.Power.State state, String words) {}
+    record Reading(PowerState state, String words) {}
 }

@@ -1,12 +1,12 @@
 package io.drover.coordination.zookeeper;
 
+import io.drover.coordination.WriteEvidence;
+import io.drover.coordination.WriteEvidence.Fate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.Versioned;
 import io.drover.coordination.codec.RecordCodec;
-import io.drover.coordination.zookeeper.Settlement.Evidence;
-import io.drover.coordination.zookeeper.Settlement.Verdict;
 import io.drover.model.NodeRecord;
 import io.drover.proto.v1.Provenance;
 import java.util.List;
@@ -28,62 +28,62 @@ class SettlementTest {
 
     @Test
     void aRecordWithOurWriteIdProvesThatItIsStored() {
-        assertThat(evidence(update, stored(5, OURS))).isEqualTo(Evidence.OURS);
-        assertThat(evidence(create, stored(0, OURS))).isEqualTo(Evidence.OURS);
+        assertThat(evidence(update, stored(5, OURS))).isEqualTo(WriteEvidence.OURS);
+        assertThat(evidence(create, stored(0, OURS))).isEqualTo(WriteEvidence.OURS);
     }
 
     @Test
     void aRecordThatSomeoneElseWroteInOurPlaceProvesThatItIsNot() {
-        assertThat(evidence(update, stored(5, THEIRS))).isEqualTo(Evidence.SOMEONE_ELSES);
-        assertThat(evidence(create, stored(0, THEIRS))).isEqualTo(Evidence.SOMEONE_ELSES);
-        assertThat(evidence(delete, stored(5, THEIRS))).isEqualTo(Evidence.SOMEONE_ELSES);
+        assertThat(evidence(update, stored(5, THEIRS))).isEqualTo(WriteEvidence.SOMEONE_ELSES);
+        assertThat(evidence(create, stored(0, THEIRS))).isEqualTo(WriteEvidence.SOMEONE_ELSES);
+        assertThat(evidence(delete, stored(5, THEIRS))).isEqualTo(WriteEvidence.SOMEONE_ELSES);
     }
 
     @Test
     void aRecordThatWasWrittenTwiceSinceTellsNothing() {
-        assertThat(evidence(update, stored(6, THEIRS))).isEqualTo(Evidence.SILENT);
-        assertThat(evidence(create, stored(1, THEIRS))).isEqualTo(Evidence.SILENT);
-        assertThat(evidence(update, Optional.empty())).isEqualTo(Evidence.SILENT);
+        assertThat(evidence(update, stored(6, THEIRS))).isEqualTo(WriteEvidence.SILENT);
+        assertThat(evidence(create, stored(1, THEIRS))).isEqualTo(WriteEvidence.SILENT);
+        assertThat(evidence(update, Optional.empty())).isEqualTo(WriteEvidence.SILENT);
     }
 
     @Test
     void anUntouchedRecordIsRecognised() {
-        assertThat(evidence(update, stored(4, THEIRS))).isEqualTo(Evidence.UNCHANGED);
-        assertThat(evidence(create, Optional.empty())).isEqualTo(Evidence.UNCHANGED);
-        assertThat(evidence(delete, stored(4, THEIRS))).isEqualTo(Evidence.UNCHANGED);
+        assertThat(evidence(update, stored(4, THEIRS))).isEqualTo(WriteEvidence.UNCHANGED);
+        assertThat(evidence(create, Optional.empty())).isEqualTo(WriteEvidence.UNCHANGED);
+        assertThat(evidence(delete, stored(4, THEIRS))).isEqualTo(WriteEvidence.UNCHANGED);
     }
 
     @Test
     void anUntouchedRecordProvesNothingInAnotherSession() {
-        assertThat(Settlement.judge(List.of(Evidence.UNCHANGED), true)).isEqualTo(Verdict.NOT_STORED);
-        assertThat(Settlement.judge(List.of(Evidence.UNCHANGED), false)).isEqualTo(Verdict.UNKNOWN);
+        assertThat(WriteEvidence.judge(List.of(WriteEvidence.UNCHANGED), true)).isEqualTo(Fate.NOT_STORED);
+        assertThat(WriteEvidence.judge(List.of(WriteEvidence.UNCHANGED), false)).isEqualTo(Fate.UNKNOWN);
     }
 
     @Test
     void oneRecordThatTellsIsEnough() {
-        assertThat(Settlement.judge(List.of(Evidence.SILENT, Evidence.OURS), false))
-                .isEqualTo(Verdict.STORED);
-        assertThat(Settlement.judge(List.of(Evidence.GONE, Evidence.SOMEONE_ELSES), false))
-                .isEqualTo(Verdict.NOT_STORED);
-        assertThat(Settlement.judge(List.of(Evidence.GONE, Evidence.UNCHANGED), true))
-                .isEqualTo(Verdict.NOT_STORED);
+        assertThat(WriteEvidence.judge(List.of(WriteEvidence.SILENT, WriteEvidence.OURS), false))
+                .isEqualTo(Fate.STORED);
+        assertThat(WriteEvidence.judge(List.of(WriteEvidence.GONE, WriteEvidence.SOMEONE_ELSES), false))
+                .isEqualTo(Fate.NOT_STORED);
+        assertThat(WriteEvidence.judge(List.of(WriteEvidence.GONE, WriteEvidence.UNCHANGED), true))
+                .isEqualTo(Fate.NOT_STORED);
     }
 
     @Test
     void nothingIsAssumedWhereNothingTells() {
-        assertThat(Settlement.judge(List.of(Evidence.SILENT), true)).isEqualTo(Verdict.UNKNOWN);
-        assertThat(Settlement.judge(List.of(Evidence.GONE, Evidence.SILENT), true))
-                .isEqualTo(Verdict.UNKNOWN);
-        assertThat(Settlement.judge(List.of(), true)).isEqualTo(Verdict.UNKNOWN);
+        assertThat(WriteEvidence.judge(List.of(WriteEvidence.SILENT), true)).isEqualTo(Fate.UNKNOWN);
+        assertThat(WriteEvidence.judge(List.of(WriteEvidence.GONE, WriteEvidence.SILENT), true))
+                .isEqualTo(Fate.UNKNOWN);
+        assertThat(WriteEvidence.judge(List.of(), true)).isEqualTo(Fate.UNKNOWN);
     }
 
     @Test
     void aDeletionIsDoneWhenTheRecordIsGone() {
-        assertThat(evidence(delete, Optional.empty())).isEqualTo(Evidence.GONE);
-        assertThat(Settlement.judge(List.of(Evidence.GONE), false)).isEqualTo(Verdict.STORED);
+        assertThat(evidence(delete, Optional.empty())).isEqualTo(WriteEvidence.GONE);
+        assertThat(WriteEvidence.judge(List.of(WriteEvidence.GONE), false)).isEqualTo(Fate.STORED);
     }
 
-    private static Evidence evidence(PlannedWrite<?> write, Optional<Stored> found) {
+    private static WriteEvidence evidence(PlannedWrite<?> write, Optional<Stored> found) {
         return Settlement.evidence(write, found, OURS.getWriteId());
     }
 

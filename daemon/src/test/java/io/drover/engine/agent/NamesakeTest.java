@@ -1,5 +1,6 @@
 package io.drover.engine.agent;
 
+import io.drover.model.GuestStatus;
 import static io.drover.engine.agent.NodeWorld.OTHER;
 import static io.drover.engine.agent.NodeWorld.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,7 +27,7 @@ class NamesakeTest {
     }
 
     private void isNamesake(GuestState state) {
-        world.namesakes.add(new SeenGuest(VM, state, false, 1, "", "another", "", false));
+        world.namesakes.add(new GuestStatus(VM, state, 1, false, "", "another", "", false));
     }
 
     private boolean isTouched() {

@@ -1,5 +1,7 @@
 package io.drover.engine.agent;
 
+import io.drover.model.GuestControl;
+import io.drover.model.GuestStatus;
 import static io.drover.engine.agent.NodeWorld.OTHER;
 import static io.drover.engine.agent.NodeWorld.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -222,7 +224,7 @@ class NodeCoreTest {
     @Test
     void whatCannotBeSavedIsTurnedOffAndThatIsNoFailureOfTheVm() {
         leaseIsGone();
-        world.failing.put(GuestAction.SAVE, 1);
+        world.failing.put(GuestControl.SAVE, 1);
         world.become(LeaseState.GIVEN_UP);
         world.settle();
         world.pass(Duration.ofSeconds(1));
@@ -241,7 +243,7 @@ class NodeCoreTest {
         leaseIsGone();
         world.become(LeaseState.GIVEN_UP);
         NodeDecision.Control saving = world.next(NodeDecision.Control.class);
-        assertThat(saving.action()).isEqualTo(GuestAction.SAVE);
+        assertThat(saving.action()).isEqualTo(GuestControl.SAVE);
 
         world.pass(NodeCore.SAVING.minusSeconds(1));
         assertThat(world.guest(VM)).contains(GuestState.PAUSED);
@@ -268,7 +270,7 @@ class NodeCoreTest {
     @Test
     void aPauseThatFailsIsTriedAgainAndFollowedByTurningOffAtTheEnd() {
         isRunningHere();
-        world.failing.put(GuestAction.PAUSE, 100);
+        world.failing.put(GuestControl.PAUSE, 100);
         world.become(LeaseState.ENDING);
         world.pass(Duration.ofMillis(500));
         assertThat(world.guest(VM)).contains(GuestState.RUNNING);
@@ -593,7 +595,7 @@ class NodeCoreTest {
     @Test
     void aStartThatFailsIsCountedUntilTheVmIsGivenBack() {
         world.started();
-        world.failing.put(GuestAction.RESTORE, 1);
+        world.failing.put(GuestControl.RESTORE, 1);
         world.change(world.added(VM).assignedTo(SELF));
         world.pass(Duration.ofSeconds(30));
 
@@ -713,13 +715,13 @@ class NodeCoreTest {
         world.settle();
         world.now = world.now.plusSeconds(1);
         world.give(new NodeEvent.Tick());
-        SeenGuest held = new SeenGuest(VM, GuestState.PAUSED, true, 1, "", "", "", false);
+        GuestStatus held = new GuestStatus(VM, GuestState.PAUSED, 1, true, "", "", "", false);
         world.give(new NodeEvent.Looked(world.next(NodeDecision.Look.class).id(), List.of(held)));
         assertThat(world.isAsked(NodeDecision.Control.class)).isFalse();
 
         world.become(LeaseState.ENDING);
 
-        assertThat(world.next(NodeDecision.Control.class).action()).isEqualTo(GuestAction.PAUSE);
+        assertThat(world.next(NodeDecision.Control.class).action()).isEqualTo(GuestControl.PAUSE);
     }
 
     /** Else the next process would take it for a failure of the VM that it is off. */
@@ -767,10 +769,10 @@ class NodeCoreTest {
         NodeEvent late = world.act(world.next(NodeDecision.Look.class));
         world.guests.put(VM, GuestState.PAUSED);
         world.pass(NodeCore.PATIENCE);
-        assertThat(world.core.guests()).extracting(SeenGuest::state).containsExactly(GuestState.PAUSED);
+        assertThat(world.core.guests()).extracting(GuestStatus::state).containsExactly(GuestState.PAUSED);
         world.give(late);
 
-        assertThat(world.core.guests()).extracting(SeenGuest::state).containsExactly(GuestState.PAUSED);
+        assertThat(world.core.guests()).extracting(GuestStatus::state).containsExactly(GuestState.PAUSED);
     }
 
     @Test
@@ -835,7 +837,7 @@ class NodeCoreTest {
     @Test
     void aStartThatComesThroughLongAfterItFailedIsUndoneAlsoOnceOthersHaveHadTheVm() {
         world.started();
-        world.failing.put(GuestAction.RESTORE, 100);
+        world.failing.put(GuestControl.RESTORE, 100);
         world.change(world.added(VM).assignedTo(SELF));
         world.pass(Duration.ofMinutes(1));
         assertThat(record().phase()).isInstanceOf(Phase.Stopped.class);

@@ -1,5 +1,6 @@
 package io.drover.engine.agent;
 
+import io.drover.model.GuestControl;
 import io.drover.model.DesiredState;
 import io.drover.model.FencingState;
 import io.drover.model.GuestState;
@@ -84,7 +85,7 @@ final class NodeFaults extends NodeWorld {
         } else if (choice < 98) {
             isStoreAway = isChance(0.3);
             if (isChance(0.2)) {
-                failing.put(GuestAction.PAUSE, 2);
+                failing.put(GuestControl.PAUSE, 2);
             }
         } else {
             processMoves();

@@ -1,5 +1,7 @@
 package io.drover.engine.agent;
 
+import io.drover.model.GuestControl;
+import io.drover.model.GuestStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.Assignments;
@@ -53,7 +55,7 @@ class NodeWorld {
 
     String definition = "";
     /** Virtual machines that are not the cluster's, and bear the names of such. */
-    final List<SeenGuest> namesakes = new ArrayList<>();
+    final List<GuestStatus> namesakes = new ArrayList<>();
 
     final Set<VmId> locked = new HashSet<>();
     /** Guests whose memory is being sent. */
@@ -67,7 +69,7 @@ class NodeWorld {
     final List<NodeEvent> late = new ArrayList<>();
 
     final List<NodeDecision> told = new ArrayList<>();
-    final Map<GuestAction, Integer> failing = new HashMap<>();
+    final Map<GuestControl, Integer> failing = new HashMap<>();
     private int lives;
     /** Guests here whose VMs have executed elsewhere since: their memory does not fit their disks any more. */
     final Set<VmId> outdated = new HashSet<>();
@@ -240,9 +242,9 @@ class NodeWorld {
         if (decision instanceof NodeDecision.Start start) {
             lastId = start.id();
             beginsToExecute(start.vm(), decision);
-        } else if (decision instanceof NodeDecision.Control control && control.action() == GuestAction.SAVE) {
+        } else if (decision instanceof NodeDecision.Control control && control.action() == GuestControl.SAVE) {
             lastId = control.id();
-        } else if (decision instanceof NodeDecision.Control control && control.action() != GuestAction.PAUSE) {
+        } else if (decision instanceof NodeDecision.Control control && control.action() != GuestControl.PAUSE) {
             lastId = control.id();
             beginsToExecute(control.vm(), decision);
         } else if (decision instanceof NodeDecision.Commit commit) {
@@ -283,13 +285,13 @@ class NodeWorld {
                     ? new NodeEvent.RecordNotRead(read.vm(), read.id(), "away")
                     : new NodeEvent.RecordRead(read.vm(), read.id(), Optional.ofNullable(store.get(read.vm())));
         } else if (decision instanceof NodeDecision.Look look) {
-            List<SeenGuest> seen = new ArrayList<>();
+            List<GuestStatus> seen = new ArrayList<>();
             seen.addAll(namesakes);
-            guests.forEach((vm, state) -> seen.add(new SeenGuest(
+            guests.forEach((vm, state) -> seen.add(new GuestStatus(
                     vm,
                     state,
-                    sending.contains(vm),
                     1,
+                    sending.contains(vm),
                     "",
                     Optional.ofNullable(store.get(vm))
                             .map(found -> found.record().spec().hypervisorId())
@@ -401,7 +403,7 @@ class NodeWorld {
             return new NodeEvent.Failed(vm, id, FailureKind.NO_LEASE, "the lease has ended", "");
         } else if (locked.contains(vm)) {
             return new NodeEvent.Failed(vm, id, FailureKind.STORAGE_LOCKED, "its disk is open on hv2", "");
-        } else if (failing.containsKey(GuestAction.RESTORE)) {
+        } else if (failing.containsKey(GuestControl.RESTORE)) {
             return new NodeEvent.Failed(vm, id, FailureKind.OTHER, "no disk", "");
         }
         if (!phase(vm).nodes().contains(SELF)) {
@@ -419,14 +421,14 @@ class NodeWorld {
     }
 
     private NodeEvent control(NodeDecision.Control control) {
-        if (control.action() == GuestAction.SAVE) {
+        if (control.action() == GuestControl.SAVE) {
             return save(control.vm(), control.id());
         }
-        if (control.action() != GuestAction.PAUSE) {
+        if (control.action() != GuestControl.PAUSE) {
             return begin(control.vm(), control.id());
         }
         boolean isFailing =
-                failing.computeIfPresent(GuestAction.PAUSE, (action, left) -> left > 1 ? left - 1 : null) != null;
+                failing.computeIfPresent(GuestControl.PAUSE, (action, left) -> left > 1 ? left - 1 : null) != null;
         if (isFailing) {
             return new NodeEvent.Failed(control.vm(), control.id(), FailureKind.OTHER, "it does not answer", "");
         }
@@ -436,7 +438,7 @@ class NodeWorld {
     }
 
     private NodeEvent save(VmId vm, long id) {
-        if (failing.containsKey(GuestAction.SAVE)) {
+        if (failing.containsKey(GuestControl.SAVE)) {
             return new NodeEvent.Failed(vm, id, FailureKind.OTHER, "no room for its memory", "");
         }
         guests.put(vm, GuestState.SAVED);

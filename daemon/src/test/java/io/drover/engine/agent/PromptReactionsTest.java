@@ -1,5 +1,6 @@
 package io.drover.engine.agent;
 
+import io.drover.model.GuestControl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.ClusterSettings;
@@ -37,7 +38,7 @@ class PromptReactionsTest {
 
         world.become(LeaseState.ENDING);
 
-        assertThat(world.next(NodeDecision.Control.class).action()).isEqualTo(GuestAction.PAUSE);
+        assertThat(world.next(NodeDecision.Control.class).action()).isEqualTo(GuestControl.PAUSE);
     }
 
     @Test
@@ -56,7 +57,7 @@ class PromptReactionsTest {
     @Test
     void aPauseThatFailsAfterTheEndOfTheLeaseIsFollowedByATurnOffWithoutALook() {
         world.runsHere(VM);
-        world.failing.put(GuestAction.PAUSE, 9);
+        world.failing.put(GuestControl.PAUSE, 9);
         world.become(LeaseState.NONE);
 
         world.give(world.act(world.next(NodeDecision.Control.class)));

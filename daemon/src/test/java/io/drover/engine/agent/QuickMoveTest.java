@@ -1,5 +1,6 @@
 package io.drover.engine.agent;
 
+import io.drover.model.GuestControl;
 import static io.drover.engine.agent.NodeWorld.OTHER;
 import static io.drover.engine.agent.NodeWorld.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -61,7 +62,7 @@ class QuickMoveTest {
     void whatCannotBeSavedRunsOnAndNobodyAsksForItAnyMore() {
         world.hasRegistrations = true;
         world.runsHere(VM);
-        world.failing.put(GuestAction.SAVE, 1);
+        world.failing.put(GuestControl.SAVE, 1);
         world.change(record().withStopRequest(SAVE));
         world.settle();
 

@@ -1,5 +1,6 @@
 package io.drover.engine.agent;
 
+import io.drover.model.GuestStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.Assignment;
@@ -114,7 +115,7 @@ class ReadingsTest {
 
         readings.readStrangers();
         assertThat(core.take()).as("it is not here").isEmpty();
-        vm.see(List.of(new SeenGuest(VM, GuestState.RUNNING, false, 0, "")));
+        vm.see(List.of(new GuestStatus(VM, GuestState.RUNNING, 0, false, "")));
         readings.readStrangers();
         assertThat(core.take()).containsExactly(read(3));
         readings.answered(vm, 3, found(ASSIGNED));

@@ -1,5 +1,6 @@
 package io.drover.engine.agent;
 
+import io.drover.model.GuestStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.DesiredState;
@@ -29,8 +30,8 @@ class TrackedVmTest {
         return VmRecord.added(SPEC, DesiredState.RUNNING).assignedTo(node).claimedBy(node, 1);
     }
 
-    private static SeenGuest guest(String hypervisorId, GuestState state) {
-        return new SeenGuest(ID, state, false, 0, "", hypervisorId, "", false);
+    private static GuestStatus guest(String hypervisorId, GuestState state) {
+        return new GuestStatus(ID, state, 0, false, "", hypervisorId, "", false);
     }
 
     @Test
@@ -82,8 +83,8 @@ class TrackedVmTest {
     @Test
     void anotherGuestOfItsNameIsToldOnce() {
         vm.keep(new ReadRecord(ownedBy(SELF)), SELF);
-        SeenGuest own = guest("A", GuestState.RUNNING);
-        SeenGuest namesake = guest("B", GuestState.RUNNING);
+        GuestStatus own = guest("A", GuestState.RUNNING);
+        GuestStatus namesake = guest("B", GuestState.RUNNING);
 
         assertThat(vm.see(List.of(own))).isFalse();
         assertThat(vm.see(List.of(namesake, own))).isTrue();

@@ -1,5 +1,6 @@
 package io.drover.engine.agent;
 
+import io.drover.model.GuestControl;
 import static io.drover.engine.agent.NodeWorld.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -152,7 +153,7 @@ class UnansweredCallsTest {
     @Test
     void whatStillExecutesAfterTheEndIsTurnedOffAtOnceIfItCannotBePaused() {
         world.runsHere(VM);
-        world.failing.put(GuestAction.PAUSE, 2);
+        world.failing.put(GuestControl.PAUSE, 2);
 
         world.become(LeaseState.NONE);
         world.settle();

@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator;
 
+import io.drover.model.PowerState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.ClusterSettings;
@@ -460,8 +461,8 @@ final class ClusterModel {
                     .forEach(voter -> takeovers.announced(
                             voter.id(), announce.voters(), voter.lease().announce(announce)));
         } else if (duty instanceof FencingDuty.AskPower ask) {
-            Takeover.Power.State state =
-                    host(ask.node()).isPowered() ? Takeover.Power.State.ON : Takeover.Power.State.OFF;
+            PowerState state =
+                    host(ask.node()).isPowered() ? PowerState.ON : PowerState.OFF;
             takeovers.power(ask.node(), now, now, state);
         } else if (duty instanceof FencingDuty.SwitchOff off) {
             // It says yes, and does so a second later.

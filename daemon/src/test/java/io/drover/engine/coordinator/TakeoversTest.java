@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator;
 
+import io.drover.model.PowerState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.lease.Drift;
@@ -137,13 +138,13 @@ class TakeoversTest {
     @Test
     void offCountsOnlyIfItWasAskedForAfterTheRecordSaidFencing() {
         seen(9, FencingState.CLEAR, 2, VOTERS);
-        takeovers.power(DEAD, second(9.5), second(9.6), Takeover.Power.State.OFF);
+        takeovers.power(DEAD, second(9.5), second(9.6), PowerState.OFF);
         ClusterView view = fencing(10);
         assertThat(Fencing.proof(takeover(view), view)).isEmpty();
-        takeovers.power(DEAD, second(9.9), second(10.5), Takeover.Power.State.OFF);
+        takeovers.power(DEAD, second(9.9), second(10.5), PowerState.OFF);
         view = fencing(11);
         assertThat(Fencing.proof(takeover(view), view)).isEmpty();
-        takeovers.power(DEAD, second(11), second(11.5), Takeover.Power.State.OFF);
+        takeovers.power(DEAD, second(11), second(11.5), PowerState.OFF);
         view = fencing(12);
         assertThat(Fencing.proof(takeover(view), view))
                 .hasValueSatisfying(text -> assertThat(text).contains("says that it has no power"));
@@ -152,7 +153,7 @@ class TakeoversTest {
     @Test
     void aProofSaysNothingOfALaterIncarnationNorOfANodeThatIsClearAgain() {
         fencing(10);
-        takeovers.power(DEAD, second(11), second(11.5), Takeover.Power.State.OFF);
+        takeovers.power(DEAD, second(11), second(11.5), PowerState.OFF);
         ClusterView proved = fencing(12);
         assertThat(fencingAfterARound(proved)).isEqualTo(FencingState.FENCED);
         for (ClusterView since :
@@ -176,8 +177,8 @@ class TakeoversTest {
         ClusterView view = fencing(11);
         assertThat(takeover(view).power().orElseThrow().offSent()).isTrue();
         assertThat(Fencing.proof(takeover(view), view)).isEmpty();
-        takeovers.power(DEAD, second(11), second(11.1), Takeover.Power.State.UNKNOWN);
-        takeovers.power(DEAD, second(12), second(12.1), Takeover.Power.State.ON);
+        takeovers.power(DEAD, second(11), second(11.1), PowerState.UNKNOWN);
+        takeovers.power(DEAD, second(12), second(12.1), PowerState.ON);
         view = fencing(13);
         assertThat(Fencing.proof(takeover(view), view)).isEmpty();
     }
@@ -192,11 +193,11 @@ class TakeoversTest {
         assertThat(FencingDuties.of(fencing(11)))
                 .contains(new FencingDuty.AskPower(DEAD))
                 .doesNotContain(new FencingDuty.SwitchOff(DEAD));
-        takeovers.power(DEAD, second(11), second(11.1), Takeover.Power.State.ON);
+        takeovers.power(DEAD, second(11), second(11.1), PowerState.ON);
         assertThat(FencingDuties.of(fencing(12))).doesNotContain(new FencingDuty.SwitchOff(DEAD));
-        takeovers.power(DEAD, second(26), second(26.1), Takeover.Power.State.ON);
+        takeovers.power(DEAD, second(26), second(26.1), PowerState.ON);
         assertThat(FencingDuties.of(fencing(27))).contains(new FencingDuty.SwitchOff(DEAD));
-        takeovers.power(DEAD, second(28), second(28.1), Takeover.Power.State.OFF);
+        takeovers.power(DEAD, second(28), second(28.1), PowerState.OFF);
         assertThat(FencingDuties.of(fencing(29)))
                 .doesNotContain(new FencingDuty.SwitchOff(DEAD), new FencingDuty.AskPower(DEAD));
     }

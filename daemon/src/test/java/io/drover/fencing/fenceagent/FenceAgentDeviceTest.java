@@ -8,7 +8,7 @@ import io.drover.config.FencingConfig;
 import io.drover.fencing.Deadline;
 import io.drover.fencing.FencingException;
 import io.drover.fencing.PowerReading;
-import io.drover.fencing.PowerReading.Power;
+import io.drover.model.PowerState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +45,7 @@ class FenceAgentDeviceTest {
                     exit 3                                            | UNKNOWN
                     kill -9 $$                                        | UNKNOWN
                     """)
-    void exitCodeAndWordsOfTheStatusAreThePower(String script, Power expected) throws IOException {
+    void exitCodeAndWordsOfTheStatusAreThePower(String script, PowerState expected) throws IOException {
         assertThat(agent(script).read(limit()).power()).isEqualTo(expected);
     }
 
@@ -66,7 +66,7 @@ class FenceAgentDeviceTest {
     void exitCodeOfOffAloneIsNoProof(String script) throws IOException {
         PowerReading reading = agent(script).read(limit());
 
-        assertThat(reading.power()).isEqualTo(Power.UNKNOWN);
+        assertThat(reading.power()).isEqualTo(PowerState.UNKNOWN);
         assertThat(reading.words()).startsWith("action status ended with exit code 2");
     }
 
@@ -76,7 +76,7 @@ class FenceAgentDeviceTest {
         FenceAgentDevice device =
                 agent("if grep -q missing; then echo Status: OFF; exit 2; fi; exit 1", Map.of(option, "1"));
 
-        assertThat(device.read(limit()).power()).isEqualTo(Power.UNKNOWN);
+        assertThat(device.read(limit()).power()).isEqualTo(PowerState.UNKNOWN);
     }
 
     @Test
@@ -132,7 +132,7 @@ class FenceAgentDeviceTest {
         // The limit is what the three processes need to start, on whatever machine; then there is nothing to wait for.
         PowerReading reading = device.read(Deadline.after(Duration.ofSeconds(4)));
 
-        assertThat(reading.power()).isEqualTo(Power.UNKNOWN);
+        assertThat(reading.power()).isEqualTo(PowerState.UNKNOWN);
         assertThat(reading.words()).isEqualTo("action status: has not ended in time");
         List<String> lines = Files.readAllLines(pids);
         assertThat(lines).hasSize(4).last().isEqualTo("ready");
@@ -193,7 +193,7 @@ class FenceAgentDeviceTest {
 
         PowerReading reading = device.read(limit());
 
-        assertThat(reading.power()).isEqualTo(Power.ON);
+        assertThat(reading.power()).isEqualTo(PowerState.ON);
         assertThat(reading.words().length()).isLessThan(400);
     }
 
@@ -202,7 +202,7 @@ class FenceAgentDeviceTest {
         Path pid = folder.resolve("pid");
         FenceAgentDevice device = agent("sleep 600 & echo $! >" + pid + "; echo Status: OFF; exit 2");
 
-        assertThat(device.read(limit()).power()).isEqualTo(Power.OFF);
+        assertThat(device.read(limit()).power()).isEqualTo(PowerState.OFF);
 
         ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).ifPresent(ProcessHandle::destroyForcibly);
     }
@@ -223,7 +223,7 @@ class FenceAgentDeviceTest {
         assertThat(agent("exec <&-; exit 0", Map.of("x", "y".repeat(2500)))
                         .read(limit())
                         .power())
-                .isEqualTo(Power.ON);
+                .isEqualTo(PowerState.ON);
     }
 
     @Test

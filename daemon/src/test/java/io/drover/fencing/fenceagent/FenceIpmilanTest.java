@@ -9,7 +9,7 @@ import io.drover.fencing.Deadline;
 import io.drover.fencing.FencingDevice;
 import io.drover.fencing.FencingDeviceContract;
 import io.drover.fencing.FencingException;
-import io.drover.fencing.PowerReading.Power;
+import io.drover.model.PowerState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,7 +52,7 @@ class FenceIpmilanTest extends FencingDeviceContract {
             assertThatExceptionOfType(FencingException.class)
                     .isThrownBy(() -> device.requestOff(limit()))
                     .withMessageContaining("Timed out waiting to power OFF");
-            assertThat(device.read(limit()).power()).isEqualTo(Power.ON);
+            assertThat(device.read(limit()).power()).isEqualTo(PowerState.ON);
             assertThat(slow.hasPower()).isTrue();
 
             await().atMost(Duration.ofSeconds(30))
@@ -65,7 +65,7 @@ class FenceIpmilanTest extends FencingDeviceContract {
     void orderWhoseAgentGaveUpIsReadBackUntilTheNodeIsOff() throws IOException {
         try (IpmiSimulator slow = IpmiSimulator.start(folder, USER, IPMI_PASSWORD, 3);
                 var fencing = fencing(agent(slow.port(), password(), Map.of("power_timeout", "1")))) {
-            assertThat(fencing.powerOff(NODE).power()).isEqualTo(Power.OFF);
+            assertThat(fencing.powerOff(NODE).power()).isEqualTo(PowerState.OFF);
             assertThat(slow.hasPower()).isFalse();
         }
     }
@@ -78,7 +78,7 @@ class FenceIpmilanTest extends FencingDeviceContract {
 
         controller.die();
 
-        assertThat(device.read(Deadline.after(Duration.ofSeconds(2))).power()).isEqualTo(Power.UNKNOWN);
+        assertThat(device.read(Deadline.after(Duration.ofSeconds(2))).power()).isEqualTo(PowerState.UNKNOWN);
     }
 
     @Override

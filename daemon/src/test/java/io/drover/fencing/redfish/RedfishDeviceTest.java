@@ -12,7 +12,7 @@ import io.drover.fencing.FencingDevice;
 import io.drover.fencing.FencingDeviceContract;
 import io.drover.fencing.FencingException;
 import io.drover.fencing.PowerReading;
-import io.drover.fencing.PowerReading.Power;
+import io.drover.model.PowerState;
 import io.drover.fencing.redfish.FakeRedfish.Computer;
 import io.drover.fencing.redfish.FakeRedfish.Strange;
 import java.io.IOException;
@@ -96,11 +96,11 @@ class RedfishDeviceTest extends FencingDeviceContract {
     void newPasswordOfTheFileIsUsedWithoutARestart() throws IOException {
         Path file = password("wrong");
         FencingDevice device = device(file);
-        assertThat(device.read(limit()).power()).isEqualTo(Power.UNKNOWN);
+        assertThat(device.read(limit()).power()).isEqualTo(PowerState.UNKNOWN);
 
         Files.writeString(file, FakeRedfish.PASSWORD);
 
-        assertThat(device.read(limit()).power()).isEqualTo(Power.ON);
+        assertThat(device.read(limit()).power()).isEqualTo(PowerState.ON);
     }
 
     @Test
@@ -119,7 +119,7 @@ class RedfishDeviceTest extends FencingDeviceContract {
 
         PowerReading reading = device.read(limit());
 
-        assertThat(reading.power()).isEqualTo(Power.UNKNOWN);
+        assertThat(reading.power()).isEqualTo(PowerState.UNKNOWN);
         assertThat(reading.words())
                 .startsWith("not the enrolled system: /redfish/v1/Systems/1: its UUID is '4C4C4544-0042-3510")
                 .endsWith("(expected: " + ENROLLED + ")");
@@ -132,11 +132,11 @@ class RedfishDeviceTest extends FencingDeviceContract {
         assertThat(at("/redfish/v1/Systems/2", new Identity(Optional.of(ENROLLED), Optional.of("S1")))
                         .read(limit())
                         .power())
-                .isEqualTo(Power.ON);
+                .isEqualTo(PowerState.ON);
         assertThat(at("/redfish/v1/Systems/2", new Identity(Optional.of(ENROLLED), Optional.of("S2")))
                         .read(limit())
                         .power())
-                .isEqualTo(Power.UNKNOWN);
+                .isEqualTo(PowerState.UNKNOWN);
     }
 
     @ParameterizedTest
@@ -147,7 +147,7 @@ class RedfishDeviceTest extends FencingDeviceContract {
 
         device.requestOff(limit());
 
-        assertThat(device.read(limit()).power()).isEqualTo(Power.OFF);
+        assertThat(device.read(limit()).power()).isEqualTo(PowerState.OFF);
         assertThat(system.powered).isFalse();
         assertThat(service.systems.get("1").powered).isTrue();
         assertThat(service.systems.get("3").powered).isTrue();
@@ -173,10 +173,10 @@ class RedfishDeviceTest extends FencingDeviceContract {
 
         device.requestOff(limit());
 
-        assertThat(device.read(limit()).power()).isEqualTo(Power.ON);
+        assertThat(device.read(limit()).power()).isEqualTo(PowerState.ON);
         assertThat(system.powered).isTrue();
         try (Fencing fencing = fencing(device)) {
-            assertThat(fencing.powerOff(NODE).power()).isEqualTo(Power.OFF);
+            assertThat(fencing.powerOff(NODE).power()).isEqualTo(PowerState.OFF);
         }
         assertThat(system.powered).isFalse();
     }
@@ -188,7 +188,7 @@ class RedfishDeviceTest extends FencingDeviceContract {
         try (Fencing fencing = fencing(device, Duration.ofSeconds(1))) {
             PowerReading reading = fencing.powerOff(NODE);
 
-            assertThat(reading.power()).isEqualTo(Power.ON);
+            assertThat(reading.power()).isEqualTo(PowerState.ON);
             assertThat(reading.words()).contains("level 1 took the order and is not off after 1000 ms");
         }
     }
@@ -198,7 +198,7 @@ class RedfishDeviceTest extends FencingDeviceContract {
     void stateBetweenOnAndOffIsOn(String state) {
         system.powerState = state;
 
-        assertThat(device(password()).read(limit()).power()).isEqualTo(Power.ON);
+        assertThat(device(password()).read(limit()).power()).isEqualTo(PowerState.ON);
     }
 
     @ParameterizedTest
@@ -208,7 +208,7 @@ class RedfishDeviceTest extends FencingDeviceContract {
 
         PowerReading reading = device(password()).read(limit());
 
-        assertThat(reading.power()).isEqualTo(Power.UNKNOWN);
+        assertThat(reading.power()).isEqualTo(PowerState.UNKNOWN);
         assertThat(reading.words()).contains("PowerState '" + state + "' (expected: On or Off)");
     }
 
@@ -220,7 +220,7 @@ class RedfishDeviceTest extends FencingDeviceContract {
 
         PowerReading reading = device(password()).read(limit());
 
-        assertThat(reading.power()).isEqualTo(Power.UNKNOWN);
+        assertThat(reading.power()).isEqualTo(PowerState.UNKNOWN);
         assertThat(reading.words()).contains("Absent");
     }
 
@@ -229,7 +229,7 @@ class RedfishDeviceTest extends FencingDeviceContract {
         service.dropResets.set(1);
         service.droppedResetIsFollowed = true;
         try (Fencing fencing = fencing(device(password()))) {
-            assertThat(fencing.powerOff(NODE).power()).isEqualTo(Power.OFF);
+            assertThat(fencing.powerOff(NODE).power()).isEqualTo(PowerState.OFF);
         }
         assertThat(system.powered).isFalse();
         assertThat(service.count(RESET)).isEqualTo(1);
@@ -239,7 +239,7 @@ class RedfishDeviceTest extends FencingDeviceContract {
     void orderThatGotLostIsGivenOnceMore() {
         service.dropResets.set(1);
         try (Fencing fencing = fencing(device(password()))) {
-            assertThat(fencing.powerOff(NODE).power()).isEqualTo(Power.OFF);
+            assertThat(fencing.powerOff(NODE).power()).isEqualTo(PowerState.OFF);
         }
         assertThat(system.powered).isFalse();
         assertThat(service.count(RESET)).isEqualTo(2);
@@ -290,7 +290,7 @@ class RedfishDeviceTest extends FencingDeviceContract {
 
         PowerReading reading = device.read(Deadline.after(Duration.ofSeconds(5)));
 
-        assertThat(reading.power()).isEqualTo(Power.UNKNOWN);
+        assertThat(reading.power()).isEqualTo(PowerState.UNKNOWN);
         assertThat(reading.words()).doesNotContain(FakeRedfish.PASSWORD);
         assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(20));
         assertThat(service.requests).hasSize(1);
@@ -303,7 +303,7 @@ class RedfishDeviceTest extends FencingDeviceContract {
 
         PowerReading reading = trusting(new Trust.CaFile(other.pem())).read(limit());
 
-        assertThat(reading.power()).isEqualTo(Power.UNKNOWN);
+        assertThat(reading.power()).isEqualTo(PowerState.UNKNOWN);
         assertThat(reading.words()).contains("the service is not trusted: PKIX path validation failed");
         assertThat(service.requests).isEmpty();
     }
@@ -328,7 +328,7 @@ class RedfishDeviceTest extends FencingDeviceContract {
             assertThat(device(pinned.url(), new Trust.Fingerprint(elsewhere.fingerprint()))
                             .read(limit())
                             .power())
-                    .isEqualTo(Power.ON);
+                    .isEqualTo(PowerState.ON);
             pinned.requests.clear();
             assertThat(device(pinned.url(), new Trust.Fingerprint(certificate.fingerprint()))
                             .read(limit())
@@ -353,7 +353,7 @@ class RedfishDeviceTest extends FencingDeviceContract {
 
     @Test
     void ordersOfManyComeToTheControllerOneAtATime() throws Exception {
-        assertThat(switchOffByMany()).containsOnly(Power.OFF);
+        assertThat(switchOffByMany()).containsOnly(PowerState.OFF);
 
         assertThat(service.sessionsMost).hasValue(1);
         assertThat(service.count(RESET)).isEqualTo(1);

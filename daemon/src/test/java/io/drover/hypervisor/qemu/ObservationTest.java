@@ -35,6 +35,6 @@ class ObservationTest {
             String runState, String migration, boolean late, boolean saving, GuestState state, boolean sending) {
         Observation now = new Observation(runState, migration, late, saving);
         assertThat(now.state()).isEqualTo(state);
-        assertThat(now.toStatus(VM).sending()).isEqualTo(sending);
+        assertThat(now.toStatus(VM).isSending()).isEqualTo(sending);
     }
 }

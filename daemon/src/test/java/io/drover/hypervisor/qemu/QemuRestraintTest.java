@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.config.HypervisorConfig;
-import io.drover.hypervisor.GuestControl;
+import io.drover.model.GuestControl;
 import io.drover.hypervisor.GuestSpecs;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.LiveMigration;

@@ -1,5 +1,6 @@
 package io.drover.node.lease;
 
+import io.drover.model.RenewalOutcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.disk.BootMark;
@@ -498,7 +499,7 @@ class LeaseKeeperTest {
         }
 
         @Override
-        public void voterAsked(NodeId voter, Answer answer) {
+        public void voterAsked(NodeId voter, RenewalOutcome answer) {
             answers.add(voter + " " + answer);
         }
 

@@ -2,8 +2,8 @@ package io.drover.node.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.hypervisor.GuestControl;
-import io.drover.hypervisor.GuestStatus;
+import io.drover.model.GuestControl;
+import io.drover.model.GuestStatus;
 import io.drover.model.GuestState;
 import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;

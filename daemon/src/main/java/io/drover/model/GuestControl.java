@@ -1,4 +1,4 @@
-package io.drover.hypervisor;
+package io.drover.model;
 
 /** What can be done to a guest's execution. */
 public enum GuestControl {
