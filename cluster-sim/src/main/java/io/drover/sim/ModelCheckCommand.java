@@ -1,9 +1,9 @@
 package io.drover.sim;
 
 import io.drover.cli.output.Table;
-import io.drover.sim.model.Check;
+import io.drover.sim.model.ModelCheck;
 import io.drover.sim.model.Mutant;
-import io.drover.sim.model.Outcome;
+import io.drover.sim.model.SearchResult;
 import io.drover.sim.model.Setting;
 import io.drover.sim.model.Settings;
 import java.io.PrintWriter;
@@ -63,7 +63,7 @@ public final class ModelCheckCommand implements Callable<Integer> {
     /** Made by picocli. */
     public ModelCheckCommand() {}
 
-    private record Row(Setting setting, Optional<Mutant> mutant, Outcome outcome, double seconds) {
+    private record Row(Setting setting, Optional<Mutant> mutant, SearchResult outcome, double seconds) {
         boolean isBroken() {
             return outcome.violation().isPresent();
         }
@@ -154,9 +154,9 @@ public final class ModelCheckCommand implements Callable<Integer> {
         }
         long begun = System.nanoTime();
         Reports reports = new Reports(each.name(), begun);
-        Outcome outcome;
+        SearchResult outcome;
         try {
-            outcome = Check.run(each, left.map(Set::of).orElse(Set.of()), states, reports::reached);
+            outcome = ModelCheck.run(each, left.map(Set::of).orElse(Set.of()), states, reports::reached);
         } catch (OutOfMemoryError full) {
             throw new IllegalStateException(reports.full(), full);
         }
@@ -211,13 +211,13 @@ public final class ModelCheckCommand implements Callable<Integer> {
 
     // ---- what was found
 
-    private void print(Row row, Outcome.Violation violation) {
+    private void print(Row row, SearchResult.Violation violation) {
         PrintWriter out = spec.commandLine().getOut();
         out.println(row.setting().name()
                 + row.mutant().map(left -> ", where " + left.meaning()).orElse("") + ":");
         out.println("broken: " + violation.broken());
         int number = 0;
-        for (Outcome.Step step : violation.steps()) {
+        for (SearchResult.Step step : violation.steps()) {
             number++;
             out.printf(Locale.ROOT, "%4d. %s%n", number, step.command());
             step.changes().forEach(change -> out.println("        " + change));

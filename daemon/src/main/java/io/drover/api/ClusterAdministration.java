@@ -1,7 +1,7 @@
 package io.drover.api;
 
 import io.drover.api.ClusterAccess.Submitted;
-import io.drover.engine.coordinator.Request;
+import io.drover.engine.coordinator.requests.Request;
 import io.drover.model.Problem;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;

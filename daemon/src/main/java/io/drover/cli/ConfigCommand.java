@@ -70,7 +70,7 @@ final class ConfigCommand {
 
         @Override
         ExitCode run(ClusterClient client) {
-            Map<String, String> values = Assignments.of(assignments);
+            Map<String, String> values = SettingArguments.of(assignments);
             // Asked as patiently as what follows: the cluster may be electing a coordinator just now.
             GetConfigResponse now = client.write(stub -> stub.getConfig(GetConfigRequest.getDefaultInstance()));
             return carryOutChange(

@@ -2,7 +2,7 @@ package io.drover.cli;
 
 import io.drover.cli.client.ClusterClient;
 import io.drover.cli.output.Quantities;
-import io.drover.cli.output.Words;
+import io.drover.cli.output.StateLabels;
 import io.drover.cli.shell.ExitCode;
 import io.drover.proto.v1.ClearQuarantineRequest;
 import io.drover.proto.v1.ClearQuarantineResponse;
@@ -132,7 +132,7 @@ final class FencingCommands {
     }
 
     private static String asItIs(NodeStatus node) {
-        return node.getName() + " (" + Words.of(node.getState())
+        return node.getName() + " (" + StateLabels.of(node.getState())
                 + (node.hasHeardAgo() ? ", heard " + Quantities.age(node.getHeardAgo()) + " ago" : ", never heard")
                 + ")";
     }

@@ -2,7 +2,7 @@ package io.drover.cli;
 
 import io.drover.api.json.ProtoJson;
 import io.drover.cli.client.ClusterClient;
-import io.drover.cli.output.NodeView;
+import io.drover.cli.output.NodeDetails;
 import io.drover.cli.output.Printer;
 import io.drover.cli.output.Quantities;
 import io.drover.cli.output.StatusView;
@@ -64,7 +64,7 @@ final class NodeCommand {
             Printer printer = program().printer();
             printer.print(
                     () -> ProtoJson.tree(node),
-                    () -> NodeView.show(
+                    () -> NodeDetails.show(
                             node,
                             Quantities.instant(status.getAt()),
                             program().surroundings().zone(),

@@ -6,7 +6,7 @@ import io.drover.cli.output.LiveDisplay;
 import io.drover.cli.output.OperationView;
 import io.drover.cli.output.ProgressDisplay;
 import io.drover.cli.output.Quantities;
-import io.drover.cli.output.Words;
+import io.drover.cli.output.StateLabels;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.cli.shell.Surroundings;
@@ -53,7 +53,7 @@ final class OperationWatch {
     /** The exit code for an operation that has ended; says on the error stream what is wrong if something is. */
     static ExitCode verdict(Drover program, OperationRecord operation) {
         ExitCode code = ExitCode.of(operation);
-        String title = Words.title(operation);
+        String title = StateLabels.title(operation);
         if (code == ExitCode.DONE) {
             program.note(title + " completed in " + Quantities.duration(OperationView.took(operation))
                     + (operation.getMessage().isEmpty() ? "" : ": " + operation.getMessage()));
@@ -87,7 +87,7 @@ final class OperationWatch {
 
     private void sayThatItGoesOn(OperationRecord operation) {
         boolean known = !operation.getNode().isEmpty() || !operation.getVm().isEmpty();
-        String title = known ? Words.title(operation) : "operation " + operation.getId();
+        String title = known ? StateLabels.title(operation) : "operation " + operation.getId();
         program.note("stopped watching; " + title + " goes on"
                 + "\n  watch it again: drover op watch " + operation.getId()
                 + "\n  stop it:        drover op cancel " + operation.getId());

@@ -3,7 +3,7 @@ package io.drover.cli;
 import io.drover.api.json.ProtoJson;
 import io.drover.cli.client.ClusterClient;
 import io.drover.cli.output.Printer;
-import io.drover.cli.output.QuorumView;
+import io.drover.cli.output.QuorumTable;
 import io.drover.cli.shell.ExitCode;
 import io.drover.proto.v1.AddVoterRequest;
 import io.drover.proto.v1.AddVoterResponse;
@@ -36,7 +36,7 @@ final class QuorumCommand {
             QuorumStatus quorum = client.read(stub -> stub.getQuorum(GetQuorumRequest.getDefaultInstance()))
                     .getQuorum();
             Printer printer = program().printer();
-            printer.print(() -> ProtoJson.tree(quorum), () -> QuorumView.show(quorum, printer.colours()));
+            printer.print(() -> ProtoJson.tree(quorum), () -> QuorumTable.show(quorum, printer.colours()));
             return quorum.getSpare() < 0 ? ExitCode.NO_COORDINATOR : ExitCode.DONE;
         }
     }

@@ -3,8 +3,8 @@ package io.drover.cli;
 import io.drover.cli.client.ClusterClient;
 import io.drover.cli.client.YamlFile;
 import io.drover.cli.output.Quantities;
-import io.drover.cli.output.VmView;
-import io.drover.cli.output.Words;
+import io.drover.cli.output.StateLabels;
+import io.drover.cli.output.VmDetails;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.cli.shell.Sizes;
@@ -135,13 +135,13 @@ final class VmAddCommand extends WriteCommand.OfVm {
                 .setConfirmedOff(confirmedOff);
         String title = "add VM " + name + " with " + Quantities.bytes(spec.getMemory()) + " and "
                 + Quantities.count(spec.getCpus(), "processor") + (owner.isEmpty() ? "" : " on " + owner) + ", "
-                + Words.lower(desired);
+                + StateLabels.lower(desired);
         return carryOutAtOnce(
                 client,
                 title,
                 (stub, context) ->
                         stub.addVm(request.clone().setContext(context).build()),
-                answer -> VmView.show(
+                answer -> VmDetails.show(
                         answer.getVm(),
                         program().surroundings().clock().instant(),
                         program().surroundings().zone(),

@@ -5,7 +5,7 @@ import io.drover.cli.client.ClusterClient;
 import io.drover.cli.output.Printer;
 import io.drover.cli.output.Quantities;
 import io.drover.cli.output.StatusView;
-import io.drover.cli.output.VmView;
+import io.drover.cli.output.VmDetails;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.proto.v1.CancelVmRequest;
@@ -67,7 +67,7 @@ final class VmCommand {
             Printer printer = program().printer();
             printer.print(
                     () -> ProtoJson.tree(vm),
-                    () -> VmView.show(
+                    () -> VmDetails.show(
                             vm,
                             Quantities.instant(status.getAt()),
                             program().surroundings().zone(),

@@ -55,7 +55,7 @@ final class VmSetCommand extends WriteCommand {
 
     @Override
     ExitCode run(ClusterClient client) {
-        Map<String, String> values = Assignments.of(assignments);
+        Map<String, String> values = SettingArguments.of(assignments);
         String what = values.entrySet().stream()
                 .map(value -> value.getKey() + "=" + value.getValue())
                 .collect(Collectors.joining(", "));

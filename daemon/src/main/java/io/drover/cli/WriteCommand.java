@@ -7,7 +7,7 @@ import io.drover.cli.output.OperationView;
 import io.drover.cli.output.PlanView;
 import io.drover.cli.output.Printer;
 import io.drover.cli.output.ReportView;
-import io.drover.cli.output.Words;
+import io.drover.cli.output.StateLabels;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
@@ -209,7 +209,8 @@ abstract class WriteCommand extends BaseCommand.Client {
         if (!wait || started.getId().isEmpty()) {
             String state = started.getId().isEmpty()
                     ? "done"
-                    : Words.title(started) + ": " + Words.of(started.getState()) + ", operation " + started.getId();
+                    : StateLabels.title(started) + ": " + StateLabels.of(started.getState()) + ", operation "
+                            + started.getId();
             print(answer, List.of(state));
             if (!started.getId().isEmpty()) {
                 program().note("watch it: drover op watch " + started.getId());

@@ -35,7 +35,7 @@ public final class ConfigFile {
 
     /** Reads the file; the machine's name is asked for only if an address of the file needs it. */
     static AgentConfig read(Path file, Supplier<Optional<String>> hostName) {
-        Problems problems = new Problems(file);
+        ConfigProblems problems = new ConfigProblems(file);
         String text = text(file, problems);
         problems.throwIfAny();
         YamlNode root = YamlReader.read(text, problems);
@@ -48,7 +48,7 @@ public final class ConfigFile {
         return config;
     }
 
-    private static String text(Path file, Problems problems) {
+    private static String text(Path file, ConfigProblems problems) {
         try {
             if (Files.size(file) > BYTES_MAX) {
                 problems.add(Place.START, "", "is larger than " + SizeText.format(BYTES_MAX), "a configuration file");

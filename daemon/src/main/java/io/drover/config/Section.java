@@ -22,11 +22,11 @@ public final class Section {
 
     private final Mapping node;
     private final String path;
-    private final Problems problems;
+    private final ConfigProblems problems;
     private final TreeSet<String> known = new TreeSet<>();
     private final boolean absent;
 
-    private Section(Mapping node, String path, Problems problems, boolean absent) {
+    private Section(Mapping node, String path, ConfigProblems problems, boolean absent) {
         this.node = node;
         this.path = path;
         this.problems = problems;
@@ -34,11 +34,11 @@ public final class Section {
     }
 
     /** The whole file as a section. */
-    public static Section root(YamlNode node, Problems problems) {
+    public static Section root(YamlNode node, ConfigProblems problems) {
         return of(node, "", problems);
     }
 
-    private static Section of(YamlNode node, String path, Problems problems) {
+    private static Section of(YamlNode node, String path, ConfigProblems problems) {
         if (node instanceof Mapping mapping) {
             return new Section(mapping, path, problems, false);
         }

@@ -29,16 +29,16 @@ public final class YamlReader {
     private static final int NESTING_MAX = 50;
     private static final Pattern PLACE = Pattern.compile("line (\\d{1,9}), column (\\d{1,9})");
 
-    private final Problems problems;
+    private final ConfigProblems problems;
     private final YAMLParser parser;
 
-    private YamlReader(Problems problems, YAMLParser parser) {
+    private YamlReader(ConfigProblems problems, YAMLParser parser) {
         this.problems = problems;
         this.parser = parser;
     }
 
     /** Reads the text's only document; reports what is wrong with its form. An empty text is an empty mapping. */
-    public static YamlNode read(String text, Problems problems) {
+    public static YamlNode read(String text, ConfigProblems problems) {
         YAMLFactory factory = YAMLFactory.builder()
                 .streamReadConstraints(StreamReadConstraints.builder()
                         .maxNestingDepth(NESTING_MAX)

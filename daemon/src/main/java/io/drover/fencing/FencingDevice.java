@@ -1,6 +1,7 @@
 package io.drover.fencing;
 
 import io.drover.model.PowerState;
+
 /**
  * One device that supplies a node with power, or tells the node's power supply what to do: a baseboard controller, an
  * outlet. Methods block until the deadline at most, may be called by any thread and at the same time, and may be
@@ -16,7 +17,7 @@ public interface FencingDevice extends AutoCloseable {
      * {@link PowerState#UNKNOWN} and why; nothing is thrown. The words need not name the
      * device.
      */
-    PowerReading read(Deadline deadline);
+    PowerReading read(FencingDeadline deadline);
 
     /**
      * Orders the power off, hard: the node is not asked. Returns when the device has taken the order, which does not
@@ -24,14 +25,14 @@ public interface FencingDevice extends AutoCloseable {
      *
      * @throws FencingException if it is not known to have taken the order; it may have taken it all the same
      */
-    void requestOff(Deadline deadline);
+    void requestOff(FencingDeadline deadline);
 
     /**
      * Orders the power on. Returns when the device has taken the order.
      *
      * @throws FencingException as for {@link #requestOff}
      */
-    void requestOn(Deadline deadline);
+    void requestOn(FencingDeadline deadline);
 
     /** Lets go of connections; the device stays as it is. */
     @Override

@@ -22,7 +22,8 @@ final class Judgement {
         List<PowerReading> readings = answers.stream().map(Answer::reading).toList();
         if (readings.stream().anyMatch(each -> each.power() == PowerState.ON)) {
             boolean contradicted = readings.stream().anyMatch(PowerReading::isOff);
-            return new PowerReading(PowerState.ON, contradicted ? join(readings) : join(saying(PowerState.ON, readings)));
+            return new PowerReading(
+                    PowerState.ON, contradicted ? join(readings) : join(saying(PowerState.ON, readings)));
         }
         SortedMap<Integer, List<PowerReading>> levels = new TreeMap<>(answers.stream()
                 .collect(Collectors.groupingBy(

@@ -2,8 +2,8 @@ package io.drover.fencing;
 
 import io.drover.fencing.Judgement.Answer;
 import io.drover.fencing.PlacedDevice.Order;
-import io.drover.model.PowerState;
 import io.drover.model.NodeId;
+import io.drover.model.PowerState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,7 +40,7 @@ final class NodeDevices implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
 
     /** Until when a node that has said on is ordered off without another question. */
-    private volatile Deadline onLately = Deadline.after(Duration.ZERO);
+    private volatile FencingDeadline onLately = FencingDeadline.after(Duration.ZERO);
 
     NodeDevices(NodeId node, Duration offTimeout, List<PlacedDevice> devices) {
         this.node = node;
@@ -52,9 +52,9 @@ final class NodeDevices implements AutoCloseable {
     /** Asks all devices at once. */
     PowerReading read() {
         try {
-            Deadline asked = Deadline.after(ON_LATELY);
+            FencingDeadline asked = FencingDeadline.after(ON_LATELY);
             PowerReading reading = Judgement.of(answers());
-            onLately = reading.power() == PowerState.ON ? asked : Deadline.after(Duration.ZERO);
+            onLately = reading.power() == PowerState.ON ? asked : FencingDeadline.after(Duration.ZERO);
             return reading;
         } catch (InterruptedException e) {
             return interrupted();
@@ -143,7 +143,7 @@ final class NodeDevices implements AutoCloseable {
     }
 
     private PowerReading untilOff(Duration limit) throws InterruptedException {
-        Deadline deadline = Deadline.after(limit);
+        FencingDeadline deadline = FencingDeadline.after(limit);
         PowerReading reading = Judgement.of(answers());
         while (!reading.isOff() && !deadline.isPassed()) {
             if (closed.await(POLL_EVERY.toMillis(), TimeUnit.MILLISECONDS)) {

@@ -84,8 +84,8 @@ final class PlacedDevice implements AutoCloseable {
         ON
     }
 
-    private <T> CompletableFuture<T> inTurn(Function<Deadline, T> request) {
-        Deadline deadline = Deadline.after(timeout);
+    private <T> CompletableFuture<T> inTurn(Function<FencingDeadline, T> request) {
+        FencingDeadline deadline = FencingDeadline.after(timeout);
         try {
             return CompletableFuture.supplyAsync(
                             () -> {

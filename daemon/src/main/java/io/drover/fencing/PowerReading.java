@@ -1,6 +1,7 @@
 package io.drover.fencing;
 
 import io.drover.model.PowerState;
+
 /**
  * What a device, or all devices of a node, answered to the question whether there is power. It was true at some moment
  * between the call and its return, so whoever needs an answer from after a certain moment has to ask after it.

@@ -1,11 +1,11 @@
 package io.drover.guard;
 
 import io.drover.disk.ClusteredFile;
-import io.drover.model.GuestControl;
-import io.drover.model.GuestStatus;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.Restraint;
+import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import java.time.Duration;

@@ -30,7 +30,7 @@ final class PairVerification {
      *
      * @param trials what was said about moves; those of other pairs are passed over
      */
-    static List<Finding> of(HostView source, HostView target, List<Trial> trials) {
+    static List<Finding> of(HostView source, HostView target, List<MoveTrial> trials) {
         PairVerification pair = new PairVerification(source, target);
         pair.versions();
         pair.vmVersions();
@@ -153,7 +153,7 @@ final class PairVerification {
         }
     }
 
-    private void trial(Trial trial) {
+    private void trial(MoveTrial trial) {
         State state = switch (trial.outcome()) {
             case POSSIBLE -> State.OK;
             case OWN_OBSTACLE -> State.WARNING;
@@ -168,7 +168,7 @@ final class PairVerification {
                 trial.text() + ": not tried is whether the source may act for its caller there"
                         + " (delegation), whether it reaches the target by name and at TCP 6600, and the storage of VMs";
         };
-        String remedy = trial.outcome() == Trial.Outcome.NOT_TRIED ? TRY_WITH : trial.remedy();
+        String remedy = trial.outcome() == MoveTrial.Outcome.NOT_TRIED ? TRY_WITH : trial.remedy();
         findings.add(new Finding("trial move", trial.source(), Optional.of(trial.target()), state, text, remedy));
     }
 }

@@ -28,7 +28,7 @@ public final class Verification {
      * @param hosts those that answered
      * @param trials what was said about moves between them
      */
-    public static List<Finding> of(List<HostView> hosts, List<Trial> trials) {
+    public static List<Finding> of(List<HostView> hosts, List<MoveTrial> trials) {
         Verification verification = new Verification();
         hosts.forEach(verification::host);
         for (HostView source : hosts) {

@@ -1,7 +1,7 @@
 package io.drover.hypervisor;
 
-import io.drover.model.GuestStatus;
 import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
 import io.drover.model.StoragePlan;
 import io.drover.model.VmSpec;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.drover.hypervisor;
 
+import io.drover.model.DiskSpec;
 import io.drover.model.GuestControl;
 import io.drover.model.GuestStatus;
-import io.drover.model.DiskSpec;
 import io.drover.model.HostAspect;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;

@@ -1,10 +1,10 @@
 package io.drover.metrics;
 
-import io.drover.model.MigrationResult;
 import com.codahale.metrics.Counter;
 import io.drover.coordination.CommitOutcome;
 import io.drover.coordination.Coordination.Connection;
 import io.drover.metrics.DropwizardBridge.Stopwatch;
+import io.drover.model.MigrationResult;
 import io.drover.model.ProbeStatus;
 import io.drover.proto.v1.GetStatusResponse;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;

@@ -18,7 +18,6 @@ import java.util.function.Supplier;
  */
 public final class LeaseMetrics {
 
-
     /** Close at the low end, where it matters how little was left. */
     private static final double[] MARGINS = {0, 0.25, 0.5, 1, 1.5, 2, 2.5, 3, 3.5, 4, 6, 8, 10, 15, 20, 30, 60};
 

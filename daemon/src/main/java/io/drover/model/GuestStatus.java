@@ -1,6 +1,5 @@
 package io.drover.model;
 
-
 /**
  * What the hypervisor says of one guest.
  *
@@ -27,16 +26,13 @@ public record GuestStatus(
         this(vm, state, memory, isSending, message, "", "", false);
     }
 
-
-
     /** The same guest in another state, nothing being sent. */
-public GuestStatus in(GuestState next) {
+    public GuestStatus in(GuestState next) {
         return new GuestStatus(vm, next, memory, false, message, hypervisorId, definition, false);
     }
 
     /** Whether it is the VM of a specification, and not another one of the same name. */
-public boolean isOf(VmSpec spec) {
+    public boolean isOf(VmSpec spec) {
         return spec.mayBe(hypervisorId);
     }
-
 }

@@ -46,7 +46,7 @@ public record NodeRecord(
         List<Instant> departures,
         Optional<Instant> quarantinedUntil,
         boolean witness,
-        Strangers strangers,
+        UnmanagedGuests strangers,
         NodeHome home,
         Optional<Instant> expectedBack) {
 
@@ -79,7 +79,7 @@ public record NodeRecord(
                 List.of(),
                 Optional.empty(),
                 false,
-                Strangers.UNKNOWN,
+                UnmanagedGuests.UNKNOWN,
                 NodeHome.UNKNOWN,
                 Optional.empty());
     }
@@ -158,7 +158,7 @@ public record NodeRecord(
     }
 
     /** The same node with what it executes that is nobody's. */
-    public NodeRecord withStrangers(Strangers strangers) {
+    public NodeRecord withStrangers(UnmanagedGuests strangers) {
         return NodeRecordBuilder.builder(this).strangers(strangers).build();
     }
 

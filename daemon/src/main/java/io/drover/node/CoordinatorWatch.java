@@ -22,7 +22,7 @@ final class CoordinatorWatch {
 
     private final NodeId self;
     private final Loop loop;
-    private final LeaseRoom lease;
+    private final LeaseParts lease;
     private final Neighbours neighbours;
     private final CoordinatorSeat seat;
     private final Supplier<Duration> patience;
@@ -39,7 +39,7 @@ final class CoordinatorWatch {
     CoordinatorWatch(
             NodeId self,
             Loop loop,
-            LeaseRoom lease,
+            LeaseParts lease,
             Neighbours neighbours,
             CoordinatorSeat seat,
             Supplier<Duration> patience) {

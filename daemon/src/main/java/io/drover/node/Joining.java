@@ -46,7 +46,7 @@ final class Joining {
     private final Consumer<NodeRecord> joined;
     private final Runnable fenced;
     private final Runnable keptOut;
-    private final Ending ending;
+    private final ExitListener ending;
     private long incarnation;
     private Optional<Candidate.Refusal> refusal = Optional.empty();
     private Instant refusedSince = Instant.MIN;
@@ -68,7 +68,7 @@ final class Joining {
             Consumer<NodeRecord> joined,
             Runnable fenced,
             Runnable keptOut,
-            Ending ending) {
+            ExitListener ending) {
         this.self = self;
         this.ports = ports;
         this.loop = ports.loop();

@@ -4,12 +4,12 @@ import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordStore;
 import io.drover.coordination.Versioned;
 import io.drover.engine.agent.NodeEvent;
-import io.drover.model.GuestStatus;
-import io.drover.engine.agent.Subject;
-import io.drover.engine.coordinator.ClusterView;
-import io.drover.engine.coordinator.Proposal;
+import io.drover.engine.agent.WatchedRecord;
+import io.drover.engine.coordinator.round.Proposal;
+import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.hypervisor.HostFacts;
 import io.drover.model.ClusterSettings;
+import io.drover.model.GuestStatus;
 import io.drover.model.NodeRecord;
 import io.drover.model.OperationId;
 import io.drover.model.ProbeStatus;
@@ -28,7 +28,7 @@ import io.drover.node.move.StorageMoves;
 import io.drover.node.port.Guests;
 import io.drover.node.port.Loop;
 import io.drover.node.seat.CoordinatorSeat;
-import io.drover.node.seat.FencingDesk;
+import io.drover.node.seat.FencingRunner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -53,7 +53,7 @@ public final class Node {
     private final NodePorts ports;
     private final Loop loop;
     private final RecordStore store;
-    private final LeaseRoom lease;
+    private final LeaseParts lease;
     private final Guests guests;
     private final RecordReader records;
     private final Joining joining;
@@ -83,10 +83,10 @@ public final class Node {
     public Node(
             Identity self,
             NodePorts ports,
-            LeaseRoom lease,
+            LeaseParts lease,
             Function<ClusterView, List<Proposal>> decide,
             Supplier<List<ProbeStatus>> probes,
-            Ending fatal) {
+            ExitListener fatal) {
         this.self = self;
         this.ports = ports;
         this.loop = ports.loop();
@@ -100,7 +100,7 @@ public final class Node {
                 store,
                 ports.log(),
                 decide,
-                new FencingDesk(self.id(), loop, lease.access(), ports.power(), ports.log()),
+                new FencingRunner(self.id(), loop, lease.access(), ports.power(), ports.log()),
                 ports.observer(),
                 lease.keeper()::clockAhead);
         this.neighbours = new Neighbours(loop, store, ports.log(), lease.desk()::epochIs);
@@ -264,7 +264,7 @@ public final class Node {
     private void fenced() {
         if (keeper != null) {
             // When it joins anew, its core says.
-            keeper.feed(new NodeEvent.Hinted(Subject.NODE));
+            keeper.feed(new NodeEvent.Hinted(WatchedRecord.NODE));
         }
     }
 

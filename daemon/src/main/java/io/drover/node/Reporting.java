@@ -1,12 +1,12 @@
 package io.drover.node;
 
 import io.drover.engine.agent.NodeEvent;
-import io.drover.model.GuestStatus;
 import io.drover.engine.coordinator.CancelOrder;
 import io.drover.engine.coordinator.NodeOrders;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
 import io.drover.model.GuestReport;
+import io.drover.model.GuestStatus;
 import io.drover.model.NodeReport;
 import io.drover.model.ProbeStatus;
 import io.drover.model.RenewalSeen;
@@ -35,7 +35,7 @@ final class Reporting {
     private final Identity self;
     private final NodePorts ports;
     private final Loop loop;
-    private final LeaseRoom lease;
+    private final LeaseParts lease;
     private final Supplier<List<ProbeStatus>> probes;
     private final CoordinatorSeat seat;
     private final Neighbours neighbours;
@@ -55,7 +55,7 @@ final class Reporting {
     Reporting(
             Identity self,
             NodePorts ports,
-            LeaseRoom lease,
+            LeaseParts lease,
             Supplier<List<ProbeStatus>> probes,
             CoordinatorSeat seat,
             Neighbours neighbours,

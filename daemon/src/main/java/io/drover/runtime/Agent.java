@@ -12,7 +12,7 @@ import io.drover.config.HypervisorConfig;
 import io.drover.config.OwnName;
 import io.drover.coordination.ensemble.EnsembleServer;
 import io.drover.coordination.zookeeper.ZooKeeperCoordination;
-import io.drover.fencing.Fencing;
+import io.drover.fencing.FencingDevices;
 import io.drover.fencing.fenceagent.FenceAgentDevice;
 import io.drover.fencing.redfish.RedfishDevice;
 import io.drover.hypervisor.Hypervisor;
@@ -25,9 +25,9 @@ import io.drover.metrics.DroverMetrics;
 import io.drover.model.Problem;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
-import io.drover.node.Ending;
+import io.drover.node.ExitListener;
 import io.drover.node.Folder;
-import io.drover.node.LeaseRoom;
+import io.drover.node.LeaseParts;
 import io.drover.node.guard.GuardCheck;
 import io.drover.supervision.JavaCommand;
 import io.drover.supervision.Supervisor;
@@ -91,7 +91,7 @@ final class Agent implements AutoCloseable {
         data.otherName(written).ifPresent(reasons::tell);
         DroverMetrics metrics = new DroverMetrics(Version.text());
         NodeMeter meter = new NodeMeter(metrics);
-        LeaseRoom lease = LeaseRooms.open(config, clock, reasons, meter, metrics.lease(), closing);
+        LeaseParts lease = LeaseWiring.open(config, clock, reasons, meter, metrics.lease(), closing);
         EventLoop loop = closing.add("event loop", new EventLoop("drover-loop", clock, Thread.NORM_PRIORITY));
         metrics.queueLengthFrom(loop::queueLength);
         Workers workers = closing.add("workers", new Workers("drover-worker"));
@@ -106,9 +106,9 @@ final class Agent implements AutoCloseable {
                         config.zookeeper().sessionTimeout(),
                         clock));
         Workers fencers = closing.add("fencing workers", new Workers("drover-fencing"));
-        Fencing fencing = closing.add(
+        FencingDevices fencing = closing.add(
                 "fencing",
-                Fencing.of(
+                FencingDevices.of(
                         config.fencing(),
                         config.node(),
                         device -> new MeasuredDevice(new RedfishDevice(device), metrics.fencing()),
@@ -177,7 +177,7 @@ final class Agent implements AutoCloseable {
         throw new AssertionError("unhandled hypervisor: " + config.hypervisor());
     }
 
-    private void serve(AgentConfig config, ClusterServiceServer operators, AgentNode node, LeaseRoom lease) {
+    private void serve(AgentConfig config, ClusterServiceServer operators, AgentNode node, LeaseParts lease) {
         HealthStatusManager health = new HealthStatusManager();
         NettyServerBuilder builder = Channels.accept(NettyServerBuilder.forAddress(new InetSocketAddress(
                 OwnName.listeningFor(config.grpc().host()), config.grpc().port())));
@@ -278,7 +278,7 @@ final class Agent implements AutoCloseable {
     }
 
     /** The node says that this process has to end. */
-    private final class End implements Ending {
+    private final class End implements ExitListener {
         @Override
         public void accept(String why) {
             LOG.error("the agent ends: {}", why);

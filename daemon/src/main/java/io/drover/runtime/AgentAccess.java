@@ -1,17 +1,17 @@
 package io.drover.runtime;
 
 import io.drover.api.ClusterAccess;
-import io.drover.api.ConfigPicture;
-import io.drover.api.Picture;
+import io.drover.api.ConfigResponses;
+import io.drover.api.StatusResponses;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.coordination.RecordStore;
 import io.drover.coordination.StepPages;
 import io.drover.coordination.Versioned;
 import io.drover.coordination.codec.OperationCodec;
-import io.drover.engine.coordinator.ClusterView;
-import io.drover.engine.coordinator.NodeView;
-import io.drover.engine.coordinator.Request;
+import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.ClusterSettings;
 import io.drover.model.LiveNode;
 import io.drover.model.NodeId;
@@ -154,7 +154,7 @@ final class AgentAccess implements ClusterAccess {
     }
 
     private GetStatusResponse picture(ClusterView view) {
-        return Picture.of(view, states::since)
+        return StatusResponses.of(view, states::since)
                 .setCluster(cluster)
                 .setCoordinator(self.value())
                 .setAnsweredBy(self.value())
@@ -239,7 +239,7 @@ final class AgentAccess implements ClusterAccess {
     }
 
     private GetStatusResponse stale(ClusterView view) {
-        GetStatusResponse answer = Picture.of(view, key -> Optional.empty())
+        GetStatusResponse answer = StatusResponses.of(view, key -> Optional.empty())
                 .setCluster(cluster)
                 .setAnsweredBy(self.value())
                 .setHealth(ClusterHealth.CLUSTER_HEALTH_NO_COORDINATOR)
@@ -283,13 +283,13 @@ final class AgentAccess implements ClusterAccess {
     @Override
     public CompletionStage<Optional<VmStatus>> vm(String name) {
         return here(view -> Optional.ofNullable(view.vms().get(new VmId(name)))
-                .map(vm -> Picture.vm(vm, view).build()));
+                .map(vm -> StatusResponses.vm(vm, view).build()));
     }
 
     @Override
     public CompletionStage<ExplainVmResponse> explain(String name) {
-        return here(view ->
-                        Optional.ofNullable(view.vms().get(new VmId(name))).map(vm -> Picture.explanation(vm, view)))
+        return here(view -> Optional.ofNullable(view.vms().get(new VmId(name)))
+                        .map(vm -> StatusResponses.explanation(vm, view)))
                 .thenApply(found -> found.orElseThrow(() -> new ProblemException(Problem.of(
                         ProblemKind.USAGE,
                         "there is no VM '" + name + "'",
@@ -299,7 +299,7 @@ final class AgentAccess implements ClusterAccess {
 
     @Override
     public CompletionStage<GetConfigResponse> config() {
-        return here(ConfigPicture::of);
+        return here(ConfigResponses::of);
     }
 
     @Override

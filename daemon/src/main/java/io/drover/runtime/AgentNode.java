@@ -21,10 +21,10 @@ import io.drover.model.Severity;
 import io.drover.model.StoragePlan;
 import io.drover.model.Topic;
 import io.drover.model.VmId;
-import io.drover.node.Ending;
+import io.drover.node.ExitListener;
 import io.drover.node.Folder;
 import io.drover.node.Identity;
-import io.drover.node.LeaseRoom;
+import io.drover.node.LeaseParts;
 import io.drover.node.Node;
 import io.drover.node.NodePorts;
 import io.drover.node.port.NodeObserver;
@@ -76,10 +76,10 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
             Reasons reasons,
             DroverMetrics metrics,
             NodeObserver observer,
-            LeaseRoom lease,
+            LeaseParts lease,
             InstantSource clock,
             Folder folder,
-            Ending ending) {
+            ExitListener ending) {
         this.config = config;
         this.loop = loop;
         this.hypervisor = hypervisor;

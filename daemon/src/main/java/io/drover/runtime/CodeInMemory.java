@@ -4,8 +4,8 @@ import io.drover.disk.NodeDisk;
 import io.drover.hypervisor.Restraint;
 import io.drover.node.guard.Guard;
 import io.drover.node.lease.LeaseKeeper;
+import io.drover.node.lease.LocalVoter;
 import io.drover.node.lease.VoterAccess;
-import io.drover.node.lease.VoterDesk;
 import io.drover.transport.lease.LeaseClient;
 import io.drover.transport.lease.LeaseServer;
 import java.io.ByteArrayInputStream;
@@ -59,7 +59,7 @@ final class CodeInMemory {
         load(
                 List.of(
                         LeaseKeeper.class,
-                        VoterDesk.class,
+                        LocalVoter.class,
                         VoterAccess.class,
                         LeaseClient.class,
                         LeaseServer.class,

@@ -1,7 +1,5 @@
 package io.drover.runtime;
 
-import io.drover.model.GuestControl;
-import io.drover.model.GuestStatus;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
 import io.drover.hypervisor.Hypervisor;
@@ -10,6 +8,8 @@ import io.drover.hypervisor.SendListener;
 import io.drover.hypervisor.SendOptions;
 import io.drover.hypervisor.StorageListener;
 import io.drover.model.DiskSpec;
+import io.drover.model.GuestControl;
+import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
 import io.drover.model.StoragePlan;
 import io.drover.model.VmId;

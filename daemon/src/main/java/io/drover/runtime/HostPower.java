@@ -1,11 +1,10 @@
 package io.drover.runtime;
 
-import io.drover.model.PowerState;
-import io.drover.engine.coordinator.Takeover;
-import io.drover.fencing.Fencing;
+import io.drover.fencing.FencingDevices;
 import io.drover.fencing.FencingException;
 import io.drover.fencing.PowerReading;
 import io.drover.model.NodeId;
+import io.drover.model.PowerState;
 import io.drover.node.port.Failures;
 import io.drover.node.port.Power;
 import java.util.Collection;
@@ -18,7 +17,7 @@ import java.util.concurrent.CompletionStage;
  * @param fencing the devices
  * @param workers of their own: a hypervisor that hangs is no reason not to fence another node
  */
-record HostPower(Fencing fencing, Workers workers) implements Power {
+record HostPower(FencingDevices fencing, Workers workers) implements Power {
     @Override
     public Collection<NodeId> nodes() {
         return fencing.nodes();
@@ -39,7 +38,7 @@ record HostPower(Fencing fencing, Workers workers) implements Power {
     }
 
     private static Reading reading(PowerReading found) {
-        
+
         return new Reading(found.power(), found.words());
     }
 

@@ -1,6 +1,6 @@
 package io.drover.runtime;
 
-import io.drover.fencing.Deadline;
+import io.drover.fencing.FencingDeadline;
 import io.drover.fencing.FencingDevice;
 import io.drover.fencing.FencingException;
 import io.drover.fencing.PowerReading;
@@ -23,7 +23,7 @@ record MeasuredDevice(FencingDevice device, FencingMetrics metrics) implements F
     }
 
     @Override
-    public PowerReading read(Deadline deadline) {
+    public PowerReading read(FencingDeadline deadline) {
         long begun = System.nanoTime();
         PowerReading reading = device.read(deadline);
         told(Request.READ, reading.power().name().toLowerCase(Locale.ROOT), begun);
@@ -31,16 +31,16 @@ record MeasuredDevice(FencingDevice device, FencingMetrics metrics) implements F
     }
 
     @Override
-    public void requestOff(Deadline deadline) {
+    public void requestOff(FencingDeadline deadline) {
         order(Request.OFF, device::requestOff, deadline);
     }
 
     @Override
-    public void requestOn(Deadline deadline) {
+    public void requestOn(FencingDeadline deadline) {
         order(Request.ON, device::requestOn, deadline);
     }
 
-    private void order(Request request, Consumer<Deadline> order, Deadline deadline) {
+    private void order(Request request, Consumer<FencingDeadline> order, FencingDeadline deadline) {
         long begun = System.nanoTime();
         try {
             order.accept(deadline);

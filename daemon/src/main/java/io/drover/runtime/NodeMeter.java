@@ -1,15 +1,13 @@
 package io.drover.runtime;
 
-import io.drover.model.LeaseAction;
-import io.drover.model.RenewalOutcome;
 import io.drover.coordination.CommitOutcome;
-import io.drover.engine.coordinator.ClusterView;
+import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.migration.RefusalCause;
 import io.drover.metrics.DroverMetrics;
-import io.drover.metrics.LeaseMetrics;
-
+import io.drover.model.LeaseAction;
 import io.drover.model.MigrationResult;
 import io.drover.model.NodeId;
+import io.drover.model.RenewalOutcome;
 import io.drover.node.port.NodeObserver;
 import java.time.Duration;
 
@@ -62,11 +60,7 @@ final class NodeMeter implements NodeObserver {
 
     @Override
     public void moveEnded(MigrationResult result) {
-        metrics.migrationEnded(
-                result.outcome(),
-                result.blackout(),
-                result.duration(),
-                result.bytes());
+        metrics.migrationEnded(result.outcome(), result.blackout(), result.duration(), result.bytes());
     }
 
     @Override

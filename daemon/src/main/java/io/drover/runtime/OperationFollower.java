@@ -1,8 +1,8 @@
 package io.drover.runtime;
 
-import io.drover.api.Picture;
+import io.drover.api.StatusResponses;
 import io.drover.coordination.codec.OperationCodec;
-import io.drover.engine.coordinator.ClusterView;
+import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
 import io.drover.model.Problem;
@@ -89,7 +89,7 @@ final class OperationFollower {
         operation.steps().stream()
                 .filter(step -> step.state() == StepState.RUNNING)
                 .flatMap(step -> Optional.ofNullable(view.vms().get(step.vm())).stream())
-                .map(vm -> Picture.vm(vm, view))
+                .map(vm -> StatusResponses.vm(vm, view))
                 .filter(vm -> vm.hasMove())
                 .forEach(vm -> answer.addProgress(
                         MoveProgressOfVm.newBuilder().setVm(vm.getName()).setProgress(vm.getMove())));

@@ -1,10 +1,10 @@
 package io.drover.runtime;
 
-import io.drover.engine.coordinator.ClusterView;
-import io.drover.engine.coordinator.NodeStates;
-import io.drover.engine.coordinator.NodeView;
-import io.drover.engine.coordinator.VmStateChanges;
-import io.drover.engine.coordinator.VmStates;
+import io.drover.engine.coordinator.status.VmStateChanges;
+import io.drover.engine.coordinator.status.VmStates;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.HealthLevel;
 import io.drover.model.NodeState;
 import io.drover.model.Reason;

@@ -1,9 +1,9 @@
 package io.drover.runtime;
 
-import io.drover.engine.coordinator.ClusterView;
-import io.drover.engine.coordinator.NodeView;
-import io.drover.engine.coordinator.Reports;
-import io.drover.engine.coordinator.SignsOfLife;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Reports;
+import io.drover.engine.coordinator.view.SignsOfLife;
 import io.drover.metrics.FencingMetrics;
 import io.drover.metrics.FencingMetrics.Part;
 import io.drover.model.DesiredState;

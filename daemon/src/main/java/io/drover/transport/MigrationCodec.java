@@ -1,8 +1,8 @@
 package io.drover.transport;
 
+import io.drover.coordination.codec.EnumMapping;
 import io.drover.coordination.codec.Times;
 import io.drover.coordination.codec.VmCodec;
-import io.drover.coordination.codec.Words;
 import io.drover.engine.migration.Attempt;
 import io.drover.engine.migration.MigrationAction;
 import io.drover.engine.migration.MigrationEvent;
@@ -27,8 +27,8 @@ import java.util.Optional;
 
 /** The messages of a migration's stream, to and from what the engine knows. */
 final class MigrationCodec {
-    private static final Words<RefusalCause, RejectReason> REASONS =
-            new Words<>(RefusalCause.class, RejectReason.class);
+    private static final EnumMapping<RefusalCause, RejectReason> REASONS =
+            new EnumMapping<>(RefusalCause.class, RejectReason.class);
 
     private MigrationCodec() {}
 

@@ -1,6 +1,6 @@
 package io.drover.wsman;
 
-import io.drover.answer.Words;
+import io.drover.answer.RemoteText;
 
 /**
  * A class of management objects.
@@ -14,7 +14,7 @@ public record CimClass(CimNamespace namespace, String name) {
 
     /** Refuses what is not a name. */
     public CimClass {
-        Names.checked("class", name);
+        CimNames.checked("class", name);
     }
 
     /**
@@ -27,7 +27,7 @@ public record CimClass(CimNamespace namespace, String name) {
         int slash = uri.lastIndexOf('/');
         if (!uri.startsWith(URI_PREFIX) || slash < URI_PREFIX.length()) {
             throw new IllegalArgumentException(
-                    "resource '" + Words.of(uri) + "' (expected: " + URI_PREFIX + "<namespace>/<class>)");
+                    "resource '" + RemoteText.of(uri) + "' (expected: " + URI_PREFIX + "<namespace>/<class>)");
         }
         return new CimClass(new CimNamespace(uri.substring(URI_PREFIX.length(), slash)), uri.substring(slash + 1));
     }

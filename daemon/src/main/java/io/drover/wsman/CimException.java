@@ -1,6 +1,6 @@
 package io.drover.wsman;
 
-import io.drover.answer.Words;
+import io.drover.answer.RemoteText;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -187,7 +187,7 @@ public final class CimException extends RuntimeException {
 
         /** See {@link CimException#evidence}. */
         public Builder evidence(String text) {
-            evidence = Optional.of(Words.of(text)).filter(each -> !each.isEmpty());
+            evidence = Optional.of(RemoteText.of(text)).filter(each -> !each.isEmpty());
             return this;
         }
 

@@ -59,7 +59,7 @@ public final class CimInvocation {
 
         private Builder(CimReference target, String method) {
             this.target = target;
-            this.method = Names.checked("method", method);
+            this.method = CimNames.checked("method", method);
         }
 
         /** A string. */
@@ -130,7 +130,7 @@ public final class CimInvocation {
         }
 
         private Builder put(String name, List<CimValue> values) {
-            if (!values.isEmpty() && parameters.put(Names.checked("parameter", name), values) != null) {
+            if (!values.isEmpty() && parameters.put(CimNames.checked("parameter", name), values) != null) {
                 throw new IllegalArgumentException("parameter " + name + " of " + method + " is set twice");
             }
             return this;

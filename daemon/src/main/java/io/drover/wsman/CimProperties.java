@@ -1,6 +1,6 @@
 package io.drover.wsman;
 
-import io.drover.answer.Words;
+import io.drover.answer.RemoteText;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
@@ -230,6 +230,7 @@ public abstract sealed class CimProperties permits CimInstance, CimResult {
     private CimException wrong(String name, String expected) {
         String found =
                 values(name).stream().limit(3).map(CimValue::toString).toList().toString();
-        return CimException.protocol(this + ": " + name + " is " + Words.of(found) + " (expected: " + expected + ")");
+        return CimException.protocol(
+                this + ": " + name + " is " + RemoteText.of(found) + " (expected: " + expected + ")");
     }
 }

@@ -41,7 +41,7 @@ public record CimQuery(CimNamespace namespace, String wql, int rowsMax, int batc
     public static CimQuery where(CimClass cimClass, String property, String value) {
         return of(
                 cimClass.namespace(),
-                "SELECT * FROM " + cimClass.name() + " WHERE " + Names.checked("property", property) + " = "
+                "SELECT * FROM " + cimClass.name() + " WHERE " + CimNames.checked("property", property) + " = "
                         + quoted(value));
     }
 

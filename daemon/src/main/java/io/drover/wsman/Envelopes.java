@@ -35,7 +35,7 @@ final class Envelopes {
     Request get(CimReference target, Deadline deadline) {
         return write(
                 "reading " + target.cimClass().name(),
-                Wire.TRANSFER + "/Get",
+                WsmanNames.TRANSFER + "/Get",
                 target.cimClass().uri(),
                 Optional.of(target),
                 "",
@@ -70,7 +70,7 @@ final class Envelopes {
         if (batch > 0) {
             body.append("<w:OptimizeEnumeration/><w:MaxElements>").append(batch).append("</w:MaxElements>");
         }
-        body.append("<w:Filter Dialect=\"").append(Wire.WQL).append("\">");
+        body.append("<w:Filter Dialect=\"").append(WsmanNames.WQL).append("\">");
         XmlText.escape(body, query.wql());
         body.append("</w:Filter>");
         if (references) {
@@ -79,7 +79,7 @@ final class Envelopes {
         body.append("</n:Enumerate>");
         return write(
                 "listing from " + query.namespace(),
-                Wire.ENUMERATION + "/Enumerate",
+                WsmanNames.ENUMERATION + "/Enumerate",
                 everyClass(query),
                 Optional.empty(),
                 body.toString(),
@@ -94,7 +94,7 @@ final class Envelopes {
         }
         return write(
                 "listing on from " + query.namespace(),
-                Wire.ENUMERATION + "/Pull",
+                WsmanNames.ENUMERATION + "/Pull",
                 everyClass(query),
                 Optional.empty(),
                 body.append("</n:Pull>").toString(),
@@ -106,7 +106,7 @@ final class Envelopes {
         XmlText.element(body, "n:EnumerationContext", context);
         return write(
                 "ending a listing",
-                Wire.ENUMERATION + "/Release",
+                WsmanNames.ENUMERATION + "/Release",
                 everyClass(query),
                 Optional.empty(),
                 body.append("</n:Release>").toString(),
@@ -114,7 +114,7 @@ final class Envelopes {
     }
 
     Request identify() {
-        String xml = "<s:Envelope xmlns:s=\"" + Wire.SOAP + "\" xmlns:i=\"" + Wire.IDENTITY
+        String xml = "<s:Envelope xmlns:s=\"" + WsmanNames.SOAP + "\" xmlns:i=\"" + WsmanNames.IDENTITY
                 + "\"><s:Header/><s:Body><i:Identify/></s:Body></s:Envelope>";
         return new Request("asking who answers", "", xml);
     }
@@ -134,18 +134,18 @@ final class Envelopes {
         String messageId = "uuid:" + UUID.randomUUID();
         StringBuilder xml = new StringBuilder(1024 + body.length());
         xml.append("<s:Envelope xmlns:s=\"")
-                .append(Wire.SOAP)
+                .append(WsmanNames.SOAP)
                 .append("\" xmlns:a=\"")
-                .append(Wire.ADDRESSING);
+                .append(WsmanNames.ADDRESSING);
         xml.append("\" xmlns:n=\"")
-                .append(Wire.ENUMERATION)
+                .append(WsmanNames.ENUMERATION)
                 .append("\" xmlns:w=\"")
-                .append(Wire.WSMAN);
+                .append(WsmanNames.WSMAN);
         xml.append("\"><s:Header>");
         XmlText.element(xml, "a:To", endpoint);
         required(xml, "w:ResourceURI", resource);
         xml.append("<a:ReplyTo>");
-        required(xml, "a:Address", Wire.ANONYMOUS);
+        required(xml, "a:Address", WsmanNames.ANONYMOUS);
         xml.append("</a:ReplyTo>");
         required(xml, "a:Action", action);
         required(xml, "w:MaxEnvelopeSize", Integer.toString(limits.envelopeBytes()));
@@ -179,7 +179,7 @@ final class Envelopes {
         } else if (value instanceof CimValue.Reference reference) {
             // Without a:EndpointReference around it: with it a real host finds the schema violated.
             xml.append('<').append(element).append('>');
-            XmlText.element(xml, "a:Address", Wire.ANONYMOUS);
+            XmlText.element(xml, "a:Address", WsmanNames.ANONYMOUS);
             xml.append("<a:ReferenceParameters>");
             XmlText.element(xml, "w:ResourceURI", reference.target().cimClass().uri());
             selectors(xml, reference.target());

@@ -1,6 +1,6 @@
 package io.drover.wsman;
 
-import io.drover.answer.Words;
+import io.drover.answer.RemoteText;
 import io.drover.wsman.CimException.Kind;
 import java.util.HashMap;
 import java.util.List;
@@ -115,11 +115,11 @@ final class Faults {
 
     /** The fault in an envelope's body, if that is what it holds. */
     static Optional<CimException> in(XmlElement body, String what) {
-        return body.child(Wire.SOAP, "Fault").map(fault -> read(fault, what));
+        return body.child(WsmanNames.SOAP, "Fault").map(fault -> read(fault, what));
     }
 
     private static CimException read(XmlElement fault, String what) {
-        Optional<XmlElement> detail = fault.child(Wire.SOAP, "Detail");
+        Optional<XmlElement> detail = fault.child(WsmanNames.SOAP, "Detail");
         OptionalLong wsman =
                 detail.flatMap(Faults::wsmanCode).map(OptionalLong::of).orElseGet(OptionalLong::empty);
         OptionalLong wmi = detail.flatMap(each -> each.anywhere("error_Code"))
@@ -143,7 +143,7 @@ final class Faults {
     }
 
     private static String faultName(String subcode) {
-        return subcode.isEmpty() ? "" : ", fault " + Words.of(subcode);
+        return subcode.isEmpty() ? "" : ", fault " + RemoteText.of(subcode);
     }
 
     private static Kind kind(OptionalLong wmi, OptionalLong wsman, String subcode) {
@@ -164,21 +164,22 @@ final class Faults {
 
     /** The innermost subcode, without its prefix. */
     private static String subcode(XmlElement fault) {
-        Optional<XmlElement> at = fault.child(Wire.SOAP, "Code").flatMap(each -> each.child(Wire.SOAP, "Subcode"));
+        Optional<XmlElement> at =
+                fault.child(WsmanNames.SOAP, "Code").flatMap(each -> each.child(WsmanNames.SOAP, "Subcode"));
         String value = "";
         while (at.isPresent()) {
             value = at.get()
-                    .child(Wire.SOAP, "Value")
+                    .child(WsmanNames.SOAP, "Value")
                     .map(each -> each.text().strip())
                     .orElse(value);
-            at = at.get().child(Wire.SOAP, "Subcode");
+            at = at.get().child(WsmanNames.SOAP, "Subcode");
         }
         return value.substring(value.indexOf(':') + 1);
     }
 
     private static String evidence(XmlElement fault) {
-        Optional<String> reason = fault.child(Wire.SOAP, "Reason")
-                .flatMap(each -> each.child(Wire.SOAP, "Text"))
+        Optional<String> reason = fault.child(WsmanNames.SOAP, "Reason")
+                .flatMap(each -> each.child(WsmanNames.SOAP, "Text"))
                 .map(XmlElement::text);
         Optional<String> message = fault.anywhere("error_Message")
                 .or(() -> fault.anywhere("MSFT_WmiError").flatMap(each -> each.anywhere("Message")))

@@ -1,7 +1,7 @@
 package io.drover.wsman;
 
 import io.drover.answer.BoundedBody;
-import io.drover.answer.Words;
+import io.drover.answer.RemoteText;
 import io.drover.wsman.CimException.Kind;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -155,7 +155,7 @@ final class HttpExchanges implements AutoCloseable {
 
     private HttpRequest http(Prover.Proof proof, NotedBody body) {
         return HttpRequest.newBuilder(settings.endpoint())
-                .header("Content-Type", Wire.CONTENT_TYPE)
+                .header("Content-Type", WsmanNames.CONTENT_TYPE)
                 .header("Authorization", proof.authorization())
                 .POST(body)
                 .build();
@@ -252,7 +252,7 @@ final class HttpExchanges implements AutoCloseable {
             cause = cause.getCause();
         }
         String message = cause.getMessage() == null ? "" : ": " + cause.getMessage();
-        return Words.of(cause.getClass().getSimpleName() + message);
+        return RemoteText.of(cause.getClass().getSimpleName() + message);
     }
 
     private CimException cancelled(Envelopes.Request request, boolean sent, String why) {

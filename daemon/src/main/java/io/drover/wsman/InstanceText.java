@@ -126,7 +126,7 @@ public final class InstanceText {
         private final Map<String, Property> properties = new LinkedHashMap<>();
 
         private Builder(String className) {
-            this.className = Names.checked("class", className);
+            this.className = CimNames.checked("class", className);
         }
 
         /** A string. */
@@ -197,7 +197,7 @@ public final class InstanceText {
 
         Builder put(String name, Property property) {
             property.values().forEach(value -> InstanceTextWriter.check(className, name, value));
-            properties.put(Names.checked("property", name), property);
+            properties.put(CimNames.checked("property", name), property);
             return this;
         }
 

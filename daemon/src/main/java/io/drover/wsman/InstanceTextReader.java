@@ -1,6 +1,6 @@
 package io.drover.wsman;
 
-import io.drover.answer.Words;
+import io.drover.answer.RemoteText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,7 @@ final class InstanceTextReader {
                 ? root
                 : root.anywhere("INSTANCE")
                         .orElseThrow(() -> CimException.protocol(
-                                "an object's text is " + Words.of(root.localName()) + " (expected: INSTANCE)"));
+                                "an object's text is " + RemoteText.of(root.localName()) + " (expected: INSTANCE)"));
         Map<String, InstanceText.Property> properties = new LinkedHashMap<>();
         for (XmlElement each : instance.children()) {
             property(each).ifPresent(property -> properties.put(attribute(each, "NAME"), property));
@@ -40,7 +40,7 @@ final class InstanceTextReader {
         }
         CimType type = CimType.of(attribute(element, "TYPE"))
                 .orElseThrow(() -> CimException.protocol("an INSTANCE text has TYPE "
-                        + Words.of(attribute(element, "TYPE")) + " (expected: a type of CIM)"));
+                        + RemoteText.of(attribute(element, "TYPE")) + " (expected: a type of CIM)"));
         Optional<XmlElement> holder = array ? element.child("", "VALUE.ARRAY") : Optional.of(element);
         List<String> values = holder.stream()
                 .flatMap(each -> each.children().stream())
@@ -59,7 +59,7 @@ final class InstanceTextReader {
 
     private static String name(XmlElement instance) {
         try {
-            return Names.checked("class", attribute(instance, "CLASSNAME"));
+            return CimNames.checked("class", attribute(instance, "CLASSNAME"));
         } catch (IllegalArgumentException e) {
             throw CimException.of(CimException.Kind.PROTOCOL, "an INSTANCE text: " + e.getMessage())
                     .cause(e)
@@ -70,6 +70,6 @@ final class InstanceTextReader {
     private static String attribute(XmlElement element, String name) {
         return element.attribute("", name)
                 .orElseThrow(() -> CimException.protocol(
-                        "an INSTANCE text has a " + Words.of(element.localName()) + " without " + name));
+                        "an INSTANCE text has a " + RemoteText.of(element.localName()) + " without " + name));
     }
 }

@@ -1,6 +1,6 @@
 package io.drover.wsman;
 
-import io.drover.answer.Words;
+import io.drover.answer.RemoteText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,16 +33,17 @@ final class InstanceXml {
 
     /** A reference, with {@code a:EndpointReference} around it or without. */
     static CimReference reference(XmlElement element) {
-        XmlElement inner = element.child(Wire.ADDRESSING, "EndpointReference").orElse(element);
-        XmlElement parameters = inner.child(Wire.ADDRESSING, "ReferenceParameters")
+        XmlElement inner =
+                element.child(WsmanNames.ADDRESSING, "EndpointReference").orElse(element);
+        XmlElement parameters = inner.child(WsmanNames.ADDRESSING, "ReferenceParameters")
                 .orElseThrow(() -> wrong(element, "no a:ReferenceParameters"));
         String uri = parameters
-                .child(Wire.WSMAN, "ResourceURI")
+                .child(WsmanNames.WSMAN, "ResourceURI")
                 .map(each -> each.text().strip())
                 .orElseThrow(() -> wrong(element, "no w:ResourceURI"));
         Map<String, String> keys = new LinkedHashMap<>();
         for (XmlElement set : parameters.children()) {
-            if (set.is(Wire.WSMAN, "SelectorSet")) {
+            if (set.is(WsmanNames.WSMAN, "SelectorSet")) {
                 set.children().forEach(each -> selector(keys, each));
             }
         }
@@ -55,11 +56,11 @@ final class InstanceXml {
 
     /** The value of a key that is a reference itself, as associations have them, is kept as its path. */
     private static void selector(Map<String, String> keys, XmlElement selector) {
-        if (!selector.is(Wire.WSMAN, "Selector")) {
+        if (!selector.is(WsmanNames.WSMAN, "Selector")) {
             return;
         }
         String name = selector.attribute("", "Name")
-                .or(() -> selector.attribute(Wire.WSMAN, "Name"))
+                .or(() -> selector.attribute(WsmanNames.WSMAN, "Name"))
                 .orElseThrow(() -> wrong(selector, "no Name"));
         keys.put(
                 name,
@@ -79,7 +80,7 @@ final class InstanceXml {
     }
 
     private static CimValue value(XmlElement element, CimNamespace namespace) {
-        if (element.attribute(Wire.XSI, "nil")
+        if (element.attribute(WsmanNames.XSI, "nil")
                 .map(String::strip)
                 .filter(InstanceXml::isTrue)
                 .isPresent()) {
@@ -89,10 +90,10 @@ final class InstanceXml {
             return new CimValue.Text(element.text());
         }
         XmlElement first = element.children().get(0);
-        if (first.namespace().equals(Wire.CIM) && element.children().size() == 1) {
+        if (first.namespace().equals(WsmanNames.CIM) && element.children().size() == 1) {
             return new CimValue.Time(first.text().strip());
         }
-        if (first.namespace().equals(Wire.ADDRESSING)) {
+        if (first.namespace().equals(WsmanNames.ADDRESSING)) {
             return new CimValue.Reference(reference(element));
         }
         return new CimValue.Embedded(instance(element, namespace));
@@ -123,7 +124,7 @@ final class InstanceXml {
     }
 
     private static Optional<CimClass> typeClass(XmlElement element, CimNamespace namespace) {
-        return element.attribute(Wire.XSI, "type")
+        return element.attribute(WsmanNames.XSI, "type")
                 .map(type -> type.substring(type.indexOf(':') + 1))
                 .filter(type -> type.endsWith(TYPE_SUFFIX))
                 .flatMap(type -> uriClass(CimClass.URI_PREFIX + namespace.path() + "/"
@@ -139,6 +140,6 @@ final class InstanceXml {
     }
 
     private static CimException wrong(XmlElement element, String what) {
-        return CimException.protocol("element " + Words.of(element.localName()) + " has " + what);
+        return CimException.protocol("element " + RemoteText.of(element.localName()) + " has " + what);
     }
 }

@@ -1,6 +1,6 @@
 package io.drover.wsman;
 
-import io.drover.answer.Words;
+import io.drover.answer.RemoteText;
 import io.drover.wsman.CimException.Kind;
 import java.lang.reflect.InvocationTargetException;
 import java.net.SocketException;
@@ -79,7 +79,7 @@ final class KerberosFailures {
     }
 
     private static CimException.Builder failed(Kind kind, String service, Throwable failure) {
-        return CimException.of(kind, "Kerberos for " + service + ": " + Words.of(text(failure)) + minor(failure))
+        return CimException.of(kind, "Kerberos for " + service + ": " + RemoteText.of(text(failure)) + minor(failure))
                 .remedy(remedy(kind, service))
                 .cause(failure);
     }

@@ -1,6 +1,6 @@
 package io.drover.wsman;
 
-import io.drover.answer.Words;
+import io.drover.answer.RemoteText;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -85,7 +85,7 @@ final class ObjectPath {
     }
 
     private IllegalArgumentException refused(String why) {
-        return new IllegalArgumentException("object path '" + Words.of(path) + "' has " + why
+        return new IllegalArgumentException("object path '" + RemoteText.of(path) + "' has " + why
                 + " (expected: \\\\HOST\\root\\namespace:Class.Key=\"value\")");
     }
 }

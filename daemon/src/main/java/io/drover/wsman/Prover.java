@@ -49,7 +49,7 @@ interface Prover {
         if (authentication instanceof WsmanAuthentication.Basic basic) {
             return deadline -> () -> Passwords.basic(basic);
         }
-        return deadline -> () -> Wire.MUTUAL_TLS;
+        return deadline -> () -> WsmanNames.MUTUAL_TLS;
     }
 
     /** The token that a host sends with its answer. */

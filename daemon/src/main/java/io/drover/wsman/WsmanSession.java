@@ -1,6 +1,6 @@
 package io.drover.wsman;
 
-import io.drover.answer.Words;
+import io.drover.answer.RemoteText;
 import io.drover.wsman.CimException.Kind;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -49,14 +49,14 @@ public final class WsmanSession implements CimSession {
 
     @Override
     public void enumerate(CimQuery query, Duration within, Consumer<? super CimInstance> each) {
-        new Listing(this, envelopes, query, Deadline.in(within))
+        new CimEnumeration(this, envelopes, query, Deadline.in(within))
                 .run(false, item -> each.accept(InstanceXml.instance(item, query.namespace())));
     }
 
     @Override
     public List<CimReference> references(CimQuery query, Duration within) {
         List<CimReference> references = new ArrayList<>();
-        new Listing(this, envelopes, query, Deadline.in(within))
+        new CimEnumeration(this, envelopes, query, Deadline.in(within))
                 .run(true, item -> references.add(InstanceXml.reference(item)));
         return List.copyOf(references);
     }
@@ -67,7 +67,7 @@ public final class WsmanSession implements CimSession {
         XmlElement output = call(envelopes.invoke(invocation, deadline), false, deadline);
         try {
             if (!output.localName().equals(invocation.method() + "_OUTPUT")) {
-                throw CimException.protocol(invocation + " is answered with " + Words.of(output.localName())
+                throw CimException.protocol(invocation + " is answered with " + RemoteText.of(output.localName())
                         + " (expected: " + invocation.method() + "_OUTPUT)");
             }
             return InstanceXml.result(
@@ -80,9 +80,9 @@ public final class WsmanSession implements CimSession {
     @Override
     public CimIdentity identify(Duration within) {
         XmlElement identity = call(envelopes.identify(), true, Deadline.in(within));
-        if (!identity.is(Wire.IDENTITY, "IdentifyResponse")) {
+        if (!identity.is(WsmanNames.IDENTITY, "IdentifyResponse")) {
             throw CimException.protocol("who answers at " + settings.endpoint() + " says "
-                    + Words.of(identity.localName()) + " (expected: IdentifyResponse)");
+                    + RemoteText.of(identity.localName()) + " (expected: IdentifyResponse)");
         }
         return new CimIdentity(
                 identityText(identity, "ProductVendor"),
@@ -91,8 +91,8 @@ public final class WsmanSession implements CimSession {
     }
 
     private static String identityText(XmlElement identity, String name) {
-        return identity.child(Wire.IDENTITY, name)
-                .map(each -> Words.of(each.text()))
+        return identity.child(WsmanNames.IDENTITY, name)
+                .map(each -> RemoteText.of(each.text()))
                 .orElse("");
     }
 
@@ -149,8 +149,8 @@ public final class WsmanSession implements CimSession {
     private XmlElement content(HttpExchanges.Answer answer, Envelopes.Request request) {
         String what = "the answer to " + request.what() + " (HTTP " + answer.status() + ")";
         XmlElement envelope = XmlReader.read(what, answer.body(), settings.limits());
-        XmlElement body = envelope.child(Wire.SOAP, "Body")
-                .filter(each -> envelope.is(Wire.SOAP, "Envelope"))
+        XmlElement body = envelope.child(WsmanNames.SOAP, "Body")
+                .filter(each -> envelope.is(WsmanNames.SOAP, "Envelope"))
                 .orElseThrow(() -> CimException.protocol(what + " is no SOAP 1.2 envelope"));
         Faults.in(body, request.what() + " at " + settings.endpoint()).ifPresent(fault -> {
             throw fault;
@@ -164,8 +164,8 @@ public final class WsmanSession implements CimSession {
     }
 
     private static void checkRelation(XmlElement envelope, Envelopes.Request request, String what) {
-        Optional<String> relatesTo = envelope.child(Wire.SOAP, "Header")
-                .flatMap(each -> each.child(Wire.ADDRESSING, "RelatesTo"))
+        Optional<String> relatesTo = envelope.child(WsmanNames.SOAP, "Header")
+                .flatMap(each -> each.child(WsmanNames.ADDRESSING, "RelatesTo"))
                 .map(each -> each.text().strip());
         if (relatesTo.isPresent()
                 && !request.messageId().isEmpty()

@@ -1,6 +1,6 @@
 package io.drover.wsman;
 
-import io.drover.answer.Words;
+import io.drover.answer.RemoteText;
 import java.net.URI;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
@@ -31,7 +31,7 @@ public record WsmanSettings(
         boolean http = "http".equals(scheme);
         String host = endpoint.getHost();
         if ((!http && !"https".equals(scheme)) || host == null || endpoint.getUserInfo() != null) {
-            throw new IllegalArgumentException("endpoint " + Words.of(String.valueOf(endpoint.getHost()))
+            throw new IllegalArgumentException("endpoint " + RemoteText.of(String.valueOf(endpoint.getHost()))
                     + " (expected: https://<host>:5986/wsman)");
         }
         if (http && !(unsafePlainHttp && authentication instanceof WsmanAuthentication.Basic)) {

@@ -2,8 +2,8 @@ package io.drover.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.engine.coordinator.ClusterView;
-import io.drover.engine.coordinator.NodeView;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
@@ -54,6 +54,6 @@ class ClockProblemTest {
                 new TreeMap<>(),
                 VoterSet.NONE,
                 new TreeMap<>());
-        return Picture.of(view, key -> Optional.empty()).build().getProblemsList();
+        return StatusResponses.of(view, key -> Optional.empty()).build().getProblemsList();
     }
 }

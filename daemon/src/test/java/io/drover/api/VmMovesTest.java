@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.drover.api.ClusterAccess.Submitted;
-import io.drover.engine.coordinator.Plan;
-import io.drover.engine.coordinator.Request;
+import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.scheduling.Plan;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.Problem;

@@ -3,7 +3,7 @@ package io.drover.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
-import io.drover.engine.coordinator.VmSettings;
+import io.drover.engine.coordinator.requests.VmSettings;
 import io.drover.proto.v1.AddRuleRequest;
 import io.drover.proto.v1.AddVoterRequest;
 import io.drover.proto.v1.AffinityKind;

@@ -38,20 +38,20 @@ final class FakeDevice implements FencingDevice {
     }
 
     @Override
-    public PowerReading read(Deadline deadline) {
+    public PowerReading read(FencingDeadline deadline) {
         hangIfToldTo();
         return new PowerReading(power, "says " + power);
     }
 
     @Override
-    public void requestOff(Deadline deadline) {
+    public void requestOff(FencingDeadline deadline) {
         orders.add("off");
         hangIfToldTo();
         power = onOff.apply(power);
     }
 
     @Override
-    public void requestOn(Deadline deadline) {
+    public void requestOn(FencingDeadline deadline) {
         orders.add("on");
         power = PowerState.ON;
     }

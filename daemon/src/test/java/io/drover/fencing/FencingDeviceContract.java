@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.config.FencingConfig;
-import io.drover.model.PowerState;
 import io.drover.model.NodeId;
+import io.drover.model.PowerState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -112,12 +112,12 @@ public abstract class FencingDeviceContract {
         FencingDevice device = deadDevice(password());
         long begun = System.nanoTime();
 
-        PowerReading reading = device.read(Deadline.after(Duration.ofMillis(300)));
+        PowerReading reading = device.read(FencingDeadline.after(Duration.ofMillis(300)));
 
         assertThat(reading.power()).isEqualTo(PowerState.UNKNOWN);
         assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(PATIENCE);
         assertThatExceptionOfType(FencingException.class)
-                .isThrownBy(() -> device.requestOff(Deadline.after(Duration.ofMillis(300))));
+                .isThrownBy(() -> device.requestOff(FencingDeadline.after(Duration.ofMillis(300))));
     }
 
     @Test
@@ -167,13 +167,13 @@ public abstract class FencingDeviceContract {
                 } catch (FencingException e) {
                     everything.add(e);
                 }
-                try (Fencing fencing = fencing(device)) {
+                try (FencingDevices fencing = fencing(device)) {
                     everything.add(fencing.powerOff(NODE));
                     everything.add(fencing.powerOn(NODE));
                 }
             }
             FencingDevice dead = deadDevice(password());
-            everything.add(dead.read(Deadline.after(Duration.ofMillis(300))));
+            everything.add(dead.read(FencingDeadline.after(Duration.ofMillis(300))));
             ProcessHandle.current()
                     .info()
                     .arguments()
@@ -188,7 +188,7 @@ public abstract class FencingDeviceContract {
     /** Orders the node off from several threads at the same time, and returns what each of them was told. */
     protected List<PowerState> switchOffByMany() throws Exception {
         FencingDevice device = device(password());
-        try (Fencing fencing = fencing(device)) {
+        try (FencingDevices fencing = fencing(device)) {
             ExecutorService callers = Executors.newFixedThreadPool(8);
             List<Future<PowerReading>> answers = new ArrayList<>();
             for (int i = 0; i < 8; i++) {
@@ -212,19 +212,19 @@ public abstract class FencingDeviceContract {
     }
 
     /** The device as the only one of a node. */
-    protected static Fencing fencing(FencingDevice device) {
+    protected static FencingDevices fencing(FencingDevice device) {
         return fencing(device, PATIENCE);
     }
 
     /** The same, with less time to be off. */
-    protected static Fencing fencing(FencingDevice device, Duration offTimeout) {
+    protected static FencingDevices fencing(FencingDevice device, Duration offTimeout) {
         FencingConfig config = new FencingConfig(
                 offTimeout,
                 new TreeMap<>(Map.of(
                         NODE,
                         List.of(new FencingConfig.FenceAgent(
                                 1, PATIENCE, Path.of("/x"), new TreeMap<>(), Optional.empty())))));
-        return Fencing.of(
+        return FencingDevices.of(
                 config,
                 SELF,
                 redfish -> {
@@ -234,8 +234,8 @@ public abstract class FencingDeviceContract {
     }
 
     /** A limit that a working device keeps, however busy the machine is. */
-    protected static Deadline limit() {
-        return Deadline.after(PATIENCE);
+    protected static FencingDeadline limit() {
+        return FencingDeadline.after(PATIENCE);
     }
 
     /** A file with the right password, closed to others. */

@@ -62,7 +62,7 @@ class VerificationTest {
         }
     }
 
-    private static List<Finding> findings(UnaryOperator<Host> change, Trial... trials) {
+    private static List<Finding> findings(UnaryOperator<Host> change, MoveTrial... trials) {
         return Verification.of(List.of(change.apply(new Host()).view("hv1"), new Host().view("hv2")), List.of(trials))
                 .stream()
                 .filter(each -> each.state() != State.OK)
@@ -216,17 +216,18 @@ class VerificationTest {
         String source = "hv1.corp.example";
         String target = "hv2.corp.example";
 
-        assertThat(findings(host -> host, new Trial(source, target, Trial.Outcome.POSSIBLE, "vm1", "", "")))
+        assertThat(findings(host -> host, new MoveTrial(source, target, MoveTrial.Outcome.POSSIBLE, "vm1", "", "")))
                 .isEmpty();
         assertThat(findings(
                         host -> host,
-                        new Trial(source, target, Trial.Outcome.IMPOSSIBLE, "vm1", "no credentials", "delegate")))
+                        new MoveTrial(
+                                source, target, MoveTrial.Outcome.IMPOSSIBLE, "vm1", "no credentials", "delegate")))
                 .containsExactly(new Finding(
                         "trial move", source, Optional.of(target), State.BLOCKED, "no credentials", "delegate"));
         assertThat(findings(
                         host -> host,
-                        new Trial(source, target, Trial.Outcome.OWN_OBSTACLE, "vm1", "an ISO", "eject it"),
-                        new Trial(source, target, Trial.Outcome.POSSIBLE, "vm2", "", "")))
+                        new MoveTrial(source, target, MoveTrial.Outcome.OWN_OBSTACLE, "vm1", "an ISO", "eject it"),
+                        new MoveTrial(source, target, MoveTrial.Outcome.POSSIBLE, "vm2", "", "")))
                 .singleElement()
                 .satisfies(each -> {
                     assertThat(each.state()).isEqualTo(State.WARNING);
@@ -234,7 +235,7 @@ class VerificationTest {
                 });
         assertThat(findings(
                         host -> host,
-                        new Trial(source, target, Trial.Outcome.NOT_TRIED, "", "the source has no VM", "")))
+                        new MoveTrial(source, target, MoveTrial.Outcome.NOT_TRIED, "", "the source has no VM", "")))
                 .singleElement()
                 .satisfies(each -> {
                     assertThat(each.state()).isEqualTo(State.UNKNOWN);

@@ -1,13 +1,13 @@
 package io.drover.hypervisor;
 
-import io.drover.model.GuestControl;
-import io.drover.model.GuestStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
 import io.drover.model.MoveProgress;
 import io.drover.model.NodeId;
 import io.drover.model.Severity;

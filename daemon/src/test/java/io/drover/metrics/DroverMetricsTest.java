@@ -1,15 +1,15 @@
 package io.drover.metrics;
 
-import io.drover.model.MigrationResult;
-import io.drover.model.LeaseAction;
-import io.drover.model.RenewalOutcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Duration;
 import io.drover.coordination.CommitOutcome;
 import io.drover.coordination.Coordination.Connection;
 import io.drover.model.HealthLevel;
+import io.drover.model.LeaseAction;
+import io.drover.model.MigrationResult;
 import io.drover.model.ProbeStatus;
+import io.drover.model.RenewalOutcome;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.DrainStatus;
 import io.drover.proto.v1.GetStatusResponse;

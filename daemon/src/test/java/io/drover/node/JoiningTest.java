@@ -55,7 +55,7 @@ class JoiningTest {
             joined::add,
             () -> {},
             () -> isKeptOut = true,
-            new Ending() {
+            new ExitListener() {
                 @Override
                 public void accept(String why) {
                     throw new AssertionError(why);

@@ -23,8 +23,8 @@ import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
 import io.drover.model.VoterSet;
 import io.drover.node.lease.LeaseKeeper;
+import io.drover.node.lease.LocalVoter;
 import io.drover.node.lease.VoterAccess;
-import io.drover.node.lease.VoterDesk;
 import io.drover.node.port.Disk;
 import io.drover.node.port.NodeObserver;
 import java.io.IOException;
@@ -56,14 +56,14 @@ class NodeTest {
     @TempDir
     private Path folder;
 
-    private VoterDesk desk;
+    private LocalVoter desk;
     private Node node;
 
     @BeforeEach
     void join() throws IOException {
         records.put(RecordKey.VOTERS, VOTERS);
         TestDisk disk = new TestDisk();
-        desk = new VoterDesk(SELF, LeaseTerms.DEFAULTS, disk.voter(), disk, loop::nanos);
+        desk = new LocalVoter(SELF, LeaseTerms.DEFAULTS, disk.voter(), disk, loop::nanos);
         assertThat(desk.open()).isCompleted();
         assertThat(desk.announce(VOTERS, Map.of(), 1)).isCompleted();
         VoterAccess access = new VoterAccess(SELF, desk, new Alone(), Map.of());
@@ -93,7 +93,7 @@ class NodeTest {
                         new Alone(),
                         log,
                         observer),
-                new LeaseRoom(desk, access, keeper, disk),
+                new LeaseParts(desk, access, keeper, disk),
                 view -> List.of(),
                 List::of,
                 why -> {

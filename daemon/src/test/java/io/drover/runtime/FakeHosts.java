@@ -1,8 +1,6 @@
 package io.drover.runtime;
 
 import io.drover.hypervisor.Counterpart;
-import io.drover.model.GuestControl;
-import io.drover.model.GuestStatus;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
 import io.drover.hypervisor.Hypervisor;
@@ -13,7 +11,9 @@ import io.drover.hypervisor.Reception;
 import io.drover.hypervisor.SendListener;
 import io.drover.hypervisor.SendOptions;
 import io.drover.model.DiskSpec;
+import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
 import io.drover.model.MoveProgress;
 import io.drover.model.NodeId;
 import io.drover.model.StoragePlan;

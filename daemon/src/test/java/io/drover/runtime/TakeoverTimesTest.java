@@ -2,8 +2,8 @@ package io.drover.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.engine.coordinator.ClusterView;
-import io.drover.engine.coordinator.NodeView;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.metrics.DroverMetrics;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;

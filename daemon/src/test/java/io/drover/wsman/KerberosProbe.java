@@ -39,7 +39,7 @@ import org.ietf.jgss.Oid;
 final class KerberosProbe {
     private static final String IDENTIFIED = Soap.envelope(
             "",
-            "<i:IdentifyResponse xmlns:i=\"" + Wire.IDENTITY
+            "<i:IdentifyResponse xmlns:i=\"" + WsmanNames.IDENTITY
                     + "\"><i:ProductVendor>v</i:ProductVendor></i:IdentifyResponse>");
 
     /** Whose key the host has; none if the system library finds the key by itself. */

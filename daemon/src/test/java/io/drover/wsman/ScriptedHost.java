@@ -112,7 +112,7 @@ final class ScriptedHost implements AutoCloseable {
 
     static void respond(HttpExchange exchange, int status, String body) throws IOException {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-        exchange.getResponseHeaders().set("Content-Type", Wire.CONTENT_TYPE);
+        exchange.getResponseHeaders().set("Content-Type", WsmanNames.CONTENT_TYPE);
         exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);
         exchange.getResponseBody().write(bytes);
     }

@@ -14,8 +14,9 @@ final class Soap {
         Matcher id = MESSAGE_ID.matcher(request);
         String relation =
                 id.find() ? "<a:RelatesTo>" + id.group(1).toUpperCase(java.util.Locale.ROOT) + "</a:RelatesTo>" : "";
-        return "<s:Envelope xml:lang=\"ja-JP\" xmlns:s=\"" + Wire.SOAP + "\" xmlns:a=\"" + Wire.ADDRESSING
-                + "\" xmlns:n=\"" + Wire.ENUMERATION + "\" xmlns:w=\"" + Wire.WSMAN + "\"><s:Header>" + relation
+        return "<s:Envelope xml:lang=\"ja-JP\" xmlns:s=\"" + WsmanNames.SOAP + "\" xmlns:a=\"" + WsmanNames.ADDRESSING
+                + "\" xmlns:n=\"" + WsmanNames.ENUMERATION + "\" xmlns:w=\"" + WsmanNames.WSMAN + "\"><s:Header>"
+                + relation
                 + "</s:Header><s:Body>" + body + "</s:Body></s:Envelope>";
     }
 
@@ -28,12 +29,13 @@ final class Soap {
     }
 
     static String wsmanFault(long code) {
-        return "<f:WSManFault xmlns:f=\"" + Wire.FAULT + "\" Code=\"" + code
+        return "<f:WSManFault xmlns:f=\"" + WsmanNames.FAULT + "\" Code=\"" + code
                 + "\" Machine=\"hv1\"><f:Message>エラー</f:Message></f:WSManFault>";
     }
 
     static String wmiFault(long wsmanCode, long wmiCode) {
-        return "<f:WSManFault xmlns:f=\"" + Wire.FAULT + "\" Code=\"" + wsmanCode + "\" Machine=\"hv1\"><f:Message>"
+        return "<f:WSManFault xmlns:f=\"" + WsmanNames.FAULT + "\" Code=\"" + wsmanCode
+                + "\" Machine=\"hv1\"><f:Message>"
                 + "<f:ProviderFault provider=\"WMI Provider\"><f:WSManFault Code=\"" + wmiCode
                 + "\"><f:Message>見つかりません</f:Message></f:WSManFault><f:ExtendedError>"
                 + "<p:__ExtendedStatus xmlns:p=\"urn:x\"/></f:ExtendedError></f:ProviderFault></f:Message></f:WSManFault>"
@@ -66,7 +68,8 @@ final class Soap {
 
     /** A pointer, as out parameters and properties hold it. */
     static String pointer(String cimClass, String key, String value) {
-        return "<a:Address>" + Wire.ANONYMOUS + "</a:Address><a:ReferenceParameters><w:ResourceURI>" + VIRTUALIZATION
+        return "<a:Address>" + WsmanNames.ANONYMOUS + "</a:Address><a:ReferenceParameters><w:ResourceURI>"
+                + VIRTUALIZATION
                 + cimClass + "</w:ResourceURI><w:SelectorSet><w:Selector Name=\"__cimnamespace\">root/virtualization/v2"
                 + "</w:Selector><w:Selector Name=\"" + key + "\">" + value
                 + "</w:Selector></w:SelectorSet></a:ReferenceParameters>";

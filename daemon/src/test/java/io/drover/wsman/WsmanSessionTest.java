@@ -44,7 +44,7 @@ class WsmanSessionTest {
     }
 
     private static String header(XmlElement envelope, String namespace, String name) {
-        return envelope.child(Wire.SOAP, "Header")
+        return envelope.child(WsmanNames.SOAP, "Header")
                 .flatMap(each -> each.child(namespace, name))
                 .map(XmlElement::text)
                 .orElse("(none)");
@@ -52,11 +52,13 @@ class WsmanSessionTest {
 
     @Test
     void identifySaysWhoAnswers() {
-        host.thenBody("<i:IdentifyResponse xmlns:i=\"" + Wire.IDENTITY + "\"><i:ProtocolVersion>" + Wire.WSMAN
-                + "</i:ProtocolVersion><i:ProductVendor>Microsoft Corporation</i:ProductVendor>"
-                + "<i:ProductVersion>OS: 10.0.20348 SP: 0.0 Stack: 3.0</i:ProductVersion></i:IdentifyResponse>");
+        host.thenBody(
+                "<i:IdentifyResponse xmlns:i=\"" + WsmanNames.IDENTITY + "\"><i:ProtocolVersion>" + WsmanNames.WSMAN
+                        + "</i:ProtocolVersion><i:ProductVendor>Microsoft Corporation</i:ProductVendor>"
+                        + "<i:ProductVersion>OS: 10.0.20348 SP: 0.0 Stack: 3.0</i:ProductVersion></i:IdentifyResponse>");
         assertThat(session.identify(LONG))
-                .isEqualTo(new CimIdentity("Microsoft Corporation", "OS: 10.0.20348 SP: 0.0 Stack: 3.0", Wire.WSMAN));
+                .isEqualTo(new CimIdentity(
+                        "Microsoft Corporation", "OS: 10.0.20348 SP: 0.0 Stack: 3.0", WsmanNames.WSMAN));
         assertThat(host.authorizations).containsExactly("Basic ZHJvdmVyOnNlY3JldA==");
     }
 
@@ -93,12 +95,12 @@ class WsmanSessionTest {
         session.get(ONE, Duration.ofSeconds(10));
         XmlElement asked = asked(0);
 
-        assertThat(header(asked, Wire.WSMAN, "ResourceURI")).isEqualTo(GUEST.uri());
-        assertThat(header(asked, Wire.ADDRESSING, "Action")).isEqualTo(Wire.TRANSFER + "/Get");
-        assertThat(header(asked, Wire.ADDRESSING, "To"))
+        assertThat(header(asked, WsmanNames.WSMAN, "ResourceURI")).isEqualTo(GUEST.uri());
+        assertThat(header(asked, WsmanNames.ADDRESSING, "Action")).isEqualTo(WsmanNames.TRANSFER + "/Get");
+        assertThat(header(asked, WsmanNames.ADDRESSING, "To"))
                 .isEqualTo(host.endpoint("127.0.0.1").toString());
-        assertThat(header(asked, Wire.WSMAN, "MaxEnvelopeSize")).isEqualTo("153600");
-        assertThat(Duration.parse(header(asked, Wire.WSMAN, "OperationTimeout")))
+        assertThat(header(asked, WsmanNames.WSMAN, "MaxEnvelopeSize")).isEqualTo("153600");
+        assertThat(Duration.parse(header(asked, WsmanNames.WSMAN, "OperationTimeout")))
                 .isBetween(Duration.ofSeconds(1), Duration.ofSeconds(9));
         assertThat(host.requests.get(0))
                 .contains("<w:SelectorSet><w:Selector Name=\"CreationClassName\">Msvm_ComputerSystem</w:Selector>"
@@ -112,7 +114,7 @@ class WsmanSessionTest {
 
         assertThat(guests).extracting(each -> each.requiredText("Name")).containsExactly("1", "2");
         assertThat(host.requests).hasSize(1);
-        assertThat(header(asked(0), Wire.WSMAN, "ResourceURI"))
+        assertThat(header(asked(0), WsmanNames.WSMAN, "ResourceURI"))
                 .isEqualTo("http://schemas.microsoft.com/wbem/wsman/1/wmi/root/virtualization/v2/*");
         assertThat(host.requests.get(0))
                 .contains("<w:OptimizeEnumeration/><w:MaxElements>50</w:MaxElements>")
@@ -270,13 +272,14 @@ class WsmanSessionTest {
         assertThat(result.reference("Job").orElseThrow().cimClass().name()).isEqualTo("Msvm_MigrationJob");
         assertThat(result.reference("Job").orElseThrow().keys()).containsExactly(Map.entry("InstanceID", "GUID-1"));
         XmlElement asked = asked(0);
-        assertThat(header(asked, Wire.ADDRESSING, "Action")).isEqualTo(MIGRATION.uri() + "/MigrateVirtualSystemToHost");
+        assertThat(header(asked, WsmanNames.ADDRESSING, "Action"))
+                .isEqualTo(MIGRATION.uri() + "/MigrateVirtualSystemToHost");
         assertThat(host.requests.get(0))
                 .contains("<w:SelectorSet><w:Selector Name=\"CreationClassName\">Msvm_VirtualSystemMigrationService"
                         + "</w:Selector></w:SelectorSet></s:Header>")
                 .doesNotContain("EndpointReference");
         XmlElement input =
-                asked.child(Wire.SOAP, "Body").orElseThrow().children().get(0);
+                asked.child(WsmanNames.SOAP, "Body").orElseThrow().children().get(0);
         assertThat(input.is(MIGRATION.uri(), "MigrateVirtualSystemToHost_INPUT"))
                 .isTrue();
         assertThat(input.children())

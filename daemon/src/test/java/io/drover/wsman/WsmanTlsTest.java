@@ -29,7 +29,7 @@ class WsmanTlsTest {
     private static final Duration LONG = Duration.ofSeconds(30);
     private static final String IDENTIFIED = Soap.envelope(
             "",
-            "<i:IdentifyResponse xmlns:i=\"" + Wire.IDENTITY
+            "<i:IdentifyResponse xmlns:i=\"" + WsmanNames.IDENTITY
                     + "\"><i:ProductVendor>v</i:ProductVendor></i:IdentifyResponse>");
 
     @TempDir

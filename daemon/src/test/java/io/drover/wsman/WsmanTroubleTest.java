@@ -41,7 +41,7 @@ class WsmanTroubleTest {
     private static final Duration SHORT = Duration.ofSeconds(2);
     private static final String IDENTIFIED = Soap.envelope(
             "",
-            "<i:IdentifyResponse xmlns:i=\"" + Wire.IDENTITY
+            "<i:IdentifyResponse xmlns:i=\"" + WsmanNames.IDENTITY
                     + "\"><i:ProductVendor>v</i:ProductVendor></i:IdentifyResponse>");
     private static final String DONE =
             Soap.envelope("", Soap.output("X_Service", "Anything", "<p:ReturnValue>0</p:ReturnValue>"));

@@ -50,7 +50,7 @@ abstract class Bench implements Callable<Integer> {
             throw e;
         } finally {
             if (!isKept) {
-                Folders.remove(folder);
+                BenchFolders.remove(folder);
             }
             out().flush();
         }

@@ -4,12 +4,12 @@ import io.drover.config.ConfigFile;
 import io.drover.coordination.RecordKind;
 import io.drover.coordination.RecordStore;
 import io.drover.coordination.zookeeper.ZooKeeperCoordination;
-import io.drover.engine.coordinator.Request;
+import io.drover.engine.coordinator.requests.Request;
 import io.drover.model.Limits;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
-import io.drover.sim.shell.Cluster;
 import io.drover.sim.shell.LargeCluster;
+import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,7 +57,7 @@ final class DrainBench extends Bench {
     }
 
     private void drain(int room, RecordStore store, RawFile figures) throws IOException {
-        Cluster cluster = new LargeCluster()
+        SimCluster cluster = new LargeCluster()
                 .hosts(nodes - 1, VMS_OF_OTHERS, room)
                 .hosts(1, vms, 0)
                 .start(1);

@@ -1,6 +1,5 @@
 package io.drover.sim.bench;
 
-import io.drover.sim.lab.LabSetup;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Timestamp;
 import io.drover.coordination.codec.Times;
@@ -15,6 +14,7 @@ import io.drover.proto.v1.VmSpec;
 import io.drover.proto.v1.VmStatus;
 import io.drover.sim.lab.GuestLedger;
 import io.drover.sim.lab.LabCluster;
+import io.drover.sim.lab.LabSetup;
 import io.drover.sim.lab.Waits;
 import java.io.IOException;
 import java.nio.file.Files;

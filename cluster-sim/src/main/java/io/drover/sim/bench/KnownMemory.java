@@ -4,11 +4,11 @@ import io.drover.api.ReportCodec;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.coordination.codec.RecordCodec;
-import io.drover.engine.coordinator.NodeView;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.NodeRecord;
 import io.drover.model.VmRecord;
 import io.drover.proto.v1.Provenance;
-import io.drover.sim.shell.Cluster;
+import io.drover.sim.shell.SimCluster;
 import java.lang.ref.Reference;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +22,7 @@ final class KnownMemory {
     private KnownMemory() {}
 
     /** Of the records of nodes and VMs and the last reports, in millions of bytes. */
-    static double megabytes(Cluster cluster) {
+    static double megabytes(SimCluster cluster) {
         long before = used();
         List<Object> known = copy(cluster);
         try {
@@ -32,7 +32,7 @@ final class KnownMemory {
         }
     }
 
-    private static List<Object> copy(Cluster cluster) {
+    private static List<Object> copy(SimCluster cluster) {
         List<Object> known = new ArrayList<>();
         for (NodeRecord node : cluster.world().ensemble().truth(RecordKind.NODES)) {
             add(known, RecordKey.of(node.id()), node);

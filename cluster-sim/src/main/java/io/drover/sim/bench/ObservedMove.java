@@ -1,7 +1,7 @@
 package io.drover.sim.bench;
 
 import io.drover.sim.lab.GuestObserver;
-import io.drover.sim.lab.Observation;
+import io.drover.sim.lab.TickObservation;
 import io.drover.sim.lab.Waits;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ final class ObservedMove {
         AtomicLong asked = new AtomicLong();
         ExecutorService thread = Executors.newSingleThreadExecutor();
         try {
-            CompletableFuture<Observation> seen = CompletableFuture.supplyAsync(
+            CompletableFuture<TickObservation> seen = CompletableFuture.supplyAsync(
                     () -> new GuestObserver(folder).observe(() -> {
                         asked.incrementAndGet();
                         return System.nanoTime() >= stopAt.get();
@@ -67,8 +67,8 @@ final class ObservedMove {
         }
     }
 
-    private static double gap(Observation seen, String vm) {
-        Observation.Guest guest =
+    private static double gap(TickObservation seen, String vm) {
+        TickObservation.Guest guest =
                 seen.guest(vm).orElseThrow(() -> new IllegalStateException("guest '" + vm + "' says nothing"));
         if (guest.moves().size() != 1 || guest.repeated() > 0 || guest.lost() > 0 || guest.boots() > 0) {
             throw new IllegalStateException("guest '" + vm + "' did not just move once: " + guest);

@@ -2,10 +2,10 @@ package io.drover.sim.bench;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.cli.output.Format;
-import io.drover.engine.coordinator.Request;
+import io.drover.engine.coordinator.requests.Request;
 import io.drover.model.NodeId;
-import io.drover.sim.shell.Cluster;
 import io.drover.sim.shell.LargeCluster;
+import io.drover.sim.shell.SimCluster;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -61,7 +61,7 @@ final class ScaleBench extends Bench {
     /** One cluster, and what each of its coordinator's rounds took, in milliseconds. */
     private static final class Run {
         private final Size size;
-        private final Cluster cluster;
+        private final SimCluster cluster;
         private final List<NodeId> hosts;
         private Sample rounds = new Sample();
         private long writes;

@@ -8,9 +8,9 @@ import io.drover.model.NodeRecord;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import io.drover.sim.checks.Checks;
-import io.drover.sim.shell.Cluster;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.shell.Defects;
+import io.drover.sim.shell.SimCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -116,7 +116,7 @@ final class SimulatedFailoverBench extends Bench {
 
     /** One crash; empty if the seed made another node the coordinator than was asked for. */
     private Optional<Moments> crash(long seed, boolean hasDevices, boolean ofCoordinator) throws IOException {
-        Cluster cluster = new Cluster(plan(hasDevices), seed, Defects.NONE, 0);
+        SimCluster cluster = new SimCluster(plan(hasDevices), seed, Defects.NONE, 0);
         Checks checks = Checks.of(cluster);
         // Not all at the same point of a renewal's round.
         long at = SETTLED + seed * 7_919 % 1_000 * (SECOND / 1_000);
@@ -149,7 +149,7 @@ final class SimulatedFailoverBench extends Bench {
         return Optional.of(moments);
     }
 
-    private boolean isOver(Cluster cluster, Moments moments, long at) {
+    private boolean isOver(SimCluster cluster, Moments moments, long at) {
         long back = names().filter(vm -> !cluster.ledger().account(vm).hosts().isEmpty())
                 .count();
         long since = cluster.world().kernel().now() - at;

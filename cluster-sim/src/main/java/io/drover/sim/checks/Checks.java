@@ -3,7 +3,7 @@ package io.drover.sim.checks;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.sim.kernel.Journal;
-import io.drover.sim.shell.Cluster;
+import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.Truth;
 import java.util.ArrayList;
@@ -17,12 +17,12 @@ public final class Checks implements Truth, Ensemble.Observer {
 
     private static final long LOOK_EVERY = 50_000_000L;
 
-    private final Cluster cluster;
+    private final SimCluster cluster;
     private final List<Invariant> invariants = new ArrayList<>();
     private final List<Violation> violations = new ArrayList<>();
     private long lookedAt;
 
-    private Checks(Cluster cluster) {
+    private Checks(SimCluster cluster) {
         this.cluster = cluster;
         Executions executions = new Executions(cluster);
         BiConsumer<String, String> report = this::report;
@@ -45,7 +45,7 @@ public final class Checks implements Truth, Ensemble.Observer {
     }
 
     /** Watches a cluster from now on. */
-    public static Checks of(Cluster cluster) {
+    public static Checks of(SimCluster cluster) {
         Checks checks = new Checks(cluster);
         cluster.ledger().observe(checks);
         cluster.world().ensemble().writes().observe(checks);

@@ -10,7 +10,7 @@ import io.drover.model.OperationId;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationState;
 import io.drover.model.VmId;
-import io.drover.sim.shell.Cluster;
+import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +23,7 @@ final class DrainedIsEmpty extends Invariant {
     /** As which incarnation each drain found its node. */
     private final Map<OperationId, Long> begunAs = new HashMap<>();
 
-    DrainedIsEmpty(Cluster cluster, BiConsumer<String, String> report) {
+    DrainedIsEmpty(SimCluster cluster, BiConsumer<String, String> report) {
         super("drained is empty", cluster, report);
     }
 

@@ -4,7 +4,7 @@ import io.drover.coordination.RecordKey;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
-import io.drover.sim.shell.Cluster;
+import io.drover.sim.shell.SimCluster;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -22,7 +22,7 @@ final class Executions extends Invariant {
      */
     record Execution(long since, String why, boolean isLate) {}
 
-    Executions(Cluster cluster) {
+    Executions(SimCluster cluster) {
         super("executions", cluster, (name, text) -> {});
         cluster.ledger()
                 .accounts()

@@ -4,20 +4,20 @@ import io.drover.coordination.RecordKey;
 import io.drover.model.FencingState;
 import io.drover.model.LeaseState;
 import io.drover.model.NodeRecord;
-import io.drover.sim.shell.Agent;
-import io.drover.sim.shell.Cluster;
+import io.drover.sim.shell.SimAgent;
+import io.drover.sim.shell.SimCluster;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** An incarnation that is written down as fenced never holds a lease again, whatever its voters have been through. */
 final class FencedHoldsNoLease extends Invariant {
-    FencedHoldsNoLease(Cluster cluster, BiConsumer<String, String> report) {
+    FencedHoldsNoLease(SimCluster cluster, BiConsumer<String, String> report) {
         super("fenced holds no lease", cluster, report);
     }
 
     @Override
     void look(long now) {
-        for (Agent agent : cluster.agents()) {
+        for (SimAgent agent : cluster.agents()) {
             if (agent.leaseState() != LeaseState.HELD) {
                 continue;
             }

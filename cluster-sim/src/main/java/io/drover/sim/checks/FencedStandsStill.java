@@ -6,7 +6,7 @@ import io.drover.model.FencingState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.VmId;
-import io.drover.sim.shell.Cluster;
+import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +16,7 @@ import java.util.function.BiConsumer;
 final class FencedStandsStill extends Invariant {
     private final Executions executions;
 
-    FencedStandsStill(Cluster cluster, Executions executions, BiConsumer<String, String> report) {
+    FencedStandsStill(SimCluster cluster, Executions executions, BiConsumer<String, String> report) {
         super("fenced stands still", cluster, report);
         this.executions = executions;
     }

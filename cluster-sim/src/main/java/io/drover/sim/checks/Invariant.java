@@ -2,7 +2,7 @@ package io.drover.sim.checks;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.sim.shell.Cluster;
+import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +10,7 @@ import java.util.function.BiConsumer;
 
 /** Something that must be so after every step. */
 abstract class Invariant {
-    final Cluster cluster;
+    final SimCluster cluster;
     private final String name;
     private final BiConsumer<String, String> report;
 
@@ -19,7 +19,7 @@ abstract class Invariant {
      *
      * @param report takes the name, and what is not so
      */
-    Invariant(String name, Cluster cluster, BiConsumer<String, String> report) {
+    Invariant(String name, SimCluster cluster, BiConsumer<String, String> report) {
         this.name = name;
         this.cluster = cluster;
         this.report = report;

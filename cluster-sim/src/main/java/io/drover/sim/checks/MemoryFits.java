@@ -2,13 +2,13 @@ package io.drover.sim.checks;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.sim.shell.Cluster;
+import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Machine;
 import java.util.function.BiConsumer;
 
 /** No host holds more guests than it has memory for. */
 final class MemoryFits extends Invariant {
-    MemoryFits(Cluster cluster, BiConsumer<String, String> report) {
+    MemoryFits(SimCluster cluster, BiConsumer<String, String> report) {
         super("memory fits", cluster, report);
     }
 

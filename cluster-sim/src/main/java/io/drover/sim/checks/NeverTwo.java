@@ -2,8 +2,8 @@ package io.drover.sim.checks;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.sim.shell.Cluster;
-import io.drover.sim.world.Hypervisor;
+import io.drover.sim.shell.SimCluster;
+import io.drover.sim.world.SimHypervisor;
 import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,7 +22,7 @@ final class NeverTwo extends Invariant {
     /** VMs that a host which has woken up may execute beside another one, with the moment at which that began. */
     private final Map<VmId, Long> doubles = new TreeMap<>();
 
-    NeverTwo(Cluster cluster, Executions executions, BiConsumer<String, String> report) {
+    NeverTwo(SimCluster cluster, Executions executions, BiConsumer<String, String> report) {
         super("never two", cluster, report);
         this.executions = executions;
         this.moment =
@@ -46,7 +46,7 @@ final class NeverTwo extends Invariant {
     void look(long now) {
         doubles.keySet().removeIf(vm -> executions.hosts(vm).size() < 2);
         doubles.forEach((vm, begun) -> executions.hosts(vm).forEach((host, execution) -> {
-            boolean isCause = execution.why().equals(Hypervisor.WAKES_UP) && execution.since() >= begun;
+            boolean isCause = execution.why().equals(SimHypervisor.WAKES_UP) && execution.since() >= begun;
             if (isCause && now - begun > moment) {
                 broken(vm + " still executes on " + host + " " + (now - execution.since()) / 1_000_000
                         + " ms after that has woken up, and on all of "
@@ -66,7 +66,8 @@ final class NeverTwo extends Invariant {
             broken(vm + " executes on " + holder + ", and only its lock kept " + host + " from executing it too ("
                     + what + "); its record says "
                     + executions.record(vm).map(record -> record.phase()).orElseThrow()
-                    + ", the nodes " + cluster.console().describe(holder) + " and " + cluster.console().describe(host));
+                    + ", the nodes " + cluster.console().describe(holder) + " and "
+                    + cluster.console().describe(host));
         }
     }
 }

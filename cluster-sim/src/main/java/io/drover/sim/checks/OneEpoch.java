@@ -3,7 +3,7 @@ package io.drover.sim.checks;
 import io.drover.coordination.Epoch;
 import io.drover.coordination.RecordKey;
 import io.drover.model.NodeId;
-import io.drover.sim.shell.Cluster;
+import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +11,7 @@ import java.util.function.BiConsumer;
 
 /** Nothing is stored that a coordinator of an earlier epoch has decided. */
 final class OneEpoch extends Invariant {
-    OneEpoch(Cluster cluster, BiConsumer<String, String> report) {
+    OneEpoch(SimCluster cluster, BiConsumer<String, String> report) {
         super("one epoch", cluster, report);
     }
 

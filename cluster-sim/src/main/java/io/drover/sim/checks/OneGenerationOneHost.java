@@ -5,7 +5,7 @@ import io.drover.model.NodeId;
 import io.drover.model.Phase;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
-import io.drover.sim.shell.Cluster;
+import io.drover.sim.shell.SimCluster;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +17,7 @@ final class OneGenerationOneHost extends Invariant {
 
     private record Last(long generation, NodeId host) {}
 
-    OneGenerationOneHost(Cluster cluster, BiConsumer<String, String> report) {
+    OneGenerationOneHost(SimCluster cluster, BiConsumer<String, String> report) {
         super("one generation, one host", cluster, report);
     }
 

@@ -2,7 +2,7 @@ package io.drover.sim.checks;
 
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
-import io.drover.sim.shell.Cluster;
+import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +18,7 @@ final class OneNameOneHost extends Invariant {
     private final Executions executions;
     private final Map<NodeId, Long> highest = new HashMap<>();
 
-    OneNameOneHost(Cluster cluster, Executions executions, BiConsumer<String, String> report) {
+    OneNameOneHost(SimCluster cluster, Executions executions, BiConsumer<String, String> report) {
         super("one name, one host", cluster, report);
         this.executions = executions;
     }

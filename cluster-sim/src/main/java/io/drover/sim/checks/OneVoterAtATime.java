@@ -3,7 +3,7 @@ package io.drover.sim.checks;
 import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
 import io.drover.model.VoterSet;
-import io.drover.sim.shell.Cluster;
+import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +22,7 @@ final class OneVoterAtATime extends Invariant {
     private long lengthBefore;
     private long changedAt = Long.MIN_VALUE;
 
-    OneVoterAtATime(Cluster cluster, BiConsumer<String, String> report) {
+    OneVoterAtATime(SimCluster cluster, BiConsumer<String, String> report) {
         super("one voter at a time", cluster, report);
         this.length = cluster.terms().duration().toNanos();
         this.lengthBefore = length;

@@ -4,7 +4,7 @@ import io.drover.engine.guard.Deadlines;
 import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.sim.shell.Cluster;
+import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.Machine;
 import java.util.HashMap;
@@ -29,7 +29,7 @@ final class OnlyWithLease extends Invariant {
 
     private boolean areLengthsChanged;
 
-    OnlyWithLease(Cluster cluster, Executions executions, BiConsumer<String, String> report) {
+    OnlyWithLease(SimCluster cluster, Executions executions, BiConsumer<String, String> report) {
         super("only with a lease", cluster, report);
         this.executions = executions;
         this.killTime =

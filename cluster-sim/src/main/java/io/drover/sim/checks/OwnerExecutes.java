@@ -4,7 +4,7 @@ import io.drover.coordination.RecordKind;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
-import io.drover.sim.shell.Cluster;
+import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +14,7 @@ import java.util.function.BiConsumer;
 final class OwnerExecutes extends Invariant {
     private final Executions executions;
 
-    OwnerExecutes(Cluster cluster, Executions executions, BiConsumer<String, String> report) {
+    OwnerExecutes(SimCluster cluster, Executions executions, BiConsumer<String, String> report) {
         super("owner executes", cluster, report);
         this.executions = executions;
     }

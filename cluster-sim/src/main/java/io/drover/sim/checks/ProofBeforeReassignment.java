@@ -7,7 +7,7 @@ import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.Phase;
 import io.drover.model.VmRecord;
-import io.drover.sim.shell.Cluster;
+import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import java.util.function.BiConsumer;
 final class ProofBeforeReassignment extends Invariant {
     private final Executions executions;
 
-    ProofBeforeReassignment(Cluster cluster, Executions executions, BiConsumer<String, String> report) {
+    ProofBeforeReassignment(SimCluster cluster, Executions executions, BiConsumer<String, String> report) {
         super("proof before reassignment", cluster, report);
         this.executions = executions;
     }
@@ -41,13 +41,15 @@ final class ProofBeforeReassignment extends Invariant {
             boolean stays = after.phase() instanceof Phase.Migrating migrating
                     && migrating.source().equals(placed.owner());
             if (!stays && !isGone(placed.owner())) {
-                broken(text(before, after) + ", " + placed.owner() + " is " + cluster.console().describe(placed.owner()));
+                broken(text(before, after) + ", " + placed.owner() + " is "
+                        + cluster.console().describe(placed.owner()));
             }
         } else if (before.phase() instanceof Phase.Migrating migrating) {
             boolean isNobodyGone = !isGone(migrating.source()) && !isGone(migrating.target());
             if (isNobodyGone || executions.areMeant(before.id())) {
                 broken(text(before, after) + ", it executes on "
-                        + executions.hosts(before.id()).keySet() + "; " + cluster.console().describe(migrating.source())
+                        + executions.hosts(before.id()).keySet() + "; "
+                        + cluster.console().describe(migrating.source())
                         + ", " + cluster.console().describe(migrating.target()));
             }
         }

@@ -4,7 +4,7 @@ import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.Operation;
 import io.drover.model.VmRecord;
-import io.drover.sim.shell.Cluster;
+import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +12,7 @@ import java.util.function.BiConsumer;
 
 /** Records only go forward: revisions grow by one, generations and incarnations never fall, what has ended stays so. */
 final class SaneRecords extends Invariant {
-    SaneRecords(Cluster cluster, BiConsumer<String, String> report) {
+    SaneRecords(SimCluster cluster, BiConsumer<String, String> report) {
         super("sane records", cluster, report);
     }
 

@@ -4,7 +4,7 @@ import io.drover.model.NodeId;
 import io.drover.model.Phase;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
-import io.drover.sim.shell.Cluster;
+import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.Machine;
 import java.util.HashMap;
@@ -25,7 +25,7 @@ final class StoppedForAReason extends Invariant {
     private final Executions executions;
     private final Map<VmId, Long> askedUntil = new HashMap<>();
 
-    StoppedForAReason(Cluster cluster, Executions executions, BiConsumer<String, String> report) {
+    StoppedForAReason(SimCluster cluster, Executions executions, BiConsumer<String, String> report) {
         super("stopped for a reason", cluster, report);
         this.executions = executions;
     }
@@ -49,7 +49,8 @@ final class StoppedForAReason extends Invariant {
                         && record.stopRequest().isEmpty());
         boolean isAsked = cluster.world().kernel().now() - askedUntil.getOrDefault(vm, Long.MIN_VALUE / 2) < HEARD;
         if (!isExecuting && !isLate && !isAsked && BY_DROVER.contains(why) && owned.isPresent() && holdsLease(host)) {
-            broken(vm + " on " + host + " " + why + ", and nobody wants that; " + cluster.console().describe(host));
+            broken(vm + " on " + host + " " + why + ", and nobody wants that; "
+                    + cluster.console().describe(host));
         }
     }
 

@@ -5,7 +5,7 @@ import io.drover.coordination.RecordKind;
 import io.drover.model.FencingState;
 import io.drover.model.NodeId;
 import io.drover.model.VoterSet;
-import io.drover.sim.shell.Cluster;
+import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ final class VotersAreTold extends Invariant {
     /** What an added voter has to know: who was gone when the set was stored. */
     private final TreeMap<NodeId, Long> goneBefore = new TreeMap<>();
 
-    VotersAreTold(Cluster cluster, BiConsumer<String, String> report) {
+    VotersAreTold(SimCluster cluster, BiConsumer<String, String> report) {
         super("voters are told", cluster, report);
     }
 

@@ -10,7 +10,7 @@ import io.drover.sim.kernel.Dice;
 import io.drover.sim.scenario.Act;
 import io.drover.sim.scenario.Scenario;
 import io.drover.sim.world.Baseboard;
-import io.drover.sim.world.Listing;
+import io.drover.sim.world.GuestList;
 import io.drover.sim.world.Machine;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ final class Acts {
 
     private final Chance chance;
     private final Commands commands;
-    private final Belonging belonging;
+    private final MembershipChanges belonging;
     private final LeaseLengths lengths;
     private final Dice dice;
     private final List<NodeId> nodes;
@@ -52,7 +52,7 @@ final class Acts {
     Acts(Chance chance) {
         this.chance = chance;
         this.commands = new Commands(chance);
-        this.belonging = new Belonging(chance, commands);
+        this.belonging = new MembershipChanges(chance, commands);
         this.lengths = new LeaseLengths(chance, commands);
         this.dice = chance.dice();
         this.nodes = chance.nodes();
@@ -72,7 +72,7 @@ final class Acts {
             case STORE_LINK -> chance.pair(at, new Act.StoreLink(node, false), new Act.StoreLink(node, true));
             case HANG_CALL -> List.of(at(at, new Act.HangNextCall(node, Duration.ofNanos(chance.length()))));
             case SLOW_TO_LET_GO -> List.of(at(at, slowToLetGo(node)));
-            case LISTING -> chance.pair(at, lists(node), new Act.ListGuests(node, Listing.Extent.ALL));
+            case LISTING -> chance.pair(at, lists(node), new Act.ListGuests(node, GuestList.Extent.ALL));
             case GUARD -> List.of(at(at, new Act.LoseGuard(node, dice.chance(0.5))));
             case SLEEP -> chance.pair(at, new Act.Sleep(node, true), new Act.Sleep(node, false));
             case SLOW_DISKS -> slowDisks(at);
@@ -187,7 +187,7 @@ final class Acts {
     }
 
     private Act lists(NodeId node) {
-        return new Act.ListGuests(node, dice.chance(0.5) ? Listing.Extent.SOME : Listing.Extent.NONE);
+        return new Act.ListGuests(node, dice.chance(0.5) ? GuestList.Extent.SOME : GuestList.Extent.NONE);
     }
 
     private Act slowToLetGo(NodeId node) {

@@ -43,7 +43,7 @@ public final class Fuzz {
 
     /** Runs the history of a seed. */
     public Outcome run(long seed, int journalKept) {
-        return outcome(seed, Trial.of(Historian.of(seed, nodes, profile), seed, defects, journalKept));
+        return outcome(seed, HistoryRun.of(HistoryGenerator.of(seed, nodes, profile), seed, defects, journalKept));
     }
 
     /**
@@ -52,11 +52,11 @@ public final class Fuzz {
      * @param gap between two troubles, on the average
      */
     public static Outcome sparse(long seed, int nodes, int vms, Duration length, Duration gap) {
-        History history = Historian.sparse(seed, nodes, vms, length.toNanos(), gap.toNanos());
-        return outcome(seed, Trial.of(history, seed, Defects.NONE, 0));
+        History history = HistoryGenerator.sparse(seed, nodes, vms, length.toNanos(), gap.toNanos());
+        return outcome(seed, HistoryRun.of(history, seed, Defects.NONE, 0));
     }
 
-    private static Outcome outcome(long seed, Trial.Outcome came) {
+    private static Outcome outcome(long seed, HistoryRun.Outcome came) {
         return new Outcome(
                 seed, came.failure(), came.invariant(), came.virtualNanos(), came.fingerprint(), came.journal());
     }
@@ -67,7 +67,7 @@ public final class Fuzz {
      * @param trials how often it may try
      */
     public Shrunk shrink(long seed, int trials) {
-        return Shrinker.shrink(Historian.of(seed, nodes, profile), seed, defects, trials);
+        return Shrinker.shrink(HistoryGenerator.of(seed, nodes, profile), seed, defects, trials);
     }
 
     /**

@@ -4,7 +4,7 @@ import io.drover.sim.kernel.Journal;
 import io.drover.sim.scenario.Scenario;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.shell.Defects;
-import io.drover.sim.world.Weather;
+import io.drover.sim.world.FaultRates;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,7 +27,7 @@ final class Shrinker {
     }
 
     static Fuzz.Shrunk shrink(History history, long seed, Defects defects, int trials) {
-        Trial.Outcome first = Trial.of(history, seed, defects, 0);
+        HistoryRun.Outcome first = HistoryRun.of(history, seed, defects, 0);
         Shrinker shrinker = new Shrinker(history, seed, defects, first.invariant(), trials);
         shrinker.cutTail(first.virtualNanos());
         boolean isSmaller = true;
@@ -36,7 +36,7 @@ final class Shrinker {
             isSmaller = shrinker.dropWeather() || isSmaller;
             isSmaller = shrinker.dropGuests() || isSmaller;
         }
-        Trial.Outcome last = Trial.of(shrinker.best, seed, defects, JOURNAL);
+        HistoryRun.Outcome last = HistoryRun.of(shrinker.best, seed, defects, JOURNAL);
         return new Fuzz.Shrunk(
                 last.failure().orElse("it does not fail any more"), lines(shrinker.best), last.journal());
     }
@@ -46,7 +46,7 @@ final class Shrinker {
             return false;
         }
         trialsLeft--;
-        boolean isBroken = Trial.of(smaller, seed, defects, 0).invariant().equals(invariant);
+        boolean isBroken = HistoryRun.of(smaller, seed, defects, 0).invariant().equals(invariant);
         if (isBroken) {
             best = smaller;
         }
@@ -78,12 +78,12 @@ final class Shrinker {
 
     private boolean dropWeather() {
         boolean isSmaller = false;
-        Weather now = best.weather();
+        FaultRates now = best.faultRates();
         if (!now.isFair()) {
-            isSmaller = take(best.with(Weather.FAIR))
-                    || take(best.with(now.withNetwork(Weather.FAIR)))
-                    || take(best.with(now.withHypervisor(Weather.FAIR)))
-                    || take(best.with(now.withZooKeeper(Weather.FAIR)));
+            isSmaller = take(best.with(FaultRates.FAIR))
+                    || take(best.with(now.withNetwork(FaultRates.FAIR)))
+                    || take(best.with(now.withHypervisor(FaultRates.FAIR)))
+                    || take(best.with(now.withZooKeeper(FaultRates.FAIR)));
         }
         boolean isCalmer = !best.guestFaults().isEmpty() && take(best.withGuestFaults(List.of()));
         return isCalmer || isSmaller;
@@ -126,8 +126,8 @@ final class Shrinker {
         List<String> lines = new ArrayList<>();
         lines.add(history.plan().nodes().size() + " nodes, "
                 + history.plan().vms().size() + " VMs, repaired at " + Journal.seconds(history.repairedAt()));
-        if (!history.weather().isFair()) {
-            lines.add(history.weather().toString());
+        if (!history.faultRates().isFair()) {
+            lines.add(history.faultRates().toString());
         }
         history.guestFaults().forEach(fault -> lines.add(fault.toString()));
         history.moments().stream()

@@ -3,15 +3,15 @@ package io.drover.sim.hyperv;
 import io.drover.sim.hyperv.host.EmulatedHost;
 import io.drover.sim.hyperv.host.HostShape;
 import io.drover.sim.hyperv.host.ManualTimeline;
-import io.drover.sim.hyperv.host.MigrationNetwork;
+import io.drover.sim.hyperv.host.MigrationLink;
 import io.drover.sim.hyperv.host.RealTimeline;
 import io.drover.sim.hyperv.host.Site;
 import io.drover.sim.hyperv.host.Timeline;
 import io.drover.sim.hyperv.host.Vm;
-import io.drover.sim.hyperv.host.VmSpec;
+import io.drover.sim.hyperv.host.VmTemplate;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.sim.hyperv.schema.Schema;
-import io.drover.sim.hyperv.storage.GuestTruth;
+import io.drover.sim.hyperv.storage.GuestTicks;
 import io.drover.sim.hyperv.storage.SharedStorage;
 import io.drover.sim.hyperv.wire.Authentication;
 import io.drover.sim.hyperv.wire.BasicAuthentication;
@@ -131,12 +131,12 @@ public final class EmulatedHosts implements AutoCloseable {
     }
 
     /** What the VM of this number is like. */
-    public static VmSpec spec(int number) {
+    public static VmTemplate spec(int number) {
         String name = String.format(Locale.ROOT, "vm%02d", number);
         String id = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8))
                 .toString()
                 .toUpperCase(Locale.ROOT);
-        return new VmSpec(id, name, VM_MEMORY_MIB, 2, SHARE + "\\" + name, SWITCH, true);
+        return new VmTemplate(id, name, VM_MEMORY_MIB, 2, SHARE + "\\" + name, SWITCH, true);
     }
 
     private void listen(String name) throws IOException {
@@ -200,9 +200,9 @@ public final class EmulatedHosts implements AutoCloseable {
     }
 
     /** What guests did, as they wrote it down themselves. */
-    public GuestTruth truth() {
+    public GuestTicks truth() {
         synchronized (lock) {
-            return GuestTruth.read(site.storage().root());
+            return GuestTicks.read(site.storage().root());
         }
     }
 
@@ -242,7 +242,7 @@ public final class EmulatedHosts implements AutoCloseable {
 
     /** Changes the network over which VMs move. */
     public void network(long mibPerSecond, long dirtyMibPerSecond) {
-        site.network(new MigrationNetwork(mibPerSecond, dirtyMibPerSecond));
+        site.network(new MigrationLink(mibPerSecond, dirtyMibPerSecond));
     }
 
     /** Starts a host's management service anew: connections break, enumerations and jobs are forgotten. */

@@ -42,7 +42,7 @@ public final class GuestObserver {
      *
      * @throws UncheckedIOException if a log cannot be read
      */
-    public Observation observe(BooleanSupplier stop) {
+    public TickObservation observe(BooleanSupplier stop) {
         scan(true);
         long nextScan = System.nanoTime() + RESCAN_NANOS;
         while (!stop.getAsBoolean() && !Thread.currentThread().isInterrupted()) {
@@ -54,7 +54,7 @@ public final class GuestObserver {
             java.util.concurrent.locks.LockSupport.parkNanos(PAUSE_NANOS);
         }
         logs.values().forEach(this::read);
-        return new Observation(tracks.values().stream().map(Track::result).toList());
+        return new TickObservation(tracks.values().stream().map(Track::result).toList());
     }
 
     private void scan(boolean first) {
@@ -120,7 +120,7 @@ public final class GuestObserver {
     /** One guest, over all its logs. */
     private static final class Track {
         private final String vm;
-        private final List<Observation.Move> moves = new ArrayList<>();
+        private final List<TickObservation.Move> moves = new ArrayList<>();
         private long ticks;
         private long last = -1;
         private long lastAt;
@@ -160,7 +160,7 @@ public final class GuestObserver {
                 repeated++;
             } else if (log != lastLog) {
                 // A line that begins in one log and ends in the other is not whole in either: one tick may be unread.
-                moves.add(new Observation.Move(last, counter, gap));
+                moves.add(new TickObservation.Move(last, counter, gap));
             } else {
                 lost += (int) Math.max(0, counter - last - 1);
                 longestElsewhere = Math.max(longestElsewhere, gap);
@@ -175,8 +175,8 @@ public final class GuestObserver {
             }
         }
 
-        Observation.Guest result() {
-            return new Observation.Guest(vm, ticks, boots, repeated, lost, longestElsewhere, moves);
+        TickObservation.Guest result() {
+            return new TickObservation.Guest(vm, ticks, boots, repeated, lost, longestElsewhere, moves);
         }
     }
 }

@@ -13,10 +13,10 @@ import io.drover.proto.v1.Setting;
 import io.drover.proto.v1.VmState;
 import io.drover.proto.v1.VmStatus;
 import io.drover.sim.scenario.Act;
+import io.drover.sim.scenario.ExpectationCheck;
 import io.drover.sim.scenario.Result;
 import io.drover.sim.scenario.Scenario;
 import io.drover.sim.scenario.Stage;
-import io.drover.sim.scenario.Verdicts;
 import io.drover.sim.shell.ClusterPlan;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
@@ -150,7 +150,8 @@ final class LabPlay {
 
     private Result play() {
         zero = System.nanoTime();
-        note("all nodes are up and all guests count; " + Verdicts.seconds(time.skipped()) + " before are left out");
+        note("all nodes are up and all guests count; " + ExpectationCheck.seconds(time.skipped())
+                + " before are left out");
         for (Scenario.Moment moment : scenario.timeline()) {
             lookOnUntil(time.at(moment.at()));
             moment.acts().forEach(this::perform);
@@ -164,8 +165,8 @@ final class LabPlay {
                     .filter(since -> elapsed().minus(since).compareTo(STEADY) >= 0)
                     .isPresent();
             if (!isWhole && isSteady && elapsed().minus(over).compareTo(QUIET) >= 0) {
-                note("all is as expected and nothing more happens; the rest until " + Verdicts.seconds(scenario.until())
-                        + " is left out");
+                note("all is as expected and nothing more happens; the rest until "
+                        + ExpectationCheck.seconds(scenario.until()) + " is left out");
                 break;
             }
             Waits.pass(LOOK_EVERY);
@@ -264,7 +265,7 @@ final class LabPlay {
     // ---- what came of it
 
     private List<String> broken() {
-        List<String> broken = new ArrayList<>(Verdicts.of(scenario.expectations(), vms(), nodes(), fenced));
+        List<String> broken = new ArrayList<>(ExpectationCheck.of(scenario.expectations(), vms(), nodes(), fenced));
         ledger.doubles().forEach(text -> broken.add("broken promise 'never two': " + text));
         return broken;
     }

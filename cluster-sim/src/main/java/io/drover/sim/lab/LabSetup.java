@@ -1,6 +1,5 @@
 package io.drover.sim.lab;
 
-import java.util.Optional;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -88,9 +88,13 @@ public final class LabSetup {
                 .collect(Collectors.joining("", "fencing:\n  nodes:\n", ""));
     }
 
-/** Why this machine cannot give nodes their own networks; empty if it can. */
-public static Optional<String> namespaceHindrance() { return LabNetwork.hindrance(); }
+    /** Why this machine cannot give nodes their own networks; empty if it can. */
+    public static Optional<String> namespaceHindrance() {
+        return LabNetwork.hindrance();
+    }
 
-/** Why this machine cannot have fencing devices; empty if it can. */
-public static Optional<String> deviceHindrance() { return PowerSwitch.hindrance(); }
+    /** Why this machine cannot have fencing devices; empty if it can. */
+    public static Optional<String> deviceHindrance() {
+        return PowerSwitch.hindrance();
+    }
 }

@@ -43,7 +43,7 @@ public final class ObserveCommand implements Callable<Integer> {
         long[] nextLook = {0};
         boolean[] stop = {false};
         Path ready = output.resolveSibling(output.getFileName() + ".ready");
-        Observation seen = new GuestObserver(directory).observe(() -> {
+        TickObservation seen = new GuestObserver(directory).observe(() -> {
             if (nextLook[0] == 0) {
                 create(ready);
             }

@@ -51,9 +51,9 @@ public final class VerifyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Observation seen = new ObjectMapper().readValue(observation.toFile(), Observation.class);
-        Verification result =
-                Verification.of(seen, reported(), Duration.ofSeconds(1).dividedBy(hz));
+        TickObservation seen = new ObjectMapper().readValue(observation.toFile(), TickObservation.class);
+        ReportVerification result =
+                ReportVerification.of(seen, reported(), Duration.ofSeconds(1).dividedBy(hz));
         print(result, spec.commandLine().getOut());
         if (guests.isPresent() && guests.get() != result.rows().size()) {
             spec.commandLine()
@@ -80,25 +80,26 @@ public final class VerifyCommand implements Callable<Integer> {
         }
     }
 
-    private static void print(Verification result, PrintWriter out) {
+    private static void print(ReportVerification result, PrintWriter out) {
         out.printf("%-12s %5s  %12s  %12s  %12s  %s%n", "VM", "MOVES", "REPORTED", "MEASURED", "TOLERANCE", "VERDICT");
-        for (Verification.Row row : result.rows()) {
+        for (ReportVerification.Row row : result.rows()) {
             out.printf(
                     "%-12s %5d  %12s  %12s  %12s  %s%n",
                     row.vm(),
                     row.moves(),
-                    Verification.millis(row.reported()),
-                    Verification.millis(row.measured()),
-                    Verification.millis(row.tolerance()),
+                    ReportVerification.millis(row.reported()),
+                    ReportVerification.millis(row.measured()),
+                    ReportVerification.millis(row.tolerance()),
                     row.faults().isEmpty() ? "ran on" : String.join("; ", row.faults()));
         }
         Duration worst = result.rows().stream()
-                .map(Verification.Row::measured)
+                .map(ReportVerification.Row::measured)
                 .reduce(Duration.ZERO, (one, other) -> one.compareTo(other) >= 0 ? one : other);
-        int moves = result.rows().stream().mapToInt(Verification.Row::moves).sum();
+        int moves =
+                result.rows().stream().mapToInt(ReportVerification.Row::moves).sum();
         out.printf(
                 "%d guests, %d moves, longest standstill measured from inside %s%n",
-                result.rows().size(), moves, Verification.millis(worst));
+                result.rows().size(), moves, ReportVerification.millis(worst));
         out.flush();
     }
 }

@@ -1,19 +1,19 @@
 package io.drover.sim.model;
 
-import io.drover.sim.model.Cluster.Fencing;
-import io.drover.sim.model.Cluster.Guest;
-import io.drover.sim.model.Cluster.Note;
-import io.drover.sim.model.Cluster.Phase;
-import io.drover.sim.model.Cluster.Source;
-import io.drover.sim.model.Cluster.Target;
-import io.drover.sim.model.Cluster.Write;
+import io.drover.sim.model.ClusterVariables.Fencing;
+import io.drover.sim.model.ClusterVariables.Guest;
+import io.drover.sim.model.ClusterVariables.Note;
+import io.drover.sim.model.ClusterVariables.Phase;
+import io.drover.sim.model.ClusterVariables.Source;
+import io.drover.sim.model.ClusterVariables.Target;
+import io.drover.sim.model.ClusterVariables.Write;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Who leads; taking over a node; giving its VMs to others; sending VMs elsewhere. */
 final class CoordinatorRules extends Rules {
-    CoordinatorRules(Cluster cluster, List<Command> commands) {
+    CoordinatorRules(ClusterVariables cluster, List<Command> commands) {
         super(cluster, commands);
     }
 

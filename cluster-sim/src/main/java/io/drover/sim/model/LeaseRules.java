@@ -4,7 +4,7 @@ import java.util.List;
 
 /** Time, and how promises are asked for, given and counted. */
 final class LeaseRules extends Rules {
-    LeaseRules(Cluster cluster, List<Command> commands) {
+    LeaseRules(ClusterVariables cluster, List<Command> commands) {
         super(cluster, commands);
     }
 
@@ -100,7 +100,8 @@ final class LeaseRules extends Rules {
             return false;
         }
         for (int v = 0; v < vms; v++) {
-            boolean isAdopted = c.current.is(s, v) || c.owner.get(s, v) != n || !c.phase.is(s, v, Cluster.Phase.PLACED);
+            boolean isAdopted =
+                    c.current.is(s, v) || c.owner.get(s, v) != n || !c.phase.is(s, v, ClusterVariables.Phase.PLACED);
             if (!isAdopted && !c.is(Mutant.LEASE_BEFORE_ADOPTION)) {
                 return false;
             }

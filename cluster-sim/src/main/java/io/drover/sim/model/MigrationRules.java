@@ -1,16 +1,16 @@
 package io.drover.sim.model;
 
-import io.drover.sim.model.Cluster.Guest;
-import io.drover.sim.model.Cluster.Note;
-import io.drover.sim.model.Cluster.Plan;
-import io.drover.sim.model.Cluster.Source;
-import io.drover.sim.model.Cluster.Stream;
-import io.drover.sim.model.Cluster.Target;
+import io.drover.sim.model.ClusterVariables.Guest;
+import io.drover.sim.model.ClusterVariables.Note;
+import io.drover.sim.model.ClusterVariables.Plan;
+import io.drover.sim.model.ClusterVariables.Source;
+import io.drover.sim.model.ClusterVariables.Stream;
+import io.drover.sim.model.ClusterVariables.Target;
 import java.util.List;
 
 /** One migration with an explicit hand-over: the hypervisors, the two agents' sessions, and what restarted agents do. */
 final class MigrationRules extends Rules {
-    MigrationRules(Cluster cluster, List<Command> commands) {
+    MigrationRules(ClusterVariables cluster, List<Command> commands) {
         super(cluster, commands);
     }
 

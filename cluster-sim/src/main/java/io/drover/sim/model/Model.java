@@ -16,9 +16,9 @@ import java.util.function.Predicate;
  * @param isGood what must be reachable from every state, for the liveness check
  */
 record Model(
-        Layout layout,
+        StateLayout layout,
         State initial,
         List<Command> commands,
-        List<Invariant> invariants,
+        List<StateInvariant> invariants,
         Consumer<State> normalise,
         Predicate<State> isGood) {}

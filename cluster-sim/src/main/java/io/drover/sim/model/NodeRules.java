@@ -1,14 +1,14 @@
 package io.drover.sim.model;
 
-import io.drover.sim.model.Cluster.Fencing;
-import io.drover.sim.model.Cluster.Guest;
-import io.drover.sim.model.Cluster.Phase;
-import io.drover.sim.model.Cluster.Plan;
+import io.drover.sim.model.ClusterVariables.Fencing;
+import io.drover.sim.model.ClusterVariables.Guest;
+import io.drover.sim.model.ClusterVariables.Phase;
+import io.drover.sim.model.ClusterVariables.Plan;
 import java.util.List;
 
 /** What one node does with its own VMs: join, adopt, claim, start, let go, resume; and how it fails. */
 final class NodeRules extends Rules {
-    NodeRules(Cluster cluster, List<Command> commands) {
+    NodeRules(ClusterVariables cluster, List<Command> commands) {
         super(cluster, commands);
     }
 

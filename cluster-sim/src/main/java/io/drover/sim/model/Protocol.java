@@ -1,6 +1,6 @@
 package io.drover.sim.model;
 
-import io.drover.sim.model.Cluster.Guest;
+import io.drover.sim.model.ClusterVariables.Guest;
 import io.drover.sim.model.Variable.Dimension;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,16 +10,16 @@ import java.util.function.Consumer;
 
 /** Puts the rules of one configuration together, with what they promise. */
 final class Protocol {
-    private final Cluster c;
+    private final ClusterVariables c;
     private final Setting setting;
 
-    private Protocol(Cluster cluster) {
+    private Protocol(ClusterVariables cluster) {
         this.c = cluster;
         this.setting = cluster.setting;
     }
 
     static Model model(Setting setting, Set<Mutant> mutants) {
-        Cluster cluster = new Cluster(setting, mutants);
+        ClusterVariables cluster = new ClusterVariables(setting, mutants);
         List<Command> commands = new ArrayList<>();
         new LeaseRules(cluster, commands).add();
         new NodeRules(cluster, commands).add();
@@ -42,23 +42,23 @@ final class Protocol {
     }
 
     private static final class Facts extends Rules {
-        Facts(Cluster cluster) {
+        Facts(ClusterVariables cluster) {
             super(cluster, new ArrayList<>());
         }
     }
 
-    private List<Invariant> invariants(Facts facts) {
+    private List<StateInvariant> invariants(Facts facts) {
         return List.of(
-                new Invariant("never two: a VM executes on one node at the most", this::isSingle),
-                new Invariant(
+                new StateInvariant("never two: a VM executes on one node at the most", this::isSingle),
+                new StateInvariant(
                         "a VM executes only where its record says",
                         s -> forAllExecuting(s, (n, v) -> facts.isNamed(s, n, v))),
-                new Invariant(
+                new StateInvariant(
                         "proved gone: a node that is FENCED executes nothing",
                         s -> forAllExecuting(s, (n, v) -> !facts.isGone(s, n))),
-                new Invariant(
+                new StateInvariant(
                         "proved gone: an incarnation that is FENCED holds no lease", s -> holdsNoneGone(s, facts)),
-                new Invariant(
+                new StateInvariant(
                         "no old copy executes: the VM has not executed elsewhere since",
                         s -> forAllExecuting(s, (n, v) -> !c.old.is(s, n, v))));
     }
@@ -68,7 +68,7 @@ final class Protocol {
     }
 
     private boolean forAllExecuting(State s, Claim claim) {
-        for (int n = 0; n < Cluster.NODES; n++) {
+        for (int n = 0; n < ClusterVariables.NODES; n++) {
             for (int v = 0; v < setting.vms(); v++) {
                 if (executes(s, n, v) && !claim.holds(n, v)) {
                     return false;
@@ -93,7 +93,7 @@ final class Protocol {
 
     private int executing(State s, int v) {
         int count = 0;
-        for (int n = 0; n < Cluster.NODES; n++) {
+        for (int n = 0; n < ClusterVariables.NODES; n++) {
             count += executes(s, n, v) ? 1 : 0;
         }
         return count;

@@ -1,30 +1,30 @@
 package io.drover.sim.model;
 
-import io.drover.sim.model.Cluster.Fencing;
-import io.drover.sim.model.Cluster.Guest;
-import io.drover.sim.model.Cluster.Note;
-import io.drover.sim.model.Cluster.Phase;
-import io.drover.sim.model.Cluster.Plan;
-import io.drover.sim.model.Cluster.Source;
-import io.drover.sim.model.Cluster.Stream;
-import io.drover.sim.model.Cluster.Target;
-import io.drover.sim.model.Cluster.Write;
+import io.drover.sim.model.ClusterVariables.Fencing;
+import io.drover.sim.model.ClusterVariables.Guest;
+import io.drover.sim.model.ClusterVariables.Note;
+import io.drover.sim.model.ClusterVariables.Phase;
+import io.drover.sim.model.ClusterVariables.Plan;
+import io.drover.sim.model.ClusterVariables.Source;
+import io.drover.sim.model.ClusterVariables.Stream;
+import io.drover.sim.model.ClusterVariables.Target;
+import io.drover.sim.model.ClusterVariables.Write;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** What the groups of rules share: facts about a state, and what follows from a change wherever it is made. */
 abstract class Rules {
-    final Cluster c;
+    final ClusterVariables c;
     final Setting setting;
-    final int nodes = Cluster.NODES;
+    final int nodes = ClusterVariables.NODES;
     final int leased;
     final int voters;
     final int vms;
     final int coordinators;
     private final List<Command> commands;
 
-    Rules(Cluster cluster, List<Command> commands) {
+    Rules(ClusterVariables cluster, List<Command> commands) {
         this.c = cluster;
         this.setting = cluster.setting;
         this.leased = setting.leased();

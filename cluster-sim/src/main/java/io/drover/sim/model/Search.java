@@ -16,7 +16,7 @@ final class Search {
     private static final int REPORT_EVERY = 1 << 16;
 
     private final Model model;
-    private final Layout.Packer packer;
+    private final StateLayout.Packer packer;
     private final StateStore store;
     private final Progress progress;
     private final State state;
@@ -43,14 +43,14 @@ final class Search {
      *
      * @param most gives up when there are as many states as this
      */
-    Outcome run(int most) {
+    SearchResult run(int most) {
         next.become(model.initial());
         add(-1);
         int depth = 0;
         int levelEnd = store.size();
         for (int number = 0; number < store.size(); number++) {
             if (number % REPORT_EVERY == 0 && !progress.reached(store.size(), store.size() - number, depth)) {
-                return new Outcome(store.size(), depth, false, Optional.empty());
+                return new SearchResult(store.size(), depth, false, Optional.empty());
             }
             if (number == levelEnd) {
                 depth++;
@@ -65,15 +65,16 @@ final class Search {
                 command.effect().accept(next);
                 Optional<String> broken = add(number);
                 if (broken.isPresent()) {
-                    Outcome.Violation violation = new Outcome.Violation(broken.get(), trace(store.size() - 1));
-                    return new Outcome(store.size(), depth + 1, false, Optional.of(violation));
+                    SearchResult.Violation violation =
+                            new SearchResult.Violation(broken.get(), trace(store.size() - 1));
+                    return new SearchResult(store.size(), depth + 1, false, Optional.of(violation));
                 }
                 if (store.size() >= most) {
-                    return new Outcome(store.size(), depth, false, Optional.empty());
+                    return new SearchResult(store.size(), depth, false, Optional.empty());
                 }
             }
         }
-        return new Outcome(store.size(), depth, true, Optional.empty());
+        return new SearchResult(store.size(), depth, true, Optional.empty());
     }
 
     private void load(int number) {
@@ -88,7 +89,7 @@ final class Search {
         if (!store.add(packed, parent)) {
             return Optional.empty();
         }
-        for (Invariant invariant : model.invariants()) {
+        for (StateInvariant invariant : model.invariants()) {
             if (!invariant.holds().test(next)) {
                 return Optional.of(invariant.name());
             }
@@ -101,7 +102,7 @@ final class Search {
      *
      * @return the shortest way to the first such state; empty if there is none
      */
-    Optional<List<Outcome.Step>> stuck() {
+    Optional<List<SearchResult.Step>> stuck() {
         BitSet live = new BitSet(store.size());
         boolean hasGrown = true;
         while (hasGrown) {
@@ -141,12 +142,12 @@ final class Search {
      * The way to a state. The states on it are kept as those that stand for others; the way is walked again from the
      * beginning, so that a name means the same from the first step to the last.
      */
-    private List<Outcome.Step> trace(int last) {
+    private List<SearchResult.Step> trace(int last) {
         Deque<Integer> way = new ArrayDeque<>();
         for (int number = last; number > 0; number = store.parent(number)) {
             way.push(number);
         }
-        List<Outcome.Step> steps = new ArrayList<>();
+        List<SearchResult.Step> steps = new ArrayList<>();
         State at = model.layout().newState();
         at.become(model.initial());
         for (int number : way) {
@@ -155,7 +156,7 @@ final class Search {
         return steps;
     }
 
-    private Outcome.Step step(State at, int to) {
+    private SearchResult.Step step(State at, int to) {
         State tried = model.layout().newState();
         for (Command command : model.commands()) {
             if (!command.guard().test(at)) {
@@ -169,7 +170,7 @@ final class Search {
             if (store.find(packed) == to) {
                 List<String> changes = model.layout().difference(at, tried);
                 at.become(tried);
-                return new Outcome.Step(command.name(), changes);
+                return new SearchResult.Step(command.name(), changes);
             }
         }
         throw new IllegalStateException("the way to state " + to + " is lost (expected: a command that leads there)");

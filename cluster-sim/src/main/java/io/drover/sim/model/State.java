@@ -1,7 +1,7 @@
 package io.drover.sim.model;
 
 /**
- * One state of a model: the value of each variable, as {@link Layout} arranged them. A command's effect writes into it;
+ * One state of a model: the value of each variable, as {@link StateLayout} arranged them. A command's effect writes into it;
  * the search never lets two commands share one.
  */
 final class State {

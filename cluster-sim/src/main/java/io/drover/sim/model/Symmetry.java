@@ -49,7 +49,7 @@ final class Symmetry implements Consumer<State> {
      * @param renamings each of them says for some dimensions which index takes the place of which
      * @param interchangeable a dimension whose indices no value refers to and that is put in order; of size 1: none
      */
-    Symmetry(Layout layout, List<Map<Dimension, int[]>> renamings, Dimension interchangeable) {
+    Symmetry(StateLayout layout, List<Map<Dimension, int[]>> renamings, Dimension interchangeable) {
         renamings.forEach(renaming -> images.add(image(layout, renaming)));
         sorted = layout.cellsBy(interchangeable);
         prefix = Arrays.stream(sorted).flatMapToInt(Arrays::stream).min().orElse(layout.size());
@@ -57,7 +57,7 @@ final class Symmetry implements Consumer<State> {
         tried = layout.newState();
     }
 
-    private static Image image(Layout layout, Map<Dimension, int[]> renaming) {
+    private static Image image(StateLayout layout, Map<Dimension, int[]> renaming) {
         int[] from = new int[layout.size()];
         byte[][] values = new byte[layout.size()][0];
         for (Variable variable : layout.variables()) {

@@ -11,7 +11,7 @@ final class Unread extends Rules implements Consumer<State> {
     private final int lastSet;
     private final boolean isReplacedRead;
 
-    Unread(Cluster cluster) {
+    Unread(ClusterVariables cluster) {
         super(cluster, new ArrayList<>());
         lastSet = setting.voterSets().size() - 1;
         isReplacedRead = c.is(Mutant.NO_EPOCH) || c.is(Mutant.INHERITED_TIMER);

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A variable of a model, or one for each of some nodes, VMs, voters, coordinators. */
-abstract sealed class Variable permits Flag, Count, Choice {
+abstract sealed class Variable permits Flag, Count, EnumVariable {
     final String name;
     final List<Dimension> dimensions;
     final int values;

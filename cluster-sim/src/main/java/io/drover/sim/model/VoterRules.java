@@ -1,13 +1,13 @@
 package io.drover.sim.model;
 
-import io.drover.sim.model.Cluster.Fencing;
+import io.drover.sim.model.ClusterVariables.Fencing;
 import java.util.List;
 
 /** How the set of voters changes. */
 final class VoterRules extends Rules {
     private final List<Integer> sets;
 
-    VoterRules(Cluster cluster, List<Command> commands) {
+    VoterRules(ClusterVariables cluster, List<Command> commands) {
         super(cluster, commands);
         sets = setting.voterSets();
     }

@@ -6,7 +6,7 @@ import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import io.drover.sim.world.Baseboard;
-import io.drover.sim.world.Listing;
+import io.drover.sim.world.GuestList;
 import io.drover.sim.world.Machine;
 import java.time.Duration;
 import java.util.List;
@@ -58,7 +58,7 @@ public sealed interface Act {
     record SlowToLetGo(NodeId node, Duration pausing, Duration turningOff) implements Act {}
 
     /** A host's hypervisor names so many of its guests from now on when it is asked for all. */
-    record ListGuests(NodeId node, Listing.Extent extent) implements Act {}
+    record ListGuests(NodeId node, GuestList.Extent extent) implements Act {}
 
     /** A host's guard dies, or hangs. */
     record LoseGuard(NodeId node, boolean hangs) implements Act {}

@@ -29,8 +29,8 @@ final class ActReader {
 
     /** For a scenario that has these nodes and VMs. */
     ActReader(Collection<NodeId> nodes, Collection<VmId> knownVms, VmReader vms) {
-        this.node = Words.node(nodes);
-        this.vm = Words.vm(knownVms);
+        this.node = ScenarioValues.node(nodes);
+        this.vm = ScenarioValues.vm(knownVms);
         this.vms = vms;
         faults();
         faultsOfParts();
@@ -74,7 +74,8 @@ final class ActReader {
     }
 
     private Act freeze(Section section, Machine.Step step) {
-        return new Act.FreezeBefore(node(section), step, section.optional("for", Words.MOMENT, Duration.ofSeconds(20)));
+        return new Act.FreezeBefore(
+                node(section), step, section.optional("for", ScenarioValues.MOMENT, Duration.ofSeconds(20)));
     }
 
     private static boolean flag(Section section, String key, boolean usual) {
@@ -103,14 +104,15 @@ final class ActReader {
                 "process",
                 section -> new Act.ProcessFault(
                         node(section),
-                        section.required("action", Words.constant(Act.ProcessAct.KILL, Act.ProcessAct.values()))));
+                        section.required(
+                                "action", ScenarioValues.constant(Act.ProcessAct.KILL, Act.ProcessAct.values()))));
         readers.put("freezeBeforeCall", section -> freeze(section, Machine.Step.CALL));
         readers.put("freezeBeforeCheck", section -> freeze(section, Machine.Step.CHECK));
         readers.put("freezeBeforeWrite", section -> freeze(section, Machine.Step.WRITE));
         readers.put(
                 "hangNextCall",
                 section -> new Act.HangNextCall(
-                        node(section), section.optional("for", Words.MOMENT, Duration.ofSeconds(20))));
+                        node(section), section.optional("for", ScenarioValues.MOMENT, Duration.ofSeconds(20))));
         readers.put("coordination", section -> new Act.Coordination(requiredFlag(section, "up")));
         readers.put("storage", section -> new Act.Storage(node(section), requiredFlag(section, "up")));
         readers.put("shutdown", section -> new Act.Shutdown(node(section)));
@@ -126,7 +128,8 @@ final class ActReader {
         readers.put("expireSession", section -> new Act.ExpireSession(node(section)));
         readers.put(
                 "slowDisk",
-                section -> new Act.SlowDisk(node(section), section.optional("by", Words.MOMENT, Duration.ZERO)));
+                section ->
+                        new Act.SlowDisk(node(section), section.optional("by", ScenarioValues.MOMENT, Duration.ZERO)));
         readers.put("wipeDisk", section -> new Act.WipeDisk(node(section)));
         readers.put("reinstall", section -> new Act.Reinstall(node(section)));
         readers.put("namesake", section -> new Act.Namesake(node(section), section.required("on", node)));
@@ -134,7 +137,8 @@ final class ActReader {
                 "device",
                 section -> new Act.Device(
                         node(section),
-                        section.required("mood", Words.constant(Baseboard.Mood.WELL, Baseboard.Mood.values()))));
+                        section.required(
+                                "mood", ScenarioValues.constant(Baseboard.Mood.WELL, Baseboard.Mood.values()))));
         readers.put(
                 "clock",
                 section -> new Act.ClockDrift(
@@ -150,7 +154,7 @@ final class ActReader {
                 section -> new Act.Drain(
                         node(section),
                         section.optional("to", node),
-                        section.optional("deadline", Words.MOMENT),
+                        section.optional("deadline", ScenarioValues.MOMENT),
                         flag(section, "force", false)));
         readers.put(
                 "resume",
@@ -158,7 +162,7 @@ final class ActReader {
                         node(section),
                         section.optional(
                                 "failback",
-                                Words.constant(FailbackMode.POLICY, FailbackMode.values()),
+                                ScenarioValues.constant(FailbackMode.POLICY, FailbackMode.values()),
                                 FailbackMode.POLICY)));
         readers.put("evacuate", section -> new Act.Evacuate(node(section)));
         readers.put("fence", section -> new Act.Fence(node(section)));
@@ -169,7 +173,7 @@ final class ActReader {
         readers.put(
                 "disarm",
                 section -> new Act.Disarm(
-                        section.optional("for", Words.MOMENT),
+                        section.optional("for", ScenarioValues.MOMENT),
                         section.optional("reason", ValueKind.TEXT, "planned work")));
         readers.put("arm", section -> new Act.Arm());
     }
@@ -182,7 +186,8 @@ final class ActReader {
                 section -> new Act.Migrate(
                         vm(section),
                         section.optional("to", node),
-                        section.optional("type", Words.constant(MoveKind.LIVE, MoveKind.values()), MoveKind.LIVE)));
+                        section.optional(
+                                "type", ScenarioValues.constant(MoveKind.LIVE, MoveKind.values()), MoveKind.LIVE)));
         readers.put("cancel", section -> new Act.Cancel(vm(section)));
         readers.put("add", section -> {
             Optional<NodeId> wanted = section.optional("node", node);

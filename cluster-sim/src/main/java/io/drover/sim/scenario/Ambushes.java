@@ -8,7 +8,7 @@ import io.drover.model.Phase;
 import io.drover.model.VmRecord;
 import io.drover.model.VoterSet;
 import io.drover.sim.kernel.Kernel;
-import io.drover.sim.shell.Cluster;
+import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +22,7 @@ final class Ambushes {
     private final List<Act.Ambush> laid = new ArrayList<>();
     private boolean isOver;
 
-    Ambushes(Cluster cluster, Consumer<Act> perform) {
+    Ambushes(SimCluster cluster, Consumer<Act> perform) {
         this.kernel = cluster.world().kernel();
         this.perform = perform;
         cluster.world()

@@ -1,6 +1,6 @@
 package io.drover.sim.scenario;
 
-import io.drover.engine.coordinator.Request;
+import io.drover.engine.coordinator.requests.Request;
 import io.drover.model.DesiredState;
 import io.drover.model.LeaseTerms;
 import java.time.Duration;

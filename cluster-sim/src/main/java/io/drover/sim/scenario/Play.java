@@ -1,10 +1,10 @@
 package io.drover.sim.scenario;
 
 import io.drover.coordination.RecordKind;
-import io.drover.engine.coordinator.ClusterView;
-import io.drover.engine.coordinator.NodeStates;
-import io.drover.engine.coordinator.NodeView;
-import io.drover.engine.coordinator.VmStates;
+import io.drover.engine.coordinator.status.VmStates;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.DesiredState;
 import io.drover.model.FencingState;
 import io.drover.model.NodeId;
@@ -15,9 +15,9 @@ import io.drover.model.VmState;
 import io.drover.sim.checks.Checks;
 import io.drover.sim.checks.Violation;
 import io.drover.sim.kernel.Journal;
-import io.drover.sim.shell.Cluster;
 import io.drover.sim.shell.Defects;
 import io.drover.sim.shell.Ledger;
+import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,14 +35,14 @@ public final class Play {
     private static final long SETTLING = 60_000_000_000L;
 
     private final Scenario scenario;
-    private final Cluster cluster;
+    private final SimCluster cluster;
     private final Checks checks;
     private final Stage stage;
     private final Set<NodeId> fenced = new TreeSet<>();
 
     private Play(Scenario scenario, long seed, int journalKept) {
         this.scenario = scenario;
-        this.cluster = new Cluster(scenario.plan(), seed, Defects.NONE, journalKept);
+        this.cluster = new SimCluster(scenario.plan(), seed, Defects.NONE, journalKept);
         this.checks = Checks.of(cluster);
         this.stage = new Stage(cluster);
         cluster.world().ensemble().writes().observe((writer, epoch, changed) -> changed.forEach(this::changed));
@@ -101,7 +101,7 @@ public final class Play {
                 vms.put(vm, stranger(vm, account));
             }
         });
-        List<String> broken = new ArrayList<>(Verdicts.of(scenario.expectations(), vms, nodes, fenced));
+        List<String> broken = new ArrayList<>(ExpectationCheck.of(scenario.expectations(), vms, nodes, fenced));
         for (Violation violation : checks.violations()) {
             broken.add("broken promise '" + violation.invariant() + "' at " + Journal.seconds(violation.atNanos())
                     + ": " + violation.text());
@@ -124,7 +124,7 @@ public final class Play {
         if (known == null || view.isEmpty()) {
             return "unknown";
         }
-        return Words.word(NodeStates.of(known, view.get()));
+        return ScenarioValues.word(NodeStates.of(known, view.get()));
     }
 
     /** One that runs outside of the cluster. */
@@ -162,6 +162,6 @@ public final class Play {
 
     private static String word(VmRecord record, VmStates.Condition condition) {
         boolean waits = condition.state() == VmState.OFF && record.desired() == DesiredState.RUNNING;
-        return waits ? "waiting" : Words.word(condition.state());
+        return waits ? "waiting" : ScenarioValues.word(condition.state());
     }
 }

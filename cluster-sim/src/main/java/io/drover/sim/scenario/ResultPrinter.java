@@ -66,7 +66,7 @@ public final class ResultPrinter {
                         found.node().map(Object::toString).orElse(""),
                         found.restarts(),
                         found.migrations(),
-                        Verdicts.seconds(found.longestOutage())));
+                        ExpectationCheck.seconds(found.longestOutage())));
         if (!vms.isEmpty()) {
             vms.lines(false).forEach(line -> out.println("  " + line));
         }

@@ -1,6 +1,6 @@
 package io.drover.sim.scenario;
 
-import io.drover.config.Problems;
+import io.drover.config.ConfigProblems;
 import io.drover.config.Section;
 import io.drover.config.SizeText;
 import io.drover.config.ValueKind;
@@ -41,7 +41,7 @@ public final class ScenarioReader {
     private final Map<VmId, ClusterPlan.Vm> vms = new LinkedHashMap<>();
     private final Set<VmId> knownVms = new TreeSet<>();
 
-    private ScenarioReader(YamlNode document, Problems problems) {
+    private ScenarioReader(YamlNode document, ConfigProblems problems) {
         this.root = Section.root(document, problems);
     }
 
@@ -52,7 +52,7 @@ public final class ScenarioReader {
      * @throws io.drover.config.ConfigException with every mistake
      */
     public static Scenario read(String text, Path file) {
-        Problems problems = new Problems(file);
+        ConfigProblems problems = new ConfigProblems(file);
         YamlNode document = YamlReader.read(text, problems);
         problems.throwIfAny();
         Scenario scenario = new ScenarioReader(document, problems).scenario(file);
@@ -64,17 +64,17 @@ public final class ScenarioReader {
         Path fileName = file.getFileName();
         String name = root.optional("name", ValueKind.TEXT, fileName == null ? "scenario" : fileName.toString());
         nodes();
-        ValueKind<NodeId> node = Words.node(nodes.keySet());
+        ValueKind<NodeId> node = ScenarioValues.node(nodes.keySet());
         VmReader reader = new VmReader(node);
         vms(reader);
         List<Section> entries = root.sections("timeline");
         addedLater(entries);
-        ValueKind<VmId> vm = Words.vm(knownVms);
+        ValueKind<VmId> vm = ScenarioValues.vm(knownVms);
         List<AffinityRule> rules = rules();
         ClusterSettings settings = SettingsReader.read(root.section("settings"), rules);
         List<Scenario.GuestFault> faults = faults(vm, node);
         List<Scenario.Moment> timeline = timeline(entries, new ActReader(nodes.keySet(), knownVms, reader));
-        Duration until = root.optional("until", Words.MOMENT, usualEnd(timeline));
+        Duration until = root.optional("until", ScenarioValues.MOMENT, usualEnd(timeline));
         Expectations expectations = root.section("expect")
                 .map(section -> expectations(section, vm, node))
                 .orElse(Expectations.NONE);
@@ -130,7 +130,7 @@ public final class ScenarioReader {
     private void node(Section section, NodeId name) {
         ClusterPlan.Node node = new ClusterPlan.Node(
                 name,
-                section.optional("memory", Words.MEMORY, USUAL_MEMORY),
+                section.optional("memory", ScenarioValues.MEMORY, USUAL_MEMORY),
                 section.optional("cpus", ValueKind.integer(1, 4096), USUAL_CPUS),
                 section.optional("power", ValueKind.TRUTH, true),
                 !section.optional("fencing", FENCING, "none").equals("none"),
@@ -158,16 +158,17 @@ public final class ScenarioReader {
             List<Section> added = entry.isList("add")
                     ? entry.sections("add")
                     : entry.section("add").stream().toList();
-            added.forEach(section -> section.optional("vm", Words.NEW_VM).ifPresent(knownVms::add));
+            added.forEach(
+                    section -> section.optional("vm", ScenarioValues.NEW_VM).ifPresent(knownVms::add));
         }
     }
 
     private List<AffinityRule> rules() {
         List<AffinityRule> rules = new ArrayList<>();
-        ValueKind<VmId> vm = Words.vm(knownVms);
+        ValueKind<VmId> vm = ScenarioValues.vm(knownVms);
         for (Section section : root.sections("rules")) {
-            AffinityRule.Kind kind =
-                    section.required("type", Words.constant(AffinityRule.Kind.TOGETHER, AffinityRule.Kind.values()));
+            AffinityRule.Kind kind = section.required(
+                    "type", ScenarioValues.constant(AffinityRule.Kind.TOGETHER, AffinityRule.Kind.values()));
             List<VmId> members = section.list("vms", vm);
             boolean isEnforced = section.optional("enforced", ValueKind.TRUTH, true);
             String name = section.optional("name", ValueKind.TEXT, "rule" + (rules.size() + 1));
@@ -207,7 +208,7 @@ public final class ScenarioReader {
             VmId vm,
             Set<NodeId> onlyOn,
             List<Scenario.GuestFault> faults) {
-        section.optional(key, Words.COUNT)
+        section.optional(key, ScenarioValues.COUNT)
                 .ifPresent(times ->
                         faults.add(new Scenario.GuestFault(vm, act, times, Set.copyOf(onlyOn), section.line())));
     }
@@ -215,7 +216,7 @@ public final class ScenarioReader {
     private static List<Scenario.Moment> timeline(List<Section> entries, ActReader reader) {
         List<Scenario.Moment> timeline = new ArrayList<>();
         for (Section entry : entries) {
-            Duration at = entry.required("at", Words.MOMENT);
+            Duration at = entry.required("at", ScenarioValues.MOMENT);
             timeline.add(new Scenario.Moment(at, reader.read(entry), entry.line()));
             entry.finish();
         }
@@ -237,7 +238,8 @@ public final class ScenarioReader {
         section.section("maxOutage").ifPresent(all -> {
             for (String key : all.keys()) {
                 all.named(key, vm)
-                        .ifPresent(id -> all.optional(key, Words.MOMENT).ifPresent(outage -> outages.put(id, outage)));
+                        .ifPresent(id ->
+                                all.optional(key, ScenarioValues.MOMENT).ifPresent(outage -> outages.put(id, outage)));
             }
         });
         Optional<Set<NodeId>> fenced = section.has("fenced") || section.isList("fenced")
@@ -269,7 +271,7 @@ public final class ScenarioReader {
     }
 
     private static OptionalInt count(Section section, String key) {
-        return section.optional(key, Words.COUNT).map(OptionalInt::of).orElse(OptionalInt.empty());
+        return section.optional(key, ScenarioValues.COUNT).map(OptionalInt::of).orElse(OptionalInt.empty());
     }
 
     private static ValueKind<String> oneOf(List<String> words) {

@@ -85,15 +85,18 @@ final class SettingsReader {
                     ofFailover("armed", ValueKind.TRUTH, usual.armed()),
                     usual.armedAgainAt(),
                     ofFailover("disarmReason", ValueKind.TEXT, usual.disarmReason()),
-                    ofFailover("failback", Words.constant(usual.failback(), FailbackMode.values()), usual.failback()),
+                    ofFailover(
+                            "failback",
+                            ScenarioValues.constant(usual.failback(), FailbackMode.values()),
+                            usual.failback()),
                     ofFailover(
                             "shutdownPolicy",
-                            Words.constant(usual.shutdownPolicy(), ShutdownPolicy.values()),
+                            ScenarioValues.constant(usual.shutdownPolicy(), ShutdownPolicy.values()),
                             usual.shutdownPolicy()),
                     ofFailover("suspectAfter", TIME, usual.suspectAfter()),
                     ofFailover("startsPerNode", ValueKind.integer(1, 100), usual.startsPerNode()),
                     ofFailover("restartWindow", TIME, usual.restartWindow()),
-                    ofFailover("quarantineAfter", Words.COUNT, usual.quarantineAfter()),
+                    ofFailover("quarantineAfter", ScenarioValues.COUNT, usual.quarantineAfter()),
                     ofFailover("quarantineWindow", TIME, usual.quarantineWindow()),
                     ofFailover("quarantineDuration", TIME, usual.quarantineDuration()),
                     0);

@@ -4,13 +4,13 @@ import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.model.NodeId;
 import io.drover.sim.kernel.Journal;
-import io.drover.sim.shell.Agent;
-import io.drover.sim.shell.Cluster;
 import io.drover.sim.shell.HostTroubles;
+import io.drover.sim.shell.SimAgent;
+import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Baseboard;
-import io.drover.sim.world.Listing;
+import io.drover.sim.world.FaultRates;
+import io.drover.sim.world.GuestList;
 import io.drover.sim.world.Machine;
-import io.drover.sim.world.Weather;
 import io.drover.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.Set;
 
 /** Has things happen to a cluster. What makes no sense to a host or process as it is does nothing. */
 public final class Stage {
-    private final Cluster cluster;
+    private final SimCluster cluster;
     private final World world;
     private final List<Answered> answers = new ArrayList<>();
     private final Ambushes ambushes;
@@ -33,7 +33,7 @@ public final class Stage {
     public record Answered(long atNanos, String command, String refusal) {}
 
     /** For a cluster. */
-    public Stage(Cluster cluster) {
+    public Stage(SimCluster cluster) {
         this.cluster = cluster;
         this.world = cluster.world();
         this.ambushes = new Ambushes(cluster, this::perform);
@@ -219,7 +219,7 @@ public final class Stage {
     private void repairAll() {
         ambushes.end();
         cluster.namesakes().endAll();
-        world.weather(Weather.FAIR);
+        world.faultRates(FaultRates.FAIR);
         world.faults().clear();
         world.network().heal();
         world.ensemble().run(true);
@@ -233,7 +233,7 @@ public final class Stage {
             machine.freezeBeforeNothing();
             machine.hypervisor().calls().hangNextCall(0);
             machine.letsGoAsUsual();
-            machine.hypervisor().listings().lists(Listing.Extent.ALL);
+            machine.hypervisor().listings().lists(GuestList.Extent.ALL);
             machine.disk().slow(0);
             machine.agent().thaw();
             if (machine.isUp() && !cluster.isServing(machine.id())) {
@@ -243,7 +243,7 @@ public final class Stage {
     }
 
     /** Whether an agent runs and can do something. */
-    static boolean isResponsive(Agent agent) {
+    static boolean isResponsive(SimAgent agent) {
         return agent.machine().agent().isResponsive();
     }
 }

@@ -38,21 +38,23 @@ final class VmReader {
     }
 
     VmSpec spec(Section section, String nameKey) {
-        VmId id = section.required(nameKey, Words.NEW_VM);
+        VmId id = section.required(nameKey, ScenarioValues.NEW_VM);
         VmSpec usual = VmSpec.of(id, USUAL_MEMORY);
         return new VmSpec(
                 id,
-                section.optional("memory", Words.MEMORY, USUAL_MEMORY),
+                section.optional("memory", ScenarioValues.MEMORY, USUAL_MEMORY),
                 section.optional("cpus", ValueKind.integer(1, 4096), usual.cpus()),
                 List.of(),
                 List.of(),
-                section.optional("priority", Words.constant(Priority.MEDIUM, Priority.values()), usual.priority()),
+                section.optional(
+                        "priority", ScenarioValues.constant(Priority.MEDIUM, Priority.values()), usual.priority()),
                 section.list("preferredOwners", node),
                 section.list("possibleOwners", node),
                 section.optional("liveMigratable", ValueKind.TRUTH, usual.liveMigratable()),
-                section.optional("failback", Words.constant(usual.failback(), FailbackMode.values()), usual.failback()),
-                section.optional("maxRestarts", Words.COUNT, usual.maxRestarts()),
-                section.optional("maxRelocates", Words.COUNT, usual.maxRelocates()),
+                section.optional(
+                        "failback", ScenarioValues.constant(usual.failback(), FailbackMode.values()), usual.failback()),
+                section.optional("maxRestarts", ScenarioValues.COUNT, usual.maxRestarts()),
+                section.optional("maxRelocates", ScenarioValues.COUNT, usual.maxRelocates()),
                 "",
                 "");
     }
@@ -60,14 +62,16 @@ final class VmReader {
     /** Changes of how a VM is treated, as the command line takes them. */
     Map<String, String> changes(Section section) {
         Map<String, String> changes = new TreeMap<>();
-        section.optional("priority", Words.constant(Priority.MEDIUM, Priority.values()))
-                .ifPresent(value -> changes.put("priority", Words.word(value)));
-        section.optional("failback", Words.constant(FailbackMode.POLICY, FailbackMode.values()))
-                .ifPresent(value -> changes.put("failback", Words.word(value)));
+        section.optional("priority", ScenarioValues.constant(Priority.MEDIUM, Priority.values()))
+                .ifPresent(value -> changes.put("priority", ScenarioValues.word(value)));
+        section.optional("failback", ScenarioValues.constant(FailbackMode.POLICY, FailbackMode.values()))
+                .ifPresent(value -> changes.put("failback", ScenarioValues.word(value)));
         owners(section, "preferredOwners", changes);
         owners(section, "possibleOwners", changes);
-        section.optional("maxRestarts", Words.COUNT).ifPresent(value -> changes.put("maxRestarts", value.toString()));
-        section.optional("maxRelocates", Words.COUNT).ifPresent(value -> changes.put("maxRelocates", value.toString()));
+        section.optional("maxRestarts", ScenarioValues.COUNT)
+                .ifPresent(value -> changes.put("maxRestarts", value.toString()));
+        section.optional("maxRelocates", ScenarioValues.COUNT)
+                .ifPresent(value -> changes.put("maxRelocates", value.toString()));
         section.optional("liveMigratable", ValueKind.TRUTH)
                 .ifPresent(value -> changes.put("liveMigratable", value.toString()));
         section.optional("restartAfterShutdown", ValueKind.TRUTH)

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 
 /** What an agent asks the agents of other hosts, over the simulated network. */
 final class AgentCalls implements VoterCalls, ReportLine {
-    private final Cluster cluster;
+    private final SimCluster cluster;
     private final NodeId self;
     private final Program program;
     private final Defects defects;
@@ -29,7 +29,7 @@ final class AgentCalls implements VoterCalls, ReportLine {
     private final List<CompletableFuture<Duration>> unrevoked = new ArrayList<>();
     private final Map<String, Renewed> lastAnswers = new HashMap<>();
 
-    AgentCalls(Cluster cluster, NodeId self, Program program) {
+    AgentCalls(SimCluster cluster, NodeId self, Program program) {
         this.cluster = cluster;
         this.self = self;
         this.program = program;

@@ -3,7 +3,7 @@ package io.drover.sim.shell;
 import io.drover.engine.lease.VoterMemory;
 import io.drover.model.VmId;
 import io.drover.node.port.Disk;
-import io.drover.sim.world.NodeDisk;
+import io.drover.sim.world.SimDisk;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
@@ -14,7 +14,7 @@ import java.util.concurrent.CompletionStage;
  *
  * @param disk the host's
  */
-record AgentDisk(NodeDisk disk, Defects defects) implements Disk {
+record AgentDisk(SimDisk disk, Defects defects) implements Disk {
     /** What the voter wrote last. */
     VoterRecord voter() {
         VoterRecord kept = disk.voterAtStart();

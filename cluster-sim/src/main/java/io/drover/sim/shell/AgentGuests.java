@@ -1,7 +1,5 @@
 package io.drover.sim.shell;
 
-import io.drover.model.GuestControl;
-import io.drover.model.GuestStatus;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
 import io.drover.hypervisor.HypervisorException;
@@ -9,7 +7,9 @@ import io.drover.hypervisor.SendListener;
 import io.drover.hypervisor.SendOptions;
 import io.drover.hypervisor.StorageListener;
 import io.drover.model.DiskSpec;
+import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
 import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
@@ -19,8 +19,8 @@ import io.drover.node.port.Guests;
 import io.drover.node.port.Permit;
 import io.drover.sim.kernel.Kernel;
 import io.drover.sim.kernel.Program;
-import io.drover.sim.world.Hypervisor;
 import io.drover.sim.world.Machine;
+import io.drover.sim.world.SimHypervisor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -35,12 +35,12 @@ final class AgentGuests implements Guests, GuestMoves {
     private static final long EARLY_LOOK = 20_000_000L;
     private static final double CPU_LOAD = 0.1;
 
-    private final Cluster cluster;
+    private final SimCluster cluster;
     private final Machine machine;
-    private final Hypervisor hypervisor;
+    private final SimHypervisor hypervisor;
     private final Program program;
 
-    AgentGuests(Cluster cluster, Machine machine) {
+    AgentGuests(SimCluster cluster, Machine machine) {
         this.cluster = cluster;
         this.machine = machine;
         this.hypervisor = machine.hypervisor();
@@ -48,16 +48,16 @@ final class AgentGuests implements Guests, GuestMoves {
     }
 
     private interface TimedCall {
-        void at(long permittedAt, Hypervisor.Done done);
+        void at(long permittedAt, SimHypervisor.Done done);
     }
 
-    private CompletionStage<Void> call(Consumer<Hypervisor.Done> call) {
+    private CompletionStage<Void> call(Consumer<SimHypervisor.Done> call) {
         return call(Permit.NOT_NEEDED, (at, done) -> call.accept(done));
     }
 
     private CompletionStage<Void> call(Permit permit, TimedCall call) {
         CompletableFuture<Void> ended = new CompletableFuture<>();
-        Hypervisor.Done done =
+        SimHypervisor.Done done =
                 failed -> failed.ifPresentOrElse(ended::completeExceptionally, () -> ended.complete(null));
         program.after(
                 DISPATCH,

@@ -12,9 +12,9 @@ import java.util.function.Consumer;
 final class AgentNetwork {
     private final Map<String, NodeId> nodesAt = new HashMap<>();
     private boolean isInstant;
-    private final Cluster cluster;
+    private final SimCluster cluster;
 
-    AgentNetwork(Cluster cluster) {
+    AgentNetwork(SimCluster cluster) {
         this.cluster = cluster;
     }
 
@@ -33,11 +33,11 @@ final class AgentNetwork {
     }
 
     /** Asks the agent at an address something that it answers when it can; nothing comes back if it cannot be asked. */
-    <T> void ask(NodeId from, String address, BiConsumer<Agent, Consumer<T>> question, Consumer<T> answer) {
+    <T> void ask(NodeId from, String address, BiConsumer<SimAgent, Consumer<T>> question, Consumer<T> answer) {
         nodeAt(address).ifPresent(to -> ask(from, to, question, answer));
     }
 
-    private <T> void ask(NodeId from, NodeId to, BiConsumer<Agent, Consumer<T>> question, Consumer<T> answer) {
+    private <T> void ask(NodeId from, NodeId to, BiConsumer<SimAgent, Consumer<T>> question, Consumer<T> answer) {
         int here = cluster.machine(from).number();
         int there = cluster.machine(to).number();
         Program asking = cluster.machine(from).agent();
@@ -50,7 +50,7 @@ final class AgentNetwork {
             return;
         }
         cluster.world().network().send(here, there, cluster.machine(to).agent(), () -> {
-            Agent other = cluster.agent(to).orElse(null);
+            SimAgent other = cluster.agent(to).orElse(null);
             if (other != null) {
                 question.accept(
                         other,

@@ -1,7 +1,7 @@
 package io.drover.sim.shell;
 
-import io.drover.model.PowerState;
 import io.drover.model.NodeId;
+import io.drover.model.PowerState;
 import io.drover.node.port.Power;
 import io.drover.sim.kernel.Program;
 import java.util.Collection;
@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionStage;
  * @param program that asks
  * @param nodes that have a device
  */
-record AgentPower(Cluster cluster, Program program, Collection<NodeId> nodes) implements Power {
+record AgentPower(SimCluster cluster, Program program, Collection<NodeId> nodes) implements Power {
     @Override
     public CompletionStage<Reading> read(NodeId node) {
         CompletableFuture<Reading> answer = new CompletableFuture<>();

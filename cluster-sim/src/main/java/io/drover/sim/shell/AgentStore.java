@@ -33,7 +33,7 @@ final class AgentStore implements Coordination, RecordStore {
     private final AgentGuests guests;
     private final Misreadings misreadings;
 
-    AgentStore(Cluster cluster, Machine machine, AgentGuests guests) {
+    AgentStore(SimCluster cluster, Machine machine, AgentGuests guests) {
         this.connection = new StoreConnection(cluster.world(), machine);
         this.machine = machine;
         this.defects = cluster.defects();

@@ -9,7 +9,7 @@ import io.drover.node.port.MoveStreams;
 import io.drover.sim.kernel.Kernel;
 import io.drover.sim.kernel.Program;
 import io.drover.sim.world.Machine;
-import io.drover.sim.world.Wire;
+import io.drover.sim.world.SimConnection;
 import java.time.Duration;
 import java.util.function.Consumer;
 
@@ -28,11 +28,11 @@ final class AgentStreams implements MoveStreams {
         public void cut(String why) {}
     };
 
-    private final Cluster cluster;
+    private final SimCluster cluster;
     private final Machine machine;
     private final AgentGuests guests;
 
-    AgentStreams(Cluster cluster, Machine machine, AgentGuests guests) {
+    AgentStreams(SimCluster cluster, Machine machine, AgentGuests guests) {
         this.cluster = cluster;
         this.machine = machine;
         this.guests = guests;
@@ -51,7 +51,7 @@ final class AgentStreams implements MoveStreams {
         }
         NodeId target = cluster.network().nodeAt(address).orElseThrow();
         Machine other = cluster.machine(target);
-        Wire wire = new Wire(
+        SimConnection wire = new SimConnection(
                 cluster.world().kernel(),
                 cluster.world().network(),
                 machine.number(),
@@ -79,12 +79,12 @@ final class AgentStreams implements MoveStreams {
 
     /** One end; whoever has it looks now and then whether the other is still there. */
     private static final class End implements Stream {
-        private final Wire.End wire;
+        private final SimConnection.End wire;
         private final Kernel.Periodic probing;
         private Consumer<MigrationEvent> other = event -> {};
         private boolean hasHandedOver;
 
-        End(Program program, Wire.End wire) {
+        End(Program program, SimConnection.End wire) {
             this.wire = wire;
             this.probing = program.every(PROBE_EVERY, PROBE_EVERY, this::probe);
         }

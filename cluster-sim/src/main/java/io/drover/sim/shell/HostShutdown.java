@@ -13,14 +13,14 @@ final class HostShutdown {
     private static final long PATIENCE = 600 * SECOND;
     private static final long BEFORE_BOOT = 5 * SECOND;
 
-    private final Cluster cluster;
+    private final SimCluster cluster;
     private final Machine machine;
     private final boolean boots;
     private final long begunAt;
     private final int cycle;
     private boolean isStopping;
 
-    HostShutdown(Cluster cluster, Machine machine, boolean boots) {
+    HostShutdown(SimCluster cluster, Machine machine, boolean boots) {
         this.cluster = cluster;
         this.machine = machine;
         this.boots = boots;
@@ -37,7 +37,7 @@ final class HostShutdown {
         if (machine.powerCycles() != cycle || isStopping) {
             return;
         }
-        Optional<Agent> agent = cluster.agent(machine.id())
+        Optional<SimAgent> agent = cluster.agent(machine.id())
                 .filter(found -> found.machine().agent().isResponsive());
         boolean isLate = cluster.world().kernel().now() - begunAt > PATIENCE;
         if (isLate || agent.isEmpty()) {

@@ -11,10 +11,10 @@ public final class HostTroubles {
     /** Agents look at their guests several times in it, and tell their lease how long it takes to let go of them. */
     private static final long RECKONED = 10_000_000_000L;
 
-    private final Cluster cluster;
+    private final SimCluster cluster;
 
     /** Of the hosts of a cluster. */
-    public HostTroubles(Cluster cluster) {
+    public HostTroubles(SimCluster cluster) {
         this.cluster = cluster;
     }
 

@@ -20,10 +20,10 @@ import java.util.TreeSet;
 
 /** Writes the records, disks and guests with which a simulated cluster begins. */
 final class InitialState {
-    private final Cluster cluster;
+    private final SimCluster cluster;
     private final World world;
 
-    InitialState(Cluster cluster, World world) {
+    InitialState(SimCluster cluster, World world) {
         this.cluster = cluster;
         this.world = world;
     }
@@ -81,6 +81,6 @@ final class InitialState {
     }
 
     private NodeHome home(NodeId node) {
-        return new NodeHome(cluster.folder(node).id(), Cluster.cards(node), AgentCalls.addressOf(node));
+        return new NodeHome(cluster.folder(node).id(), SimCluster.cards(node), AgentCalls.addressOf(node));
     }
 }

@@ -51,9 +51,9 @@ public final class LargeCluster {
     }
 
     /** Returns the cluster at time zero. Its agents are about to join. */
-    public Cluster start(long seed) {
+    public SimCluster start(long seed) {
         int servers = ClusterPlan.usualServers(nodes.size());
-        Cluster cluster = new Cluster(
+        SimCluster cluster = new SimCluster(
                 new ClusterPlan(nodes, vms, ClusterSettings.DEFAULTS, servers, DRIFT_PPM, false),
                 seed,
                 Defects.NONE,

@@ -17,9 +17,9 @@ import java.util.concurrent.CompletionStage;
 
 /** What defects make of what is read and heard; without a defect everything stays as it is. */
 final class Misreadings {
-    private final Cluster cluster;
+    private final SimCluster cluster;
 
-    Misreadings(Cluster cluster) {
+    Misreadings(SimCluster cluster) {
         this.cluster = cluster;
     }
 

@@ -20,9 +20,9 @@ public final class Namesakes {
     /** Agents under the names of other nodes, by the host that they are on. */
     private final Map<NodeId, List<Namesake>> namesakes = new TreeMap<>();
 
-    private final Cluster cluster;
+    private final SimCluster cluster;
 
-    Namesakes(Cluster cluster) {
+    Namesakes(SimCluster cluster) {
         this.cluster = cluster;
     }
 
@@ -35,8 +35,8 @@ public final class Namesakes {
         if (cluster.agent(on).isPresent()) {
             String folder = COPY + on;
             NodeHome home = cluster.defects().has(Defect.NAMESAKE_PASSES_FOR_NODE)
-                    ? new NodeHome(folder, Cluster.cards(node), AgentCalls.addressOf(node))
-                    : new NodeHome(folder, Cluster.cards(on), "second agent on " + AgentCalls.addressOf(on));
+                    ? new NodeHome(folder, SimCluster.cards(node), AgentCalls.addressOf(node))
+                    : new NodeHome(folder, SimCluster.cards(on), "second agent on " + AgentCalls.addressOf(on));
             NodeRecord first = NodeRecordBuilder.builder(NodeRecord.unseen(node, cluster.votes(node)))
                     .home(home)
                     .build();

@@ -1,12 +1,12 @@
 package io.drover.sim.shell;
 
-import io.drover.sim.world.Machine;
-import io.drover.model.NodeId;
 import io.drover.coordination.RecordKey;
-import io.drover.engine.coordinator.Request;
+import io.drover.engine.coordinator.requests.Request;
+import io.drover.model.NodeId;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
 import io.drover.node.seat.AcceptedRequest;
+import io.drover.sim.world.Machine;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -22,9 +22,9 @@ public final class OperatorConsole {
 
     private int shift;
 
-    private final Cluster cluster;
+    private final SimCluster cluster;
 
-    OperatorConsole(Cluster cluster) {
+    OperatorConsole(SimCluster cluster) {
         this.cluster = cluster;
     }
 
@@ -50,7 +50,7 @@ public final class OperatorConsole {
                 cluster.world().kernel().after(SECOND, () -> submit(request, answer, asked + 1, ofShift));
             }
         };
-        Optional<Agent> coordinator = cluster.coordinator();
+        Optional<SimAgent> coordinator = cluster.coordinator();
         if (ofShift != shift) {
             again.accept("nobody waits for the answer any more");
             return;
@@ -78,8 +78,6 @@ public final class OperatorConsole {
                 .after(10 * SECOND, () -> found.completeExceptionally(new TimeoutException("no answer")));
     }
 
-
-
     /** A node as it really is, in words. */
     public String describe(NodeId node) {
         Machine machine = cluster.machine(node);
@@ -91,11 +89,11 @@ public final class OperatorConsole {
         String lease = cluster.agent(node)
                 .map(agent -> agent.leaseState() + " in incarnation " + agent.incarnation())
                 .orElse("none");
-        String stored = cluster.world().ensemble()
+        String stored = cluster.world()
+                .ensemble()
                 .truth(RecordKey.of(node))
                 .map(record -> record.fencing() + " in incarnation " + record.incarnation())
                 .orElse("unknown");
         return node + " " + process + ", its lease " + lease + ", its record " + stored;
     }
-
 }

@@ -17,7 +17,7 @@ final class OrderlyStop {
      *
      * @param ended told how that went, in words; the process is still there
      */
-    static void begin(Cluster cluster, Machine machine, Node node, Consumer<String> ended) {
+    static void begin(SimCluster cluster, Machine machine, Node node, Consumer<String> ended) {
         int life = machine.agent().life();
         BooleanSupplier isOver =
                 () -> !machine.agent().isRunning() || machine.agent().life() != life;

@@ -1,10 +1,10 @@
 package io.drover.sim.shell;
 
-import io.drover.engine.coordinator.FindingsBuilder;
-import io.drover.engine.coordinator.ClusterView;
-import io.drover.engine.coordinator.Findings;
-import io.drover.engine.coordinator.NodeView;
-import io.drover.engine.coordinator.Proposal;
+import io.drover.engine.coordinator.round.Proposal;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.Findings;
+import io.drover.engine.coordinator.view.FindingsBuilder;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.FencingState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
@@ -51,7 +51,11 @@ final class Sabotage {
                 && revocations.equals(real.revocations());
         return isSame
                 ? view
-                : view.withFindings(FindingsBuilder.builder(real).votersKnownSince(knownSince).votersOnDisk(onDisk).revocations(revocations).build());
+                : view.withFindings(FindingsBuilder.builder(real)
+                        .votersKnownSince(knownSince)
+                        .votersOnDisk(onDisk)
+                        .revocations(revocations)
+                        .build());
     }
 
     List<Proposal> decisions(ClusterView view, List<Proposal> proposals) {

@@ -10,7 +10,7 @@ final class Guest {
     GuestState state;
 
     @Nullable
-    Sending sending;
+    SimMigration sending;
 
     /** Whether it is to run as soon as it has arrived. */
     boolean isAwaited;

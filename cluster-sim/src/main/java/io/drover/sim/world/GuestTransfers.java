@@ -8,7 +8,7 @@ import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import io.drover.sim.kernel.Program;
-import io.drover.sim.world.Hypervisor.Done;
+import io.drover.sim.world.SimHypervisor.Done;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -21,10 +21,10 @@ public final class GuestTransfers {
 
     private static final long LOOK_AGAIN = 5 * MILLI;
 
-    private final Hypervisor host;
+    private final SimHypervisor host;
     private final HypervisorCalls calls;
 
-    GuestTransfers(Hypervisor host, HypervisorCalls calls) {
+    GuestTransfers(SimHypervisor host, HypervisorCalls calls) {
         this.host = host;
         this.calls = calls;
     }
@@ -56,11 +56,11 @@ public final class GuestTransfers {
                 return Optional.empty();
             }
             if (!isRegistered(vm)) {
-                return Hypervisor.failure(
+                return SimHypervisor.failure(
                         Kind.REFUSED, "cannot hand VM '" + vm + "' over from " + host.self + ": it is " + guest.state);
             }
             if (!target.isAwake()) {
-                return Hypervisor.failure(
+                return SimHypervisor.failure(
                         Kind.UNREACHABLE, "cannot hand VM '" + vm + "' over: " + target.id() + " is down");
             }
             Guest arrived = new Guest(guest.spec, guest.state);
@@ -98,7 +98,7 @@ public final class GuestTransfers {
         if (meant == null || host.guests.get(vm) != meant) {
             done.accept(calls.gone(vm));
         } else if (!meant.isAwaited) {
-            done.accept(Hypervisor.failure(Kind.REFUSED, "cannot resume VM '" + vm + "': it was paused meanwhile"));
+            done.accept(SimHypervisor.failure(Kind.REFUSED, "cannot resume VM '" + vm + "': it was paused meanwhile"));
         } else if (meant.state != GuestState.INCOMING || host.kernel.now() > end) {
             done.accept(host.resumeNow(vm, decidedAt));
         } else {
@@ -111,10 +111,10 @@ public final class GuestTransfers {
         calls.call(caller, host.dice.between(50 * MILLI, 200 * MILLI), done, () -> {
             Guest present = host.guests.get(vm.id());
             if (present != null && present.state != GuestState.OFF) {
-                return Hypervisor.failure(Kind.REFUSED, "cannot receive VM '" + vm.id() + "': it is here already");
+                return SimHypervisor.failure(Kind.REFUSED, "cannot receive VM '" + vm.id() + "': it is here already");
             }
             if (host.memoryFree() < vm.memory()) {
-                return Hypervisor.failure(Kind.OUT_OF_MEMORY, "no room for VM '" + vm.id() + "' on " + host.self);
+                return SimHypervisor.failure(Kind.OUT_OF_MEMORY, "no room for VM '" + vm.id() + "' on " + host.self);
             }
             Guest guest = new Guest(vm, GuestState.INCOMING);
             host.guests.put(vm.id(), guest);
@@ -128,9 +128,9 @@ public final class GuestTransfers {
         calls.callOn(vm, caller, calls.quickTime(), done, () -> {
             Guest guest = host.guests.get(vm);
             if (guest == null || !guest.holdsDisks() || guest.sending != null) {
-                return Hypervisor.failure(Kind.REFUSED, "cannot send VM '" + vm + "' from " + host.self);
+                return SimHypervisor.failure(Kind.REFUSED, "cannot send VM '" + vm + "' from " + host.self);
             }
-            guest.sending = new Sending(host, guest, target, options, caller, listener);
+            guest.sending = new SimMigration(host, guest, target, options, caller, listener);
             guest.sending.begin();
             return Optional.empty();
         });
@@ -152,7 +152,7 @@ public final class GuestTransfers {
         calls.callOn(vm, caller, calls.quickTime(), done, () -> {
             Guest guest = host.guests.get(vm);
             if (guest != null && guest.holdsDisks()) {
-                return Hypervisor.failure(Kind.REFUSED, "cannot discard VM '" + vm + "': it is " + guest.state);
+                return SimHypervisor.failure(Kind.REFUSED, "cannot discard VM '" + vm + "': it is " + guest.state);
             }
             if (guest != null) {
                 host.remove(guest, "is discarded");

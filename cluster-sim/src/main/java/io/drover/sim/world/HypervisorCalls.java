@@ -4,7 +4,7 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.model.VmId;
 import io.drover.sim.kernel.Program;
-import io.drover.sim.world.Hypervisor.Done;
+import io.drover.sim.world.SimHypervisor.Done;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -27,9 +27,9 @@ public final class HypervisorCalls {
     private long pausing;
     private long turningOff;
     private long patience = Long.MAX_VALUE;
-    private final Hypervisor host;
+    private final SimHypervisor host;
 
-    HypervisorCalls(Hypervisor host) {
+    HypervisorCalls(SimHypervisor host) {
         this.host = host;
     }
 
@@ -83,7 +83,7 @@ public final class HypervisorCalls {
     }
 
     Optional<HypervisorException> gone(VmId vm) {
-        return Hypervisor.failure(Kind.NO_SUCH_GUEST, "VM '" + vm + "' on " + host.self + " is not there any more");
+        return SimHypervisor.failure(Kind.NO_SUCH_GUEST, "VM '" + vm + "' on " + host.self + " is not there any more");
     }
 
     /** The next call takes effect so much later; zero: as usual. */
@@ -100,7 +100,7 @@ public final class HypervisorCalls {
      * caller may have given it up.
      */
     void begin(Program caller, long time, Done done, Consumer<Done> effect) {
-        Weather weather = host.machine.weather();
+        FaultRates faultRates = host.machine.faultRates();
         int life = caller.life();
         int cycle = host.machine.powerCycles();
         Done told = outcome -> {
@@ -108,20 +108,21 @@ public final class HypervisorCalls {
                 caller.run(life, () -> done.accept(outcome));
             }
         };
-        if (host.dice.chance(weather.callFailure())) {
+        if (host.dice.chance(faultRates.callFailure())) {
             after(
                     time,
-                    () -> told.accept(Hypervisor.failure(Kind.FAILED, "the hypervisor of " + host.self + " failed")));
+                    () -> told.accept(
+                            SimHypervisor.failure(Kind.FAILED, "the hypervisor of " + host.self + " failed")));
             return;
         }
-        long hang =
-                nextCallHangs + (host.dice.chance(weather.callHang()) ? host.dice.between(0, weather.hangNanos()) : 0);
+        long hang = nextCallHangs
+                + (host.dice.chance(faultRates.callHang()) ? host.dice.between(0, faultRates.hangNanos()) : 0);
         nextCallHangs = 0;
         boolean isGivenUp = hang > patience;
         if (isGivenUp) {
             after(
                     time + patience,
-                    () -> told.accept(Hypervisor.failure(
+                    () -> told.accept(SimHypervisor.failure(
                             Kind.UNREACHABLE, "the hypervisor of " + host.self + " does not answer")));
         }
         after(time + hang, () -> {

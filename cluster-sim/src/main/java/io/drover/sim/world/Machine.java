@@ -52,19 +52,19 @@ public final class Machine {
     private final Dice dice;
     private final Clock clock;
     private final Program agent;
-    private final Hypervisor hypervisor;
+    private final SimHypervisor hypervisor;
     private final Baseboard baseboard;
-    private final NodeDisk disk;
+    private final SimDisk disk;
     private final GuardPage page = new GuardPage();
     private Optional<Deadlines> wipedDeadlines = Optional.empty();
-    private final GuardProcess guard;
+    private final SimGuard guard;
     private final Sleep sleep;
     private boolean isPowered = true;
     private boolean isUp = true;
     private boolean hasStorage = true;
     private int powerCycles;
     private final EnumMap<Step, Long> freezesBefore = new EnumMap<>(Step.class);
-    private Weather weather = Weather.FAIR;
+    private FaultRates faultRates = FaultRates.FAIR;
     private Listener listener = new Listener() {
         @Override
         public void booted() {}
@@ -82,12 +82,12 @@ public final class Machine {
         this.dice = dice;
         this.clock = clock;
         this.agent = new Program(kernel, clock, "agent of " + id);
-        this.hypervisor = new Hypervisor(kernel, dice.of("hypervisor"), this, world);
+        this.hypervisor = new SimHypervisor(kernel, dice.of("hypervisor"), this, world);
         this.hypervisor.calls().patience(PATIENCE);
         this.baseboard = new Baseboard(kernel, dice.of("baseboard"), this);
-        this.disk = new NodeDisk(kernel, dice.of("disk"), this);
+        this.disk = new SimDisk(kernel, dice.of("disk"), this);
         this.sleep = new Sleep(kernel, this);
-        this.guard = new GuardProcess(this, new Program(kernel, clock, "guard of " + id), world.journal());
+        this.guard = new SimGuard(this, new Program(kernel, clock, "guard of " + id), world.journal());
     }
 
     /** Its name. */
@@ -126,7 +126,7 @@ public final class Machine {
     }
 
     /** Its hypervisor. */
-    public Hypervisor hypervisor() {
+    public SimHypervisor hypervisor() {
         return hypervisor;
     }
 
@@ -136,7 +136,7 @@ public final class Machine {
     }
 
     /** Its own disk. */
-    public NodeDisk disk() {
+    public SimDisk disk() {
         return disk;
     }
 
@@ -323,13 +323,13 @@ public final class Machine {
     }
 
     /** How its hypervisor behaves. */
-    Weather weather() {
-        return weather;
+    FaultRates faultRates() {
+        return faultRates;
     }
 
     /** How its hypervisor behaves from now on. */
-    public void weather(Weather weather) {
-        this.weather = weather;
+    public void faultRates(FaultRates faultRates) {
+        this.faultRates = faultRates;
     }
 
     /** It takes no longer to let go of guests than other hosts, and has measured that. */

@@ -16,7 +16,7 @@ public final class Network {
     private final boolean[] attached;
     private final boolean[][] cut;
     private final boolean[] isCutFromStore;
-    private Weather weather = Weather.FAIR;
+    private FaultRates faultRates = FaultRates.FAIR;
     private Runnable changed = () -> {};
 
     /** Everybody reaches everybody. */
@@ -36,8 +36,8 @@ public final class Network {
     }
 
     /** How it behaves from now on. */
-    public void weather(Weather weather) {
-        this.weather = weather;
+    public void faultRates(FaultRates faultRates) {
+        this.faultRates = faultRates;
     }
 
     /** Plugs a host in or out. */
@@ -103,16 +103,16 @@ public final class Network {
             return LOOPBACK;
         }
         long usual = dice.between(FASTEST, SLOWEST);
-        return dice.chance(weather.delay()) ? usual + dice.between(0, weather.delayNanos()) : usual;
+        return dice.chance(faultRates.delay()) ? usual + dice.between(0, faultRates.delayNanos()) : usual;
     }
 
     /** Sends a message; it is lost, late, twice or out of order as chance has it. */
     public void send(int from, int to, Program receiver, Runnable arrival) {
-        if (!reaches(from, to) || (from != to && dice.chance(weather.loss()))) {
+        if (!reaches(from, to) || (from != to && dice.chance(faultRates.loss()))) {
             return;
         }
         deliver(from, to, receiver, arrival);
-        if (from != to && dice.chance(weather.doubling())) {
+        if (from != to && dice.chance(faultRates.doubling())) {
             deliver(from, to, receiver, arrival);
         }
     }

@@ -5,15 +5,15 @@ import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.model.GuestState;
 import io.drover.model.VmId;
 import io.drover.sim.kernel.Program;
-import io.drover.sim.world.Hypervisor.Done;
+import io.drover.sim.world.SimHypervisor.Done;
 import java.util.Optional;
 
 /** Saves the memory of simulated guests, and restores it. */
 public final class SavedGuests {
-    private final Hypervisor host;
+    private final SimHypervisor host;
     private final HypervisorCalls calls;
 
-    SavedGuests(Hypervisor host, HypervisorCalls calls) {
+    SavedGuests(SimHypervisor host, HypervisorCalls calls) {
         this.host = host;
         this.calls = calls;
     }
@@ -24,10 +24,10 @@ public final class SavedGuests {
         calls.callOn(vm, caller, calls.startTime(), done, () -> {
             Guest guest = host.guests.get(vm);
             if (guest == null || !guest.holdsDisks() || guest.sending != null) {
-                return Hypervisor.failure(Kind.REFUSED, "cannot save VM '" + vm + "' on " + host.self);
+                return SimHypervisor.failure(Kind.REFUSED, "cannot save VM '" + vm + "' on " + host.self);
             }
             if (host.world.faults().isDue(vm, GuestFaults.Act.STOP, host.self)) {
-                return Hypervisor.failure(Kind.FAILED, "VM '" + vm + "' is not saved");
+                return SimHypervisor.failure(Kind.FAILED, "VM '" + vm + "' is not saved");
             }
             guest.savedAfter = host.world.storage().openings(vm);
             guest.intrusionsThen = host.world.storage().intrusions(vm);
@@ -48,15 +48,16 @@ public final class SavedGuests {
                 return Optional.empty();
             }
             if (guest == null || guest.state != GuestState.SAVED) {
-                return Hypervisor.failure(
+                return SimHypervisor.failure(
                         Kind.REFUSED, "cannot restore VM '" + vm + "' on " + host.self + ": it is not saved");
             }
             if (host.memoryFree() < guest.spec.memory()) {
-                return Hypervisor.failure(Kind.OUT_OF_MEMORY, "no room for VM '" + vm + "' on " + host.self);
+                return SimHypervisor.failure(Kind.OUT_OF_MEMORY, "no room for VM '" + vm + "' on " + host.self);
             }
             if (guest.intrusionsThen != host.world.storage().intrusions(vm)) {
                 host.become(guest, GuestState.OFF, "has memory that is older than its disks");
-                return Hypervisor.failure(Kind.REFUSED, "the disks of VM '" + vm + "' have changed since it was saved");
+                return SimHypervisor.failure(
+                        Kind.REFUSED, "the disks of VM '" + vm + "' have changed since it was saved");
             }
             boolean isOutdated = guest.savedAfter != host.world.storage().openings(vm);
             Optional<HypervisorException> failed =

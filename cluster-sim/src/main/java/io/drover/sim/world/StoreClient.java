@@ -1,7 +1,5 @@
 package io.drover.sim.world;
 
-import io.drover.coordination.WriteEvidence;
-import io.drover.coordination.WriteEvidence.Fate;
 import io.drover.coordination.CommitOutcome;
 import io.drover.coordination.Coordination;
 import io.drover.coordination.CoordinationException;
@@ -12,6 +10,7 @@ import io.drover.coordination.RecordStore;
 import io.drover.coordination.Transaction;
 import io.drover.coordination.UnreadableRecordException;
 import io.drover.coordination.Versioned;
+import io.drover.coordination.WriteEvidence.Fate;
 import io.drover.node.port.Failures;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.kernel.Kernel;
@@ -200,7 +199,7 @@ public final class StoreClient implements RecordStore {
         long id = link.beginCall(() -> deferred.add(again));
         int of = link.server;
         link.send(() -> {
-            if (dice.chance(host.weather().refusal())) {
+            if (dice.chance(host.faultRates().refusal())) {
                 link.reply(
                         id, () -> answer.completeExceptionally(new CoordinationException("the server is overloaded")));
                 return;
@@ -336,7 +335,7 @@ public final class StoreClient implements RecordStore {
     }
 
     private Fate found(Lost lostWrite) {
-        return Settlement.of(
+        return LostWriteCheck.of(
                 lostWrite.writes,
                 lostWrite.writeId,
                 lostWrite.session == link.session,

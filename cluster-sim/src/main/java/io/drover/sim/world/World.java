@@ -131,11 +131,11 @@ public final class World {
     }
 
     /** How everything behaves from now on. */
-    public void weather(Weather weather) {
-        isFair = weather.isFair();
-        network.weather(weather);
-        ensemble.writes().weather(weather);
-        inOrder.forEach(machine -> machine.weather(weather));
+    public void faultRates(FaultRates faultRates) {
+        isFair = faultRates.isFair();
+        network.faultRates(faultRates);
+        ensemble.writes().faultRates(faultRates);
+        inOrder.forEach(machine -> machine.faultRates(faultRates));
     }
 
     /** Calls back when a guest on a host has come into another state. */

@@ -48,7 +48,7 @@ public final class WritePipeline {
     private long pipeline;
     private long nextWrite = 1;
     private int places;
-    private Weather weather = Weather.FAIR;
+    private FaultRates faultRates = FaultRates.FAIR;
     private final Ensemble ensemble;
     private final Kernel kernel;
     private final Dice dice;
@@ -71,8 +71,8 @@ public final class WritePipeline {
         observers.add(observer);
     }
 
-    void weather(Weather weather) {
-        this.weather = weather;
+    void faultRates(FaultRates faultRates) {
+        this.faultRates = faultRates;
     }
 
     /** A newer version of Drover has written a record as only that one reads it, or as every version does. */
@@ -222,7 +222,7 @@ public final class WritePipeline {
             } else if (ensemble.leader >= 0 && ensemble.isReached(ensemble.leader, i)) {
                 long lag = network.latency(
                         ensemble.servers.get(ensemble.leader).host.number(), server.host.number());
-                lag += dice.chance(weather.lag()) ? dice.between(0, weather.lagNanos()) : 0;
+                lag += dice.chance(faultRates.lag()) ? dice.between(0, faultRates.lagNanos()) : 0;
                 // A server applies in order.
                 server.busyUntil = Math.max(server.busyUntil, kernel.now() + lag);
                 kernel.after(server.busyUntil - kernel.now(), () -> {

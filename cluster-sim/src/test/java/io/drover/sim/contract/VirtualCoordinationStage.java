@@ -6,11 +6,11 @@ import io.drover.model.VmId;
 import io.drover.sim.kernel.Journal;
 import io.drover.sim.kernel.Kernel;
 import io.drover.sim.world.Ensemble;
+import io.drover.sim.world.FaultRates;
 import io.drover.sim.world.Machine;
 import io.drover.sim.world.StoreClient;
 import io.drover.sim.world.StoreConnection;
 import io.drover.sim.world.Truth;
-import io.drover.sim.world.Weather;
 import io.drover.sim.world.World;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -28,7 +28,7 @@ final class VirtualCoordinationStage implements CoordinationStage {
     private static final World.Clocks CLOCKS = new World.Clocks(200, 5_000_000_000L);
     private static final long LIMIT = Duration.ofMinutes(3).toNanos();
     private static final long LOOK_EVERY = Duration.ofMillis(5).toNanos();
-    private static final Weather FOUL = new Weather(0, 0, 0.1, 80_000_000L, 0, 0, 0, 0.3, 400_000_000L, 0);
+    private static final FaultRates FOUL = new FaultRates(0, 0, 0.1, 80_000_000L, 0, 0, 0, 0.3, 400_000_000L, 0);
 
     private final World world;
     private final Kernel kernel;
@@ -40,7 +40,7 @@ final class VirtualCoordinationStage implements CoordinationStage {
         world = new World(seed, sizes, SERVERS, CLOCKS, 200, new NoGuests());
         kernel = world.kernel();
         ensemble = world.ensemble();
-        world.weather(seed % 2 == 0 ? FOUL : Weather.FAIR);
+        world.faultRates(seed % 2 == 0 ? FOUL : FaultRates.FAIR);
         world.machines().forEach(machine -> machine.agent().start());
         await("a leading server", () -> ensemble.leader() >= 0);
     }

@@ -4,9 +4,9 @@ import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.sim.kernel.Journal;
 import io.drover.sim.kernel.Kernel;
+import io.drover.sim.world.FaultRates;
 import io.drover.sim.world.Machine;
 import io.drover.sim.world.Truth;
-import io.drover.sim.world.Weather;
 import io.drover.sim.world.World;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -23,15 +23,15 @@ final class VirtualHosts {
     private static final World.Clocks CLOCKS = new World.Clocks(200, 5_000_000_000L);
 
     /** Calls that take up to a second longer than usual, which is well within what a caller waits. */
-    private static final Weather SLUGGISH = new Weather(0, 0, 0, 0, 0, 0.3, 1_000_000_000L, 0, 0, 0);
+    private static final FaultRates SLUGGISH = new FaultRates(0, 0, 0, 0, 0, 0.3, 1_000_000_000L, 0, 0, 0);
 
     /** Calls that take effect up to a minute later. */
-    private static final Weather HUNG = new Weather(0, 0, 0, 0, 0, 1, 60_000_000_000L, 0, 0, 0);
+    private static final FaultRates HUNG = new FaultRates(0, 0, 0, 0, 0, 1, 60_000_000_000L, 0, 0, 0);
 
     private final World world;
     private final Kernel kernel;
     private final Counting counting = new Counting();
-    private final Weather usual;
+    private final FaultRates usual;
 
     VirtualHosts(int seed, List<NodeId> names, Machine.Size size) {
         Map<NodeId, Machine.Size> sizes = new LinkedHashMap<>();
@@ -39,8 +39,8 @@ final class VirtualHosts {
         world = new World(seed, sizes, 1, CLOCKS, 200, counting);
         world.machines().forEach(machine -> machine.hypervisor().calls().patience(PATIENCE));
         kernel = world.kernel();
-        usual = seed % 2 == 0 ? SLUGGISH : Weather.FAIR;
-        world.weather(usual);
+        usual = seed % 2 == 0 ? SLUGGISH : FaultRates.FAIR;
+        world.faultRates(usual);
     }
 
     List<Machine> machines() {
@@ -57,7 +57,7 @@ final class VirtualHosts {
 
     /** From now on calls of a host hang, the next one for longer than its caller waits, or do as usual. */
     void hang(NodeId node, boolean isHanging) {
-        world.machine(node).weather(isHanging ? HUNG : usual);
+        world.machine(node).faultRates(isHanging ? HUNG : usual);
         world.machine(node).hypervisor().calls().hangNextCall(isHanging ? PATIENCE + 1 : 0);
     }
 

@@ -2,8 +2,6 @@ package io.drover.sim.contract;
 
 import io.drover.hypervisor.Counterpart;
 import io.drover.hypervisor.Foresight;
-import io.drover.model.GuestControl;
-import io.drover.model.GuestStatus;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
 import io.drover.hypervisor.Hypervisor;
@@ -14,6 +12,8 @@ import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.Reception;
 import io.drover.hypervisor.SendListener;
 import io.drover.hypervisor.SendOptions;
+import io.drover.model.GuestControl;
+import io.drover.model.GuestStatus;
 import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
@@ -32,7 +32,7 @@ final class WorldHypervisor implements Hypervisor {
 
     private final VirtualHosts hosts;
     private final Machine machine;
-    private final io.drover.sim.world.Hypervisor hypervisor;
+    private final io.drover.sim.world.SimHypervisor hypervisor;
     private final Program agent;
     private final Migration migration = new Migration();
 
@@ -45,7 +45,7 @@ final class WorldHypervisor implements Hypervisor {
         agent.start();
     }
 
-    private void call(Consumer<io.drover.sim.world.Hypervisor.Done> call) {
+    private void call(Consumer<io.drover.sim.world.SimHypervisor.Done> call) {
         AtomicReference<Optional<HypervisorException>> end = new AtomicReference<>();
         call.accept(end::set);
         hosts.await("the end of a call", () -> end.get() != null);

@@ -56,4 +56,10 @@ class FuzzTest {
     void aGuestLeftPausedByAMigrationIsResumedByTheNextAgent() {
         play(6_400_004_526L, 1);
     }
+
+    /** The same, but the switch-over fails while the source has no agent. */
+    @Test
+    void aGuestLeftPausedWhileNoAgentRanIsResumed() {
+        play(6_400_008_211L, 1);
+    }
 }

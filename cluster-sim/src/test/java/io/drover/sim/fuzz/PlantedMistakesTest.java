@@ -1,6 +1,5 @@
 package io.drover.sim.fuzz;
 
-import io.drover.model.PowerState;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -83,7 +83,7 @@ class ForeignClientsTest {
                         .vm(EmulatedHosts.spec(1).id())
                         .orElseThrow()
                         .state())
-                .isEqualTo(io.drover.sim.hyperv.host.VmState.PAUSED);
+                .isEqualTo(io.drover.sim.hyperv.host.EnabledState.PAUSED);
     }
 
     /** A Python that has pywinrm: the one in the path, or that of the system beside it. */

@@ -2,7 +2,7 @@ package io.drover.sim.hyperv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.sim.hyperv.storage.GuestTruth;
+import io.drover.sim.hyperv.storage.GuestTicks;
 import io.drover.sim.hyperv.storage.Tick;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ class GuestTruthTest {
     }
 
     private void tick(long boot, long counter, String host) {
-        GuestTruth.write(disk, new Tick("A", boot, counter, host, BEGIN.plusSeconds(seconds++)));
+        GuestTicks.write(disk, new Tick("A", boot, counter, host, BEGIN.plusSeconds(seconds++)));
     }
 
     @Test
@@ -36,7 +36,7 @@ class GuestTruthTest {
         tick(1, 0, "HV1");
         tick(1, 1, "HV2");
         tick(1, 2, "HV1");
-        GuestTruth truth = GuestTruth.read(folder);
+        GuestTicks truth = GuestTicks.read(folder);
         assertThat(truth.doubles()).isEmpty();
         assertThat(truth.restarts("A")).isZero();
         assertThat(truth.hosts("A")).containsExactly("HV1", "HV2", "HV1");
@@ -47,9 +47,9 @@ class GuestTruthTest {
     void startIsARestart() {
         tick(1, 0, "HV1");
         tick(2, 0, "HV2");
-        assertThat(GuestTruth.read(folder).restarts("A")).isEqualTo(1);
-        assertThat(GuestTruth.read(folder).doubles()).isEmpty();
-        assertThat(GuestTruth.lastBoot(disk)).isEqualTo(2);
+        assertThat(GuestTicks.read(folder).restarts("A")).isEqualTo(1);
+        assertThat(GuestTicks.read(folder).doubles()).isEmpty();
+        assertThat(GuestTicks.lastBoot(disk)).isEqualTo(2);
     }
 
     @Test
@@ -57,7 +57,7 @@ class GuestTruthTest {
         tick(1, 0, "HV1");
         tick(1, 1, "HV1");
         tick(1, 1, "HV2");
-        assertThat(GuestTruth.read(folder).doubles()).hasSize(1);
+        assertThat(GuestTicks.read(folder).doubles()).hasSize(1);
     }
 
     @Test
@@ -65,7 +65,7 @@ class GuestTruthTest {
         tick(1, 0, "HV1");
         tick(2, 0, "HV2");
         tick(1, 1, "HV1");
-        assertThat(GuestTruth.read(folder).doubles()).hasSize(1);
+        assertThat(GuestTicks.read(folder).doubles()).hasSize(1);
     }
 
     @Test
@@ -74,7 +74,7 @@ class GuestTruthTest {
         Files.copy(disk, folder.resolve("b.vhdx"));
         disk = folder.resolve("b.vhdx");
         tick(1, 1, "HV2");
-        GuestTruth truth = GuestTruth.read(folder);
+        GuestTicks truth = GuestTicks.read(folder);
         assertThat(truth.ticks("A")).hasSize(2);
         assertThat(truth.doubles()).isEmpty();
     }

@@ -70,7 +70,7 @@ class HypervHostsCommandTest {
         } finally {
             process.destroyForcibly();
         }
-        assertThat(io.drover.sim.hyperv.storage.GuestTruth.read(directory).vms())
+        assertThat(io.drover.sim.hyperv.storage.GuestTicks.read(directory).vms())
                 .hasSize(3);
     }
 

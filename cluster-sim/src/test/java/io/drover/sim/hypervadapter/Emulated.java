@@ -87,7 +87,7 @@ final class Emulated {
     /** Registers a VM that is off, with its files on the share. */
     static void create(EmulatedHosts hosts, String host, VmId name, long memoryMib, String guid) {
         var unused = hosts.host(host)
-                .create(new io.drover.sim.hyperv.host.VmSpec(
+                .create(new io.drover.sim.hyperv.host.VmTemplate(
                         guid,
                         name.value(),
                         memoryMib,

@@ -13,7 +13,7 @@ import io.drover.runtime.hostsetup.DroverHostServices;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.EmulatedHostsSettings;
 import io.drover.sim.hyperv.host.NextFailures.Work;
-import io.drover.sim.hyperv.host.VmSpec;
+import io.drover.sim.hyperv.host.VmTemplate;
 import io.drover.wsman.CimInvocation;
 import io.drover.wsman.CimNamespace;
 import io.drover.wsman.CimSession;
@@ -87,7 +87,7 @@ class HostVerifyTest {
     }
 
     private void vm(String guid, String name, String switchName, String where) {
-        var vm = hosts.host("HV1").create(new VmSpec(guid, name, 64, 1, where + "\\" + name, switchName, true));
+        var vm = hosts.host("HV1").create(new VmTemplate(guid, name, 64, 1, where + "\\" + name, switchName, true));
         hosts.host("HV1").startNow(vm);
     }
 

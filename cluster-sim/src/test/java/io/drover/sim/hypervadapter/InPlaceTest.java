@@ -7,9 +7,9 @@ import static io.drover.sim.hypervadapter.TwoHosts.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.drover.model.GuestStatus;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.wsman.CimInstance;

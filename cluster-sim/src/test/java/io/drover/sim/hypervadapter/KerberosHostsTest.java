@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.cli.Drover;
 import io.drover.sim.DroverSim;
-import io.drover.sim.hyperv.storage.GuestTruth;
+import io.drover.sim.hyperv.storage.GuestTicks;
 import io.drover.wsman.Kdc;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -83,7 +83,7 @@ class KerberosHostsTest {
             }
         }
         kdc.stop();
-        assertThat(GuestTruth.read(Path.of(site.get("storage").asText())).doubles())
+        assertThat(GuestTicks.read(Path.of(site.get("storage").asText())).doubles())
                 .isEmpty();
     }
 

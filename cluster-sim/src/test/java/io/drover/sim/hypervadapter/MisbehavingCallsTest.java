@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
-import io.drover.model.GuestControl;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.hyperv.HypervProblem;
+import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
@@ -94,7 +94,7 @@ class MisbehavingCallsTest {
     private void orphan(String switchName) {
         site.hosts
                 .host("HV2")
-                .create(new io.drover.sim.hyperv.host.VmSpec(
+                .create(new io.drover.sim.hyperv.host.VmTemplate(
                         GUID, VM.value(), TwoHosts.MEMORY_MIB, 1, PLACE, switchName, true));
         site.hosts.powerOff("HV2");
     }

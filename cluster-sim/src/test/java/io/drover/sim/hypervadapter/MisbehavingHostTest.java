@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
-import io.drover.model.GuestControl;
-import io.drover.model.GuestStatus;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
@@ -13,7 +11,9 @@ import io.drover.hypervisor.LiveMigration;
 import io.drover.hypervisor.SendOptions;
 import io.drover.hypervisor.SendRecord;
 import io.drover.hypervisor.hyperv.HypervHypervisor;
+import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import io.drover.sim.hyperv.EmulatedHosts;

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
-import io.drover.model.GuestControl;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
@@ -17,6 +16,7 @@ import io.drover.hypervisor.SendOptions;
 import io.drover.hypervisor.SendRecord;
 import io.drover.hypervisor.hyperv.HypervHypervisor;
 import io.drover.hypervisor.hyperv.HypervProblem;
+import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
 import io.drover.model.VmId;
 import io.drover.sim.hyperv.EmulatedHosts;

@@ -144,7 +144,8 @@ class MoveCheckTest {
     private Vm running(String place, String switchName) {
         Vm vm = site.hosts
                 .host("HV1")
-                .create(new io.drover.sim.hyperv.host.VmSpec(GUID, VM.value(), MEMORY_MIB, 1, place, switchName, true));
+                .create(new io.drover.sim.hyperv.host.VmTemplate(
+                        GUID, VM.value(), MEMORY_MIB, 1, place, switchName, true));
         site.hosts.host("HV1").startNow(vm);
         return vm;
     }
@@ -156,7 +157,7 @@ class MoveCheckTest {
                 .host("HV2")
                 .startNow(site.hosts
                         .host("HV2")
-                        .create(new io.drover.sim.hyperv.host.VmSpec(
+                        .create(new io.drover.sim.hyperv.host.VmTemplate(
                                 "C0000000-0000-4000-8000-000000000001",
                                 "large",
                                 free - mib,
@@ -264,7 +265,7 @@ class MoveCheckTest {
         long memory = 600_000;
         var vm = site.hosts
                 .host("HV1")
-                .create(new io.drover.sim.hyperv.host.VmSpec(
+                .create(new io.drover.sim.hyperv.host.VmTemplate(
                         GUID, VM.value(), memory, 1, SHARED, EmulatedHosts.SWITCH, true));
         site.hosts.host("HV1").startNow(vm);
         VmSpec spec = Emulated.spec(VM, memory << 20, GUID);
@@ -431,7 +432,7 @@ class MoveCheckTest {
         site.runningVmIn(SHARED);
         var unused = site.hosts
                 .host("HV2")
-                .create(new io.drover.sim.hyperv.host.VmSpec(
+                .create(new io.drover.sim.hyperv.host.VmTemplate(
                         GUID, VM.value(), MEMORY_MIB, 1, LOCAL, EmulatedHosts.SWITCH, true));
         Reception reception = site.two.migration().examine(spec(), StoragePlan.NONE);
         assertThat(problems(reception.objections())).containsExactly("ALREADY_THERE");

@@ -6,10 +6,10 @@ import static io.drover.sim.hypervadapter.TwoHosts.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.drover.model.GuestControl;
-import io.drover.model.GuestStatus;
 import io.drover.hypervisor.Hypervisor;
+import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
 import io.drover.model.HostAspect;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
@@ -41,7 +41,7 @@ class NamesakesTest {
         site.runningVmIn(EmulatedHosts.SHARE + "\\web");
         var namesake = site.hosts
                 .host("HV1")
-                .create(new io.drover.sim.hyperv.host.VmSpec(
+                .create(new io.drover.sim.hyperv.host.VmTemplate(
                         OTHER,
                         VM.value(),
                         TwoHosts.MEMORY_MIB,

@@ -42,7 +42,7 @@ final class OneMove {
 
     /** The VM of a number, as {@link EmulatedHosts#spec} has it. */
     static VmSpec vm(int number) {
-        io.drover.sim.hyperv.host.VmSpec spec = EmulatedHosts.spec(number);
+        io.drover.sim.hyperv.host.VmTemplate spec = EmulatedHosts.spec(number);
         return Emulated.spec(new VmId(spec.name()), spec.memoryMib() << 20, spec.id());
     }
 

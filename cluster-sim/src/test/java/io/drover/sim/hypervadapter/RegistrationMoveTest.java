@@ -8,13 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
-import io.drover.model.GuestControl;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.Reception;
 import io.drover.hypervisor.hyperv.HypervProblem;
+import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
 import io.drover.model.StoragePlan;
 import io.drover.sim.hyperv.EmulatedHosts;
@@ -215,7 +215,7 @@ class RegistrationMoveTest {
     private void isOffOnHv1At(String switchName) {
         var unused = site.hosts
                 .host("HV1")
-                .create(new io.drover.sim.hyperv.host.VmSpec(
+                .create(new io.drover.sim.hyperv.host.VmTemplate(
                         GUID, VM.value(), TwoHosts.MEMORY_MIB, 1, PLACE, switchName, true));
     }
 

@@ -10,7 +10,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.drover.disk.ClusteredFile;
 import io.drover.guard.PortRestraint;
-import io.drover.model.GuestControl;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.LiveMigration;
@@ -18,6 +17,7 @@ import io.drover.hypervisor.Restraint;
 import io.drover.hypervisor.SendOptions;
 import io.drover.hypervisor.SendRecord;
 import io.drover.hypervisor.hyperv.HypervHypervisor;
+import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
@@ -151,7 +151,7 @@ class SilentHostTest {
     void answerAboutANamesakeIsNoneAboutTheVm() {
         var unused = site.hosts
                 .host("HV1")
-                .create(new io.drover.sim.hyperv.host.VmSpec(
+                .create(new io.drover.sim.hyperv.host.VmTemplate(
                         OTHER, VM.value(), 64, 1, EmulatedHosts.SHARE + "\\other", EmulatedHosts.SWITCH, true));
         host.learn(spec());
         site.hosts.misbehave("HV1", Misbehaviour.NAMESAKE_ANSWERS, true);

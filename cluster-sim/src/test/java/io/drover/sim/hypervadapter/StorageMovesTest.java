@@ -10,11 +10,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.drover.model.GuestControl;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.LiveMigration;
 import io.drover.hypervisor.SendRecord;
 import io.drover.hypervisor.StorageRecord;
+import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
 import io.drover.model.StoragePlan;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;

@@ -73,7 +73,7 @@ class SwitchMovesTest {
     private void runsAt(String place, String switchName) {
         var vm = site.hosts
                 .host("HV1")
-                .create(new io.drover.sim.hyperv.host.VmSpec(
+                .create(new io.drover.sim.hyperv.host.VmTemplate(
                         GUID, VM.value(), TwoHosts.MEMORY_MIB, 1, place, switchName, true));
         site.hosts.host("HV1").startNow(vm);
         await("that it executes").atMost(LIMIT).until(() -> site.ticks() > 0);

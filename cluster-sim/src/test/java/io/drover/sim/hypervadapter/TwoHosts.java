@@ -51,7 +51,7 @@ final class TwoHosts implements AutoCloseable {
     /** A VM on HV1, whose files are in a folder. */
     Vm vmIn(String place) {
         return hosts.host("HV1")
-                .create(new io.drover.sim.hyperv.host.VmSpec(
+                .create(new io.drover.sim.hyperv.host.VmTemplate(
                         GUID, VM.value(), MEMORY_MIB, 1, place, EmulatedHosts.SWITCH, true));
     }
 

@@ -89,13 +89,13 @@ class DrainLabTest {
             List<OperationRecord> operations = lab.operations().stream()
                     .filter(operation -> !operationsBefore.contains(operation.getId()))
                     .toList();
-            Verification verification = Verification.of(watch.finish(), operations, Lab.TICK);
+            ReportVerification verification = ReportVerification.of(watch.finish(), operations, Lab.TICK);
             assertThat(verification.rows())
                     .hasSize(VMS.size())
                     .allSatisfy(row -> assertThat(row.faults()).as(row.vm()).isEmpty());
             assertThat(verification.rows().stream()
                             .filter(row -> moved.contains(row.vm()))
-                            .map(Verification.Row::moves))
+                            .map(ReportVerification.Row::moves))
                     .containsOnly(2);
         }
         Guests.assertUnharmed(lab, VMS);

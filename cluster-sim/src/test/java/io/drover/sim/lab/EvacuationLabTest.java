@@ -71,7 +71,8 @@ class EvacuationLabTest {
                             .contains("emptied of its " + ill.size() + " VMs")
                             .contains("probe lab is critical: fan 3 has stopped"));
             Guests.assertCounting(lab, VMS);
-            Verification verification = Verification.of(watch.finish(), evacuations(lab.operations()), Lab.TICK);
+            ReportVerification verification =
+                    ReportVerification.of(watch.finish(), evacuations(lab.operations()), Lab.TICK);
             assertThat(verification.rows())
                     .hasSize(VMS.size())
                     .allSatisfy(row -> assertThat(row.faults()).as(row.vm()).isEmpty());

@@ -125,7 +125,7 @@ class FailedMigrationLabTest {
                     .anySatisfy(message -> assertThat(message).contains("node2"));
             assertThat(Lab.vm(lab.status(), VM).getNode()).isEqualTo("node3");
             Guests.assertCounting(lab, List.of(VM));
-            Observation.Guest seen = watch.finish().guest(VM).orElseThrow();
+            TickObservation.Guest seen = watch.finish().guest(VM).orElseThrow();
             assertThat(seen.moves()).as("moves that the guest itself shows").hasSize(1);
             assertThat(seen.boots() + seen.repeated() + seen.lost()).isZero();
         }

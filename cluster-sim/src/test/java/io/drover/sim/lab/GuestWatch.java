@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** A {@link GuestObserver} on a thread of its own. */
 final class GuestWatch implements AutoCloseable {
     private final AtomicBoolean stop = new AtomicBoolean();
-    private final CompletableFuture<Observation> seen = new CompletableFuture<>();
+    private final CompletableFuture<TickObservation> seen = new CompletableFuture<>();
 
     GuestWatch(Path root) {
         CountDownLatch begun = new CountDownLatch(1);
@@ -36,7 +36,7 @@ final class GuestWatch implements AutoCloseable {
     }
 
     /** Ends the watch. */
-    Observation finish() {
+    TickObservation finish() {
         stop.set(true);
         return seen.join();
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.sim.DroverSim;
-import io.drover.sim.hyperv.storage.GuestTruth;
+import io.drover.sim.hyperv.storage.GuestTicks;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -93,8 +93,8 @@ final class HypervCluster implements AutoCloseable {
     }
 
     /** What the guests wrote to their own disks. */
-    GuestTruth truth() {
-        return GuestTruth.read(directory.resolve("hyperv-hosts"));
+    GuestTicks truth() {
+        return GuestTicks.read(directory.resolve("hyperv-hosts"));
     }
 
     /** Where the emulated hosts are: {@code hosts} and {@code control}. */

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.sim.hyperv.Caller;
-import io.drover.sim.hyperv.storage.GuestTruth;
+import io.drover.sim.hyperv.storage.GuestTicks;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -90,7 +90,7 @@ class HypervDrainTest {
         Instant resumed = Instant.now();
         assertThat(places()).isEqualTo(before);
         assertThat(placesByTheGuests(resumed)).isEqualTo(before);
-        GuestTruth truth = cluster.truth();
+        GuestTicks truth = cluster.truth();
         assertThat(truth.doubles()).isEmpty();
         assertThat(truth.vms())
                 .hasSize(VMS)
@@ -143,12 +143,12 @@ class HypervDrainTest {
     /** Where each VM executes, by its own account, once all of them have done so after an instant. */
     private Map<String, String> placesByTheGuests(Instant after) throws IOException {
         await("that all guests execute").atMost(LIMIT).until(() -> {
-            GuestTruth truth = cluster.truth();
+            GuestTicks truth = cluster.truth();
             return truth.vms().size() == VMS
                     && truth.vms().stream()
                             .allMatch(vm -> truth.lastAt(vm).orElseThrow().isAfter(after));
         });
-        GuestTruth truth = cluster.truth();
+        GuestTicks truth = cluster.truth();
         Map<String, String> places = new TreeMap<>();
         for (String vm : truth.vms()) {
             List<String> hosts = truth.hosts(vm);

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.drover.sim.hyperv.EmulatedHosts;
-import io.drover.sim.hyperv.host.VmSpec;
-import io.drover.sim.hyperv.storage.GuestTruth;
+import io.drover.sim.hyperv.host.VmTemplate;
+import io.drover.sim.hyperv.storage.GuestTicks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,7 +44,7 @@ class HypervHandOverTest {
 
     @Test
     void aVmMovesBySavingAndByRestartStartsElsewhereAfterAStopAndFailsOverByItsDisks() throws Exception {
-        VmSpec spec = EmulatedHosts.spec(1);
+        VmTemplate spec = EmulatedHosts.spec(1);
         String first = node();
         String other = first.equals("node2") ? "node3" : "node2";
 
@@ -71,13 +71,13 @@ class HypervHandOverTest {
         assertThat(node()).isNotIn(first, third);
         executesOn(spec.id(), node());
 
-        GuestTruth truth = cluster.truth();
+        GuestTicks truth = cluster.truth();
         assertThat(truth.doubles()).isEmpty();
         assertThat(truth.restarts(spec.id())).isEqualTo(3);
     }
 
     /** Its specification names its disk on a share that only the hosts can reach, and the survivor has no registration. */
-    private void failsOver(VmSpec spec, String from) throws Exception {
+    private void failsOver(VmTemplate spec, String from) throws Exception {
         await("that it is on record what its hosts know it by")
                 .atMost(LIMIT)
                 .untilAsserted(() -> assertThat(cluster.succeeds("vm", "show", spec.name(), "-o", "json")

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.drover.sim.hyperv.EmulatedHosts;
-import io.drover.sim.hyperv.storage.GuestTruth;
+import io.drover.sim.hyperv.storage.GuestTicks;
 import io.drover.sim.hyperv.storage.Tick;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -88,7 +88,7 @@ class HypervLiesTest {
             guid = EmulatedHosts.spec(number).id();
         }
 
-        GuestTruth truth() {
+        GuestTicks truth() {
             return cluster.truth();
         }
 

@@ -40,8 +40,8 @@ class ModelTest {
         }
     }
 
-    private static Outcome search(Setting setting, Set<Mutant> without) {
-        return Check.run(setting, without, Integer.MAX_VALUE, (states, frontier, depth) -> true);
+    private static SearchResult search(Setting setting, Set<Mutant> without) {
+        return ModelCheck.run(setting, without, Integer.MAX_VALUE, (states, frontier, depth) -> true);
     }
 
     static List<Setting> build() {
@@ -51,7 +51,7 @@ class ModelTest {
     @ParameterizedTest
     @MethodSource("build")
     void theProtocolBreaksNothingInAnyStateThatIsReached(Setting setting) {
-        Outcome outcome = search(setting, Set.of());
+        SearchResult outcome = search(setting, Set.of());
 
         assertThat(outcome.violation()).isEmpty();
         assertThat(outcome.isComplete()).isTrue();
@@ -64,7 +64,7 @@ class ModelTest {
     @ParameterizedTest
     @EnumSource
     void withoutTheRuleAPromiseIsBrokenAsThePageSays(Mutant mutant) {
-        Outcome outcome = search(mutant.setting(), Set.of(mutant));
+        SearchResult outcome = search(mutant.setting(), Set.of(mutant));
 
         String found = outcome.violation()
                 .map(violation -> Integer.toString(violation.steps().size()))

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
-import io.drover.engine.coordinator.ClusterView;
-import io.drover.engine.coordinator.Request;
+import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.FencingState;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
 import io.drover.sim.checks.Checks;
-import io.drover.sim.shell.Cluster;
 import io.drover.sim.shell.LargeCluster;
+import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import java.time.Duration;
 import java.util.Optional;
@@ -28,7 +28,8 @@ class LargeHostTest {
     @ParameterizedTest
     @CsvSource({"200, 2", "1000, 5"})
     void allVmsOfADeadHostAreGivenAwayWithinSecondsOfTheProof(int vms, int seconds) {
-        Cluster cluster = new LargeCluster().hosts(4, 0, vms).hosts(1, vms, 0).start(1);
+        SimCluster cluster =
+                new LargeCluster().hosts(4, 0, vms).hosts(1, vms, 0).start(1);
         Checks checks = Checks.of(cluster);
         Ensemble records = cluster.world().ensemble();
         pass(cluster, 20 * SECOND);
@@ -48,7 +49,7 @@ class LargeHostTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void aDrainThatIsStoredInPagesOutlivesItsCoordinators(long seed) {
-        Cluster cluster = new LargeCluster().hosts(4, 0, 40).hosts(1, 80, 0).start(seed);
+        SimCluster cluster = new LargeCluster().hosts(4, 0, 40).hosts(1, 80, 0).start(seed);
         Checks checks = Checks.of(cluster);
         SplittableRandom random = new SplittableRandom(seed);
         pass(cluster, 20 * SECOND);
@@ -78,7 +79,7 @@ class LargeHostTest {
         assertThat(checks.violations()).isEmpty();
     }
 
-    private static void pass(Cluster cluster, long nanos) {
+    private static void pass(SimCluster cluster, long nanos) {
         cluster.runUntil(cluster.world().kernel().now() + nanos);
     }
 }

@@ -241,11 +241,11 @@ public final class ClusterClient implements AutoCloseable {
             }
             return Optional.of(call.apply(stub.get().withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS)));
         } catch (StatusRuntimeException e) {
-            Problem problem = Problems.of(e, connection.address());
-            if (!Problems.worthAnotherTry(e, problem)) {
+            Problem problem = CallFailures.of(e, connection.address());
+            if (!CallFailures.worthAnotherTry(e, problem)) {
                 throw CommandException.of(problem);
             }
-            if (!Problems.silent(e)) {
+            if (!CallFailures.silent(e)) {
                 connection.drop();
             }
             problems.add(problem);

@@ -99,7 +99,7 @@ public final class LocalTeardown {
     private void turnGuestsOff() {
         try (ClusterClient client = new ClusterClient(directory.agents(), PATIENCE, notes)) {
             LocalGuests.turnOff(client, surroundings.account());
-            new Waiting(client, GUESTS_OFF, () -> {}).until(LocalGuests::notOff);
+            new ClusterPoller(client, GUESTS_OFF, () -> {}).until(LocalGuests::notOff);
             notes.accept("its guests are off");
         } catch (CommandException e) {
             notes.accept("its guests could not be turned off in an orderly way and are ended: " + e.getMessage());

@@ -21,7 +21,7 @@ public final class EventView {
             table.row(
                     Quantities.date(event.getAt(), zone),
                     event.getOrigin(),
-                    Words.severity(event.getSeverity()),
+                    StateLabels.severity(event.getSeverity()),
                     event.getTopic() + " " + event.getSubject(),
                     text(event));
         }
@@ -30,7 +30,7 @@ public final class EventView {
 
     /** One event of a stream, on a line of its own. */
     public static String line(Event event, ZoneId zone, boolean colours) {
-        Table.Cell severity = Words.severity(event.getSeverity());
+        Table.Cell severity = StateLabels.severity(event.getSeverity());
         String level = event.getSeverity() == Severity.SEVERITY_INFO
                 ? ""
                 : severity.colour().paint(severity.text(), colours) + ": ";

@@ -92,7 +92,8 @@ public final class HostTables {
         return switch (state) {
             case HOST_CHANGE_STATE_DONE -> new Table.Cell("done", Colour.GREEN);
             case HOST_CHANGE_STATE_FAILED -> new Table.Cell("failed", Colour.RED);
-            case HOST_CHANGE_STATE_PLANNED, HOST_CHANGE_STATE_UNSPECIFIED, UNRECOGNIZED -> new Table.Cell("differs", Colour.YELLOW);
+            case HOST_CHANGE_STATE_PLANNED, HOST_CHANGE_STATE_UNSPECIFIED, UNRECOGNIZED ->
+                new Table.Cell("differs", Colour.YELLOW);
         };
     }
 
@@ -121,12 +122,13 @@ public final class HostTables {
         Colour colour = switch (finding.getState()) {
             case HOST_FINDING_STATE_OK -> Colour.GREEN;
             case HOST_FINDING_STATE_BLOCKED -> Colour.RED;
-            case HOST_FINDING_STATE_WARNING, HOST_FINDING_STATE_UNKNOWN, HOST_FINDING_STATE_UNSPECIFIED, UNRECOGNIZED -> Colour.YELLOW;
+            case HOST_FINDING_STATE_WARNING, HOST_FINDING_STATE_UNKNOWN, HOST_FINDING_STATE_UNSPECIFIED, UNRECOGNIZED ->
+                Colour.YELLOW;
         };
         String where =
                 finding.getTarget().isEmpty() ? finding.getHost() : finding.getHost() + " to " + finding.getTarget();
-        return colour.paint(Words.lower(finding.getState()), colours) + ": " + where + ": " + finding.getCheck() + ": "
-                + OperationView.withRemedy(finding.getText(), finding.getRemedy());
+        return colour.paint(StateLabels.lower(finding.getState()), colours) + ": " + where + ": " + finding.getCheck()
+                + ": " + OperationView.withRemedy(finding.getText(), finding.getRemedy());
     }
 
     /** One question of a smoke test. */

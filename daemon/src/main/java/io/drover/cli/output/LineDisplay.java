@@ -32,12 +32,12 @@ public final class LineDisplay implements ProgressDisplay {
             showIfNew("vm " + step.getVm(), step.getVm() + ": " + describe(step));
         }
         if (operation.getCancelRequested() && operation.getState() == OperationState.OPERATION_STATE_RUNNING) {
-            showIfNew("cancel", Words.title(operation) + ": is being cancelled");
+            showIfNew("cancel", StateLabels.title(operation) + ": is being cancelled");
         }
         if (operation.getState() != OperationState.OPERATION_STATE_RUNNING) {
             showIfNew(
                     "end",
-                    Words.title(operation) + ": " + Words.of(operation.getState())
+                    StateLabels.title(operation) + ": " + StateLabels.of(operation.getState())
                             + (operation.getMessage().isEmpty() ? "" : ", " + operation.getMessage()));
         }
     }
@@ -50,9 +50,12 @@ public final class LineDisplay implements ProgressDisplay {
     }
 
     private static String describe(OperationStep step) {
-        StringBuilder text = new StringBuilder(Words.lower(step.getState()));
+        StringBuilder text = new StringBuilder(StateLabels.lower(step.getState()));
         if (!step.getSource().isEmpty() && !step.getTarget().isEmpty()) {
-            text.append(" (").append(Words.lower(step.getKind())).append(' ').append(step.getSource());
+            text.append(" (")
+                    .append(StateLabels.lower(step.getKind()))
+                    .append(' ')
+                    .append(step.getSource());
             text.append(" -> ").append(step.getTarget()).append(')');
         }
         if (step.getAttempts() > 1) {

@@ -88,7 +88,7 @@ public final class LiveDisplay implements ProgressDisplay {
             Duration left = Duration.between(now, Quantities.instant(operation.getDeadline()));
             deadline = left.isNegative() ? ", deadline passed" : ", deadline in " + Quantities.duration(left);
         }
-        return Words.title(operation) + ": " + OperationView.count(operation, StepState.STEP_STATE_DONE) + " of "
+        return StateLabels.title(operation) + ": " + OperationView.count(operation, StepState.STEP_STATE_DONE) + " of "
                 + operation.getStepsCount() + " done, " + moving + " moving, " + waiting + " waiting"
                 + (failed > 0 ? ", " + failed + " failed" : "") + elapsed + deadline;
     }
@@ -102,7 +102,7 @@ public final class LiveDisplay implements ProgressDisplay {
                 bar(100) + " done " + target
                         + (step.hasBlackout() ? "  blackout " + Quantities.duration(step.getBlackout()) : "");
             case STEP_STATE_WAITING, STEP_STATE_FAILED, STEP_STATE_CANCELLED, STEP_STATE_UNSPECIFIED, UNRECOGNIZED ->
-                pad(Words.lower(step.getState()), BAR + 2) + "       "
+                pad(StateLabels.lower(step.getState()), BAR + 2) + "       "
                         + OperationView.withRemedy(step.getMessage(), step.getRemedy());
         };
     }

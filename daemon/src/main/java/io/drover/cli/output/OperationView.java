@@ -28,8 +28,8 @@ public final class OperationView {
         for (OperationRecord operation : operations) {
             table.row(
                     operation.getId(),
-                    Words.title(operation),
-                    Words.state(operation.getState()),
+                    StateLabels.title(operation),
+                    StateLabels.state(operation.getState()),
                     count(operation, StepState.STEP_STATE_DONE) + "/" + operation.getStepsCount(),
                     operation.hasCreatedAt()
                             ? Quantities.duration(Quantities.between(operation.getCreatedAt(), now)) + " ago"
@@ -47,9 +47,9 @@ public final class OperationView {
     public static List<String> show(OperationRecord operation, ZoneId zone, boolean colours) {
         List<String> lines = new ArrayList<>();
         Details details = new Details(lines);
-        Table.Cell state = Words.state(operation.getState());
+        Table.Cell state = StateLabels.state(operation.getState());
         details.line("operation", operation.getId());
-        details.line("what", Words.title(operation) + (operation.getForce() ? ", forced" : ""));
+        details.line("what", StateLabels.title(operation) + (operation.getForce() ? ", forced" : ""));
         details.line("state", state.colour().paint(state.text(), colours));
         details.line("target", operation.getTarget());
         details.line("by", operation.getActor());
@@ -86,8 +86,8 @@ public final class OperationView {
         for (OperationStep step : operation.getStepsList()) {
             table.row(
                     step.getVm(),
-                    Words.state(step.getState()),
-                    Words.of(step.getKind()),
+                    StateLabels.state(step.getState()),
+                    StateLabels.of(step.getKind()),
                     step.getSource(),
                     step.getTarget(),
                     step.hasBlackout() ? Quantities.duration(step.getBlackout()) : "",
@@ -101,7 +101,7 @@ public final class OperationView {
 
     /** Where a running operation stands and what it waits for, in one sentence. */
     public static String summary(OperationRecord operation, Instant now) {
-        StringBuilder text = new StringBuilder(Words.title(operation))
+        StringBuilder text = new StringBuilder(StateLabels.title(operation))
                 .append(" (")
                 .append(operation.getId())
                 .append("): ")

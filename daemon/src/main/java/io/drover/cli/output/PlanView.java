@@ -28,7 +28,7 @@ public final class PlanView {
         for (PlannedMove move : plan.getMovesList()) {
             table.row(
                     move.getVm(),
-                    Words.of(move.getKind()),
+                    StateLabels.of(move.getKind()),
                     move.getSource(),
                     move.getTarget(),
                     Quantities.bytes(move.getMemory()),

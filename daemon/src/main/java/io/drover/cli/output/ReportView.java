@@ -30,7 +30,7 @@ public final class ReportView {
                     each.getVm(),
                     each.getSource(),
                     each.getTarget(),
-                    Words.severity(each.getSeverity()),
+                    StateLabels.severity(each.getSeverity()),
                     each.getProblem(),
                     OperationView.withRemedy(each.getText(), each.getRemedy()));
         }

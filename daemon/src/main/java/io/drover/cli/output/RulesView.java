@@ -21,7 +21,7 @@ public final class RulesView {
             AffinityRule rule = status.getRule();
             table.row(
                     rule.getName(),
-                    Words.of(rule.getKind()),
+                    StateLabels.of(rule.getKind()),
                     String.join(", ", rule.getVmsList()),
                     rule.getEnforced() ? "yes" : "no",
                     status.getHolds() ? new Table.Cell("yes", Colour.GREEN) : new Table.Cell("no", Colour.RED),
@@ -39,7 +39,7 @@ public final class RulesView {
 
     /** A rule in a few words. */
     public static String text(AffinityRule rule) {
-        return Words.lower(rule.getKind()) + " " + String.join(", ", rule.getVmsList())
+        return StateLabels.lower(rule.getKind()) + " " + String.join(", ", rule.getVmsList())
                 + (rule.getEnforced() ? ", enforced" : ", where possible");
     }
 }

@@ -58,9 +58,9 @@ public final class StatusView {
             boolean known = node.getMemoryTotal() > 0;
             table.row(
                     node.getName(),
-                    Words.state(node.getState()),
-                    Words.drain(node.getDrainStatus()),
-                    Words.lease(node.getLease()),
+                    StateLabels.state(node.getState()),
+                    StateLabels.drain(node.getDrainStatus()),
+                    StateLabels.lease(node.getLease()),
                     node.getVoter() ? (node.getWitness() ? "witness" : "yes") : "no",
                     node.hasHeardAgo() ? Quantities.age(node.getHeardAgo()) : "",
                     node.getWitness() ? "" : node.getVmsCount(),
@@ -87,13 +87,13 @@ public final class StatusView {
         for (VmStatus vm : status.getVmsList()) {
             table.row(
                     vm.getName(),
-                    Words.state(vm.getState()),
+                    StateLabels.state(vm.getState()),
                     vm.hasMove()
                             ? vm.getMove().getSource() + " -> " + vm.getMove().getTarget()
                             : vm.getNode(),
                     Quantities.bytes(vm.getMemory()),
                     vm.getCpus(),
-                    Words.of(vm.getPriority()),
+                    StateLabels.of(vm.getPriority()),
                     vm.hasSince() ? Quantities.duration(Quantities.between(vm.getSince(), at)) : "",
                     message(vm));
         }
@@ -181,7 +181,7 @@ public final class StatusView {
     private String ended(OperationRecord operation) {
         String who = operation.getActor().isEmpty() ? "" : " by " + operation.getActor();
         String why = operation.getReason().isEmpty() ? "" : " (\"" + operation.getReason() + "\")";
-        return Words.title(operation) + who + why + " " + Words.of(operation.getState()) + " "
+        return StateLabels.title(operation) + who + why + " " + StateLabels.of(operation.getState()) + " "
                 + Quantities.duration(Quantities.between(operation.getFinishedAt(), at)) + " ago   see: drover op show "
                 + operation.getId();
     }
@@ -197,7 +197,7 @@ public final class StatusView {
             return "none";
         }
         Map<String, Integer> counts = new LinkedHashMap<>();
-        states.forEach(state -> counts.merge(Words.of(state), 1, Integer::sum));
+        states.forEach(state -> counts.merge(StateLabels.of(state), 1, Integer::sum));
         String parts = counts.entrySet().stream()
                 .map(count -> count.getValue() + " " + count.getKey())
                 .collect(Collectors.joining(", "));

@@ -6,7 +6,7 @@ import io.drover.model.LiveNode;
 import io.drover.model.NodeHome;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
-import io.drover.model.Strangers;
+import io.drover.model.UnmanagedGuests;
 import io.drover.model.VmId;
 import io.drover.proto.v1.AssignmentsRecord;
 import io.drover.proto.v1.LiveRecord;
@@ -33,7 +33,7 @@ public final class NodeCodec {
                 .setFencingProof(node.fencingProof())
                 .setMode(Enums.NODE_MODE.toProto(node.mode()))
                 .setDrainStatus(Enums.DRAIN_STATUS.toProto(node.drainStatus()))
-                .setDrainOperation(Names.orEmpty(node.drainOperation()))
+                .setDrainOperation(IdCodec.orEmpty(node.drainOperation()))
                 .setVoter(node.voter())
                 .setFaultDomain(node.faultDomain())
                 .setReason(node.reason())
@@ -61,7 +61,7 @@ public final class NodeCodec {
                 message.getFencingProof(),
                 Enums.NODE_MODE.fromProto(message.getMode()),
                 Enums.DRAIN_STATUS.fromProto(message.getDrainStatus()),
-                Names.operation(message.getDrainOperation()),
+                IdCodec.operation(message.getDrainOperation()),
                 message.getVoter(),
                 message.getFaultDomain(),
                 message.getReason(),
@@ -79,15 +79,15 @@ public final class NodeCodec {
                 message.hasExpectedBack() ? Optional.of(Times.fromProto(message.getExpectedBack())) : Optional.empty());
     }
 
-    private static io.drover.proto.v1.Strangers toProto(Strangers strangers) {
+    private static io.drover.proto.v1.Strangers toProto(UnmanagedGuests strangers) {
         return io.drover.proto.v1.Strangers.newBuilder()
                 .setIncarnation(strangers.incarnation())
                 .addAllVms(strangers.vms().stream().map(VmId::value).toList())
                 .build();
     }
 
-    private static Strangers fromProto(io.drover.proto.v1.Strangers message) {
-        return new Strangers(
+    private static UnmanagedGuests fromProto(io.drover.proto.v1.Strangers message) {
+        return new UnmanagedGuests(
                 message.getIncarnation(),
                 new TreeSet<>(message.getVmsList().stream().map(VmId::new).toList()));
     }

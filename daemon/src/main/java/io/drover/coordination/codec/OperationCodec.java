@@ -28,14 +28,14 @@ public final class OperationCodec {
         OperationRecord.Builder message = OperationRecord.newBuilder()
                 .setId(operation.id().value())
                 .setKind(Enums.OPERATION_KIND.toProto(operation.kind()))
-                .setNode(Names.orEmpty(operation.node()))
-                .setVm(Names.orEmpty(operation.vm()))
+                .setNode(IdCodec.orEmpty(operation.node()))
+                .setVm(IdCodec.orEmpty(operation.vm()))
                 .setState(Enums.OPERATION_STATE.toProto(operation.state()))
                 .setActor(operation.actor())
                 .setReason(operation.reason())
                 .setCreatedAt(Times.toProto(operation.createdAt()))
                 .setForce(operation.force())
-                .setTarget(Names.orEmpty(operation.target()))
+                .setTarget(IdCodec.orEmpty(operation.target()))
                 .setFailback(Enums.FAILBACK_MODE.toProto(operation.failback()))
                 .setCancelRequested(operation.cancelRequested())
                 .setMessage(operation.message())
@@ -54,8 +54,8 @@ public final class OperationCodec {
         return new Operation(
                 new OperationId(message.getId()),
                 Enums.OPERATION_KIND.fromProto(message.getKind()),
-                Names.node(message.getNode()),
-                Names.vm(message.getVm()),
+                IdCodec.node(message.getNode()),
+                IdCodec.vm(message.getVm()),
                 Enums.OPERATION_STATE.fromProto(message.getState()),
                 message.getActor(),
                 message.getReason(),
@@ -63,7 +63,7 @@ public final class OperationCodec {
                 message.hasDeadline() ? Optional.of(Times.fromProto(message.getDeadline())) : Optional.empty(),
                 message.hasFinishedAt() ? Optional.of(Times.fromProto(message.getFinishedAt())) : Optional.empty(),
                 message.getForce(),
-                Names.node(message.getTarget()),
+                IdCodec.node(message.getTarget()),
                 Enums.FAILBACK_MODE.fromProto(message.getFailback()),
                 message.getCancelRequested(),
                 message.getStepsList().stream().map(OperationCodec::fromProto).toList(),
@@ -90,11 +90,11 @@ public final class OperationCodec {
         io.drover.proto.v1.OperationStep.Builder message = io.drover.proto.v1.OperationStep.newBuilder()
                 .setVm(step.vm().value())
                 .setKind(Enums.MOVE_KIND.toProto(step.kind()))
-                .setSource(Names.orEmpty(step.source()))
-                .setTarget(Names.orEmpty(step.target()))
+                .setSource(IdCodec.orEmpty(step.source()))
+                .setTarget(IdCodec.orEmpty(step.target()))
                 .setState(Enums.STEP_STATE.toProto(step.state()))
                 .setAttempts(step.attempts())
-                .addAllRefusedBy(Names.values(step.refusedBy()))
+                .addAllRefusedBy(IdCodec.values(step.refusedBy()))
                 .setMessage(step.message())
                 .setRemedy(step.remedy())
                 .setCancelRequested(step.cancelRequested());
@@ -117,11 +117,11 @@ public final class OperationCodec {
         return new OperationStep(
                 new VmId(message.getVm()),
                 Enums.MOVE_KIND.fromProto(message.getKind()),
-                Names.node(message.getSource()),
-                Names.node(message.getTarget()),
+                IdCodec.node(message.getSource()),
+                IdCodec.node(message.getTarget()),
                 Enums.STEP_STATE.fromProto(message.getState()),
                 message.getAttempts(),
-                Names.nodes(message.getRefusedByList()),
+                IdCodec.nodes(message.getRefusedByList()),
                 message.hasNotBefore() ? Optional.of(Times.fromProto(message.getNotBefore())) : Optional.empty(),
                 message.hasStartedAt() ? Optional.of(Times.fromProto(message.getStartedAt())) : Optional.empty(),
                 message.hasFinishedAt() ? Optional.of(Times.fromProto(message.getFinishedAt())) : Optional.empty(),

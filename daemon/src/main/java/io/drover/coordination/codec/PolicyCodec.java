@@ -120,8 +120,8 @@ public final class PolicyCodec {
     public static VoterSetRecord toProto(VoterSet voters) {
         return VoterSetRecord.newBuilder()
                 .setVersion(voters.version())
-                .addAllMembers(Names.values(voters.members()))
-                .addAllPrevious(Names.values(voters.previous()))
+                .addAllMembers(IdCodec.values(voters.members()))
+                .addAllPrevious(IdCodec.values(voters.previous()))
                 .setKnown(voters.known())
                 .build();
     }

@@ -35,7 +35,7 @@ public final class VmCodec {
                 .setGeneration(vm.generation())
                 .setRevision(vm.revision())
                 .setFailed(vm.failed())
-                .setDrainedFrom(Names.orEmpty(vm.drainedFrom()));
+                .setDrainedFrom(IdCodec.orEmpty(vm.drainedFrom()));
         putPhase(message, vm.phase());
         vm.stopRequest().ifPresent(request -> message.setStopRequest(toProto(request)));
         vm.lastMigration().ifPresent(result -> message.setLastMigration(toProto(result)));
@@ -56,7 +56,7 @@ public final class VmCodec {
                 message.hasLastMigration() ? Optional.of(fromProto(message.getLastMigration())) : Optional.empty(),
                 message.getFailuresList().stream().map(VmCodec::fromProto).toList(),
                 message.getFailed(),
-                Names.node(message.getDrainedFrom()),
+                IdCodec.node(message.getDrainedFrom()),
                 message.hasStorageMove()
                         ? Optional.of(StorageCodec.fromProto(message.getStorageMove()))
                         : Optional.empty());
@@ -70,8 +70,8 @@ public final class VmCodec {
                 .setCpus(spec.cpus())
                 .addAllNetworks(spec.networks())
                 .setPriority(Enums.PRIORITY.toProto(spec.priority()))
-                .addAllPreferredOwners(Names.values(spec.preferredOwners()))
-                .addAllPossibleOwners(Names.values(spec.possibleOwners()))
+                .addAllPreferredOwners(IdCodec.values(spec.preferredOwners()))
+                .addAllPossibleOwners(IdCodec.values(spec.possibleOwners()))
                 .setLiveMigratable(spec.liveMigratable())
                 .setFailback(Enums.FAILBACK_MODE.toProto(spec.failback()))
                 .setMaxRestarts(spec.maxRestarts())
@@ -97,8 +97,8 @@ public final class VmCodec {
                         .toList(),
                 message.getNetworksList(),
                 Enums.PRIORITY.fromProto(message.getPriority()),
-                Names.nodes(message.getPreferredOwnersList()),
-                Names.nodes(message.getPossibleOwnersList()),
+                IdCodec.nodes(message.getPreferredOwnersList()),
+                IdCodec.nodes(message.getPossibleOwnersList()),
                 message.getLiveMigratable(),
                 Enums.FAILBACK_MODE.fromProto(message.getFailback()),
                 message.getMaxRestarts(),
@@ -232,7 +232,7 @@ public final class VmCodec {
             }
             message.setMigrating(move);
         } else if (phase instanceof Phase.Stopped stopped) {
-            message.setStopped(StoppedPhase.newBuilder().setLastOwner(Names.orEmpty(stopped.lastOwner())));
+            message.setStopped(StoppedPhase.newBuilder().setLastOwner(IdCodec.orEmpty(stopped.lastOwner())));
         } else {
             throw new AssertionError("unhandled phase: " + phase);
         }
@@ -246,7 +246,7 @@ public final class VmCodec {
                         new NodeId(message.getPlaced().getOwner()),
                         message.getPlaced().getIncarnation());
             case MIGRATING -> migratingOf(message.getMigrating());
-            case STOPPED -> new Phase.Stopped(Names.node(message.getStopped().getLastOwner()));
+            case STOPPED -> new Phase.Stopped(IdCodec.node(message.getStopped().getLastOwner()));
             case PHASE_NOT_SET ->
                 throw new IllegalArgumentException("phase: none (expected: one that this version knows)");
         };

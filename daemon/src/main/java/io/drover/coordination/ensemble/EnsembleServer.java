@@ -62,7 +62,7 @@ public final class EnsembleServer {
         }
         DatadirCleanupManager purge = new DatadirCleanupManager(
                 config.getDataDir(), config.getDataLogDir(), config.getSnapRetainCount(), config.getPurgeInterval());
-        Membership membership = new Membership(server);
+        ServerMembership membership = new ServerMembership(server);
         Peer peer = new Peer();
         Path leaves = dataDirectory.resolve(LEAVES);
         Files.deleteIfExists(leaves);

@@ -175,7 +175,7 @@ final class Commit {
                     + largest.bytes().length + " bytes (expected: at most " + BYTES_MOST + ")"));
         }
         AsyncClient client = committer.client();
-        Layout layout = committer.layout();
+        PathLayout layout = committer.layout();
         List<Op> operations = new ArrayList<>();
         epoch.ifPresent(number -> operations.add(Op.check(layout.path(RecordKey.EPOCH), Math.toIntExact(number))));
         writes.forEach(write -> operations.add(write.operation(client, layout)));
@@ -254,7 +254,7 @@ final class Commit {
         nodes.forEach(committer::forget);
         AsyncClient client = committer.client();
         Duration limit = client.sessionTimeout().multipliedBy(2);
-        return Settlement.of(client, committer.layout(), writes, provenance.getWriteId(), lost.session(), limit)
+        return CommitRecovery.of(client, committer.layout(), writes, provenance.getWriteId(), lost.session(), limit)
                 .thenApply(verdict -> switch (verdict) {
                     case STORED -> settled(writes);
                     case NOT_STORED ->

@@ -26,8 +26,8 @@ final class Committer {
     private static final int REMEMBERED_MAX = 256;
 
     private final AsyncClient client;
-    private final Layout layout;
-    private final Folders folders;
+    private final PathLayout layout;
+    private final ParentPaths folders;
     private final Writer writer;
     private final CommitQueue queue = new CommitQueue();
     private boolean isSending;
@@ -41,7 +41,7 @@ final class Committer {
         }
     };
 
-    Committer(AsyncClient client, Layout layout, Folders folders, Writer writer) {
+    Committer(AsyncClient client, PathLayout layout, ParentPaths folders, Writer writer) {
         this.client = client;
         this.layout = layout;
         this.folders = folders;
@@ -156,7 +156,7 @@ final class Committer {
         return client;
     }
 
-    Layout layout() {
+    PathLayout layout() {
         return layout;
     }
 

@@ -15,7 +15,7 @@ import org.apache.zookeeper.data.Stat;
  * @param nodes how many nodes have a record
  */
 record Found(Optional<Stored> node, Optional<Stored> live, long announcements, int nodes) {
-    static CompletableFuture<Found> read(AsyncClient client, Layout layout, String node, String live) {
+    static CompletableFuture<Found> read(AsyncClient client, PathLayout layout, String node, String live) {
         CompletableFuture<Optional<Stored>> nodeRead = client.get(node);
         CompletableFuture<Optional<Stored>> liveRead = client.get(live);
         // After the node's record: if there is none, this counts all that it ever had.

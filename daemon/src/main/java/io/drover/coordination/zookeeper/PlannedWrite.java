@@ -52,7 +52,7 @@ record PlannedWrite<T>(RecordKey<T> key, Action action, int version, long create
         return new PlannedWrite<>(key, Action.CHECK, version, 0, new byte[0], CreateMode.PERSISTENT);
     }
 
-    Op operation(AsyncClient client, Layout layout) {
+    Op operation(AsyncClient client, PathLayout layout) {
         String path = layout.path(key);
         return switch (action) {
             case CREATE -> client.create(path, bytes, mode);

@@ -54,12 +54,12 @@ public final class ZooKeeperCoordination implements Coordination {
             throw new IllegalArgumentException(
                     "ZooKeeper session timeout: " + sessionTimeout + " (expected: PT1S to PT10M)");
         }
-        Layout layout = Layout.of(cluster);
+        PathLayout layout = PathLayout.of(cluster);
         Access access = new Access();
         thread = new AdapterThread("drover-coordination");
         curator = framework(connect, sessionTimeout, access);
         client = new AsyncClient(curator, thread, access, sessionTimeout);
-        Folders folders = new Folders(client, layout);
+        ParentPaths folders = new ParentPaths(client, layout);
         Writer writer = new Writer(self.value());
         records = new ZooKeeperRecordStore(client, layout, new Committer(client, layout, folders, writer));
         election = new ZooKeeperElection(client, layout, folders, self, writer, clock);

@@ -44,8 +44,8 @@ final class ZooKeeperElection implements Election {
     private static final int SEQUENCE = 10;
 
     private final AsyncClient client;
-    private final Layout layout;
-    private final Folders folders;
+    private final PathLayout layout;
+    private final ParentPaths folders;
     private final NodeId self;
     private final Writer writer;
     private final InstantSource clock;
@@ -65,7 +65,12 @@ final class ZooKeeperElection implements Election {
     private boolean complained;
 
     ZooKeeperElection(
-            AsyncClient client, Layout layout, Folders folders, NodeId self, Writer writer, InstantSource clock) {
+            AsyncClient client,
+            PathLayout layout,
+            ParentPaths folders,
+            NodeId self,
+            Writer writer,
+            InstantSource clock) {
         this.client = client;
         this.layout = layout;
         this.folders = folders;

@@ -43,8 +43,8 @@ final class ZooKeeperMembership implements Membership {
     private static final Duration LEAVE_LIMIT = Duration.ofSeconds(2);
 
     private final AsyncClient client;
-    private final Layout layout;
-    private final Folders folders;
+    private final PathLayout layout;
+    private final ParentPaths folders;
     private final Writer writer;
     private final RecordKey<NodeRecord> nodeKey;
     private final RecordKey<LiveNode> liveKey;
@@ -52,7 +52,7 @@ final class ZooKeeperMembership implements Membership {
     /** Grows with each join and each leave; 0 as long as there has been none. */
     private long turn;
 
-    ZooKeeperMembership(AsyncClient client, Layout layout, Folders folders, NodeId self, Writer writer) {
+    ZooKeeperMembership(AsyncClient client, PathLayout layout, ParentPaths folders, NodeId self, Writer writer) {
         this.client = client;
         this.layout = layout;
         this.folders = folders;
@@ -175,7 +175,7 @@ final class ZooKeeperMembership implements Membership {
 
     private CompletableFuture<Boolean> settle(PlannedWrite<?> nodeWrite, Provenance provenance, MultiResult.Lost lost) {
         Duration limit = client.sessionTimeout().multipliedBy(2);
-        return Settlement.of(client, layout, List.of(nodeWrite), provenance.getWriteId(), lost.session(), limit)
+        return CommitRecovery.of(client, layout, List.of(nodeWrite), provenance.getWriteId(), lost.session(), limit)
                 .thenCompose(verdict -> switch (verdict) {
                     case STORED -> CompletableFuture.completedFuture(true);
                     case NOT_STORED -> CompletableFuture.completedFuture(false);

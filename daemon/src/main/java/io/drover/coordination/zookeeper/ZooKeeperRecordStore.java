@@ -28,7 +28,7 @@ final class ZooKeeperRecordStore implements RecordStore {
     private static final int READS_AT_ONCE = 500;
 
     private final AsyncClient client;
-    private final Layout layout;
+    private final PathLayout layout;
     private final Committer committer;
 
     /** As they were read last. On the adapter's thread. */
@@ -37,7 +37,7 @@ final class ZooKeeperRecordStore implements RecordStore {
     /** What was in their folder, and the transaction that had made or deleted one last. */
     private record Announcements(long changed, Listing<?> listing) {}
 
-    ZooKeeperRecordStore(AsyncClient client, Layout layout, Committer committer) {
+    ZooKeeperRecordStore(AsyncClient client, PathLayout layout, Committer committer) {
         this.client = client;
         this.layout = layout;
         this.committer = committer;
@@ -55,7 +55,7 @@ final class ZooKeeperRecordStore implements RecordStore {
 
     @Override
     public <T> CompletionStage<Listing<T>> survey(RecordKind<T> kind) {
-        if (Layout.isSingle(kind)) {
+        if (PathLayout.isSingle(kind)) {
             return read(new RecordKey<>(kind, ""))
                     .thenApply(record -> new Listing<>(record.stream().toList()));
         }

@@ -1,9 +1,9 @@
 package io.drover.engine.agent;
 
-import io.drover.model.GuestStatus;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
 import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
 import io.drover.model.Phase;
 import io.drover.model.StopRequest;

@@ -1,9 +1,9 @@
 package io.drover.engine.agent;
 
-import io.drover.model.GuestStatus;
 import io.drover.model.ClusterSettings;
 import io.drover.model.FencingState;
 import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
 import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
@@ -27,7 +27,7 @@ import java.util.TreeMap;
  *
  * <ul>
  *   <li>Nothing is started, resumed, restored, sent or claimed unless the lease is held; what executes when it is not is
- *       let go as {@link LettingGo} says.
+ *       let go as {@link SelfFencing} says.
  *   <li>When the lease comes back after a loss, a record counts only once it has been read or written since.
  *   <li>What was seen of a guest before the end of a call or a migration says nothing about it any more.
  *   <li>What destroys is done only if the record, read once more, still says so.
@@ -53,12 +53,12 @@ public final class NodeCore {
     private static final Duration STRANGERS = Duration.ofSeconds(10);
 
     private final CoreState core;
-    private final Subjects subjects;
-    private final Readings readings;
-    private final Looks looks;
+    private final WatchedRecords watched;
+    private final RecordReads reads;
+    private final GuestPolls polls;
     private final VmReconciler reconciler;
-    private final Outcomes outcomes;
-    private final LettingGo lettingGo;
+    private final ActionResults results;
+    private final SelfFencing selfFencing;
     private final StartQueue starts;
     private Instant wakeAt = Instant.MAX;
     private Instant strangersAt = Instant.MAX;
@@ -75,14 +75,14 @@ public final class NodeCore {
      */
     public NodeCore(NodeId self, long incarnation, boolean isAtomic, boolean hasRegistrations) {
         core = new CoreState(self, incarnation, isAtomic, hasRegistrations);
-        subjects = new Subjects(core);
-        readings = new Readings(core);
-        looks = new Looks(core, readings);
-        Deeds deeds = new Deeds(core, readings);
-        outcomes = new Outcomes(core, readings, looks, deeds);
-        lettingGo = new LettingGo(core, deeds);
+        watched = new WatchedRecords(core);
+        reads = new RecordReads(core);
+        polls = new GuestPolls(core, reads);
+        Actions actions = new Actions(core, reads);
+        results = new ActionResults(core, reads, polls, actions);
+        selfFencing = new SelfFencing(core, actions);
         starts = new StartQueue(core);
-        reconciler = new VmReconciler(core, deeds, outcomes, lettingGo, starts);
+        reconciler = new VmReconciler(core, actions, results, selfFencing, starts);
     }
 
     /**
@@ -101,7 +101,7 @@ public final class NodeCore {
         reconciler.evaluateChanged();
         starts.advance();
         reconciler.evaluateChanged();
-        lettingGo.clearMarkIfOver();
+        selfFencing.clearMarkIfOver();
         wakeAt = nextDue();
         return core.take();
     }
@@ -110,28 +110,28 @@ public final class NodeCore {
         if (event instanceof NodeEvent.Tick) {
             tick();
         } else if (event instanceof NodeEvent.Looked looked) {
-            looks.answered(looked.id(), looked.guests());
+            polls.answered(looked.id(), looked.guests());
         } else if (event instanceof NodeEvent.LookFailed failed) {
-            looks.failed(failed.id());
+            polls.failed(failed.id());
         } else if (event instanceof NodeEvent.RecordRead read) {
-            known(read.vm()).ifPresent(vm -> readings.answered(vm, read.id(), read.found()));
+            known(read.vm()).ifPresent(vm -> reads.answered(vm, read.id(), read.found()));
         } else if (event instanceof NodeEvent.RecordNotRead notRead) {
-            known(notRead.vm()).ifPresent(vm -> readings.failed(vm, notRead.id()));
+            known(notRead.vm()).ifPresent(vm -> reads.failed(vm, notRead.id()));
         } else if (event instanceof NodeEvent.RecordHinted hint) {
-            readings.read(core.tracked(hint.vm()));
+            reads.read(core.tracked(hint.vm()));
         } else if (event instanceof NodeEvent.ToBeClustered expected) {
             if (core.lease.isHeld()) {
                 expected.vms().forEach(vm -> known(vm).ifPresent(core.clustered::expect));
             }
         } else if (event instanceof NodeEvent.Committed committed) {
-            known(committed.vm()).ifPresent(vm -> outcomes.committed(vm, committed.id(), committed.written()));
+            known(committed.vm()).ifPresent(vm -> results.committed(vm, committed.id(), committed.written()));
         } else if (event instanceof NodeEvent.NotCommitted lost) {
-            known(lost.vm()).ifPresent(vm -> outcomes.notCommitted(vm, lost.id()));
+            known(lost.vm()).ifPresent(vm -> results.notCommitted(vm, lost.id()));
         } else if (event instanceof NodeEvent.Done done) {
-            known(done.vm()).ifPresent(vm -> outcomes.done(vm, done.id()));
+            known(done.vm()).ifPresent(vm -> results.done(vm, done.id()));
         } else if (event instanceof NodeEvent.Failed failed) {
             known(failed.vm())
-                    .ifPresent(vm -> outcomes.failed(vm, failed.id(), failed.kind(), failed.text(), failed.remedy()));
+                    .ifPresent(vm -> results.failed(vm, failed.id(), failed.kind(), failed.text(), failed.remedy()));
         } else if (event instanceof NodeEvent.MigrationBegan began) {
             core.tracked(began.vm()).hasSession = true;
             // What arrives may run before its record has been read here.
@@ -150,32 +150,32 @@ public final class NodeCore {
             leaseChanged(changed.state());
         } else if (event instanceof NodeEvent.Revoked) {
             isRevoked = true;
-            subjects.read(Subject.NODE);
+            watched.read(WatchedRecord.NODE);
         } else if (event instanceof NodeEvent.HoldMarkChanged changed) {
             if (changed.isSet()) {
                 core.noteThosePausedByPersons();
             }
             core.lease.mark(changed.isSet(), core.lastId());
             core.allChanged();
-            looks.look();
+            polls.look();
         } else if (event instanceof NodeEvent.Hinted hint) {
-            subjects.read(hint.subject());
+            watched.read(hint.subject());
         } else if (event instanceof NodeEvent.AssignmentsRead read) {
-            if (subjects.isAnswered(Subject.ASSIGNMENTS, read.id())) {
-                readings.follow(read.assignments());
+            if (watched.isAnswered(WatchedRecord.ASSIGNMENTS, read.id())) {
+                reads.follow(read.assignments());
             }
         } else if (event instanceof NodeEvent.SettingsRead read) {
-            if (subjects.isAnswered(Subject.SETTINGS, read.id())) {
+            if (watched.isAnswered(WatchedRecord.SETTINGS, read.id())) {
                 core.settings = read.settings();
                 core.allChanged();
             }
         } else if (event instanceof NodeEvent.NodeRead read) {
-            if (subjects.isAnswered(Subject.NODE, read.id())) {
+            if (watched.isAnswered(WatchedRecord.NODE, read.id())) {
                 node = read.node();
                 rejoinIfLost();
             }
         } else if (event instanceof NodeEvent.NotRead notRead) {
-            subjects.failed(notRead.subject(), notRead.id());
+            watched.failed(notRead.subject(), notRead.id());
         } else {
             throw new AssertionError("unhandled event: " + event);
         }
@@ -198,8 +198,8 @@ public final class NodeCore {
         leaseChangesAt = core.lease.changesAt(core.now);
         reconciler.distrustOffUntil(started.inherited().isPresent() ? core.in(START_TIME) : core.now);
         strangersAt = core.in(STRANGERS);
-        subjects.readAll();
-        looks.look();
+        watched.readAll();
+        polls.look();
     }
 
     private void leaseChanged(LeaseState next) {
@@ -211,11 +211,11 @@ public final class NodeCore {
             core.decide(new NodeDecision.TellMigrations(false));
         } else if (!wasHeld && core.lease.isHeld()) {
             core.decide(new NodeDecision.TellMigrations(true));
-            readings.readAll();
-            subjects.read(Subject.NODE);
+            reads.readAll();
+            watched.read(WatchedRecord.NODE);
         }
         if (next == LeaseState.GIVEN_UP) {
-            subjects.read(Subject.NODE);
+            watched.read(WatchedRecord.NODE);
         }
         standingChanged();
     }
@@ -226,7 +226,7 @@ public final class NodeCore {
             vm.letGoAgainAt = Instant.MIN;
             core.changed(vm);
         }
-        looks.look();
+        polls.look();
     }
 
     /**
@@ -258,11 +258,11 @@ public final class NodeCore {
     }
 
     private void tick() {
-        subjects.tick();
-        looks.tick();
+        watched.tick();
+        polls.tick();
         if (!core.now.isBefore(strangersAt)) {
             strangersAt = core.in(STRANGERS);
-            readings.readStrangers();
+            reads.readStrangers();
             core.vms.values().removeIf(vm -> vm.isOver(core.now));
             core.allChanged();
         }
@@ -274,14 +274,14 @@ public final class NodeCore {
             if (core.now.isBefore(vm.dueAt())) {
                 continue;
             }
-            outcomes.tick(vm);
-            readings.tick(vm);
+            results.tick(vm);
+            reads.tick(vm);
             core.changed(vm);
         }
     }
 
     private Instant nextDue() {
-        Instant due = TimeOrder.earlier(subjects.dueAt(), looks.dueAt());
+        Instant due = TimeOrder.earlier(watched.dueAt(), polls.dueAt());
         due = TimeOrder.earlier(due, TimeOrder.earlier(strangersAt, leaseChangesAt));
         due = TimeOrder.earlier(due, starts.dueAt());
         for (TrackedVm vm : core.vms.values()) {
@@ -297,8 +297,8 @@ public final class NodeCore {
             vm.attempt = vm.attempt.over();
         }
         core.touch(vm);
-        looks.look();
-        readings.read(vm);
+        polls.look();
+        reads.read(vm);
         core.changed(vm);
     }
 
@@ -368,7 +368,7 @@ public final class NodeCore {
         Map<VmId, Instant> late = new TreeMap<>();
         for (TrackedVm vm : core.vms.values()) {
             Optional<Instant> until = vm.call != null && vm.call.isStart()
-                    ? Optional.of(core.in(Outcomes.LATE_START))
+                    ? Optional.of(core.in(ActionResults.LATE_START))
                     : vm.memory.lateStartUntil().filter(core.now::isBefore);
             until.ifPresent(moment -> late.put(vm.id, moment));
         }

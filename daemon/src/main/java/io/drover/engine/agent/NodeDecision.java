@@ -23,7 +23,7 @@ public sealed interface NodeDecision {
     // ---- answered by what was read
 
     /** Read a record: {@link NodeEvent.AssignmentsRead} and so on, or {@link NodeEvent.NotRead}. */
-    record Read(Subject subject, long id) implements NodeDecision {}
+    record Read(WatchedRecord subject, long id) implements NodeDecision {}
 
     /** Read a VM's record: {@link NodeEvent.RecordRead} or {@link NodeEvent.RecordNotRead}. */
     record ReadRecord(VmId vm, long id) implements NodeDecision {}

@@ -1,8 +1,8 @@
 package io.drover.engine.agent;
 
-import io.drover.model.GuestStatus;
 import io.drover.model.Assignments;
 import io.drover.model.ClusterSettings;
+import io.drover.model.GuestStatus;
 import io.drover.model.LeaseState;
 import io.drover.model.NodeRecord;
 import io.drover.model.VmId;
@@ -56,7 +56,7 @@ public sealed interface NodeEvent {
     // ---- records
 
     /** A record may have changed. */
-    record Hinted(Subject subject) implements NodeEvent {}
+    record Hinted(WatchedRecord subject) implements NodeEvent {}
 
     /** A VM's record may have changed. */
     record RecordHinted(VmId vm) implements NodeEvent {}
@@ -77,7 +77,7 @@ public sealed interface NodeEvent {
     record NodeRead(long id, Optional<NodeRecord> node) implements NodeEvent {}
 
     /** A record of that subject could not be read. */
-    record NotRead(long id, Subject subject, String text) implements NodeEvent {}
+    record NotRead(long id, WatchedRecord subject, String text) implements NodeEvent {}
 
     /** A VM's record; empty if there is none. */
     record RecordRead(VmId vm, long id, Optional<SeenVm> found) implements NodeEvent {}

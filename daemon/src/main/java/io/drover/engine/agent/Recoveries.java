@@ -10,11 +10,11 @@ import java.time.Duration;
 /** Begins migrations, and deals by the rules of {@link Recovery} with those that have no session here. */
 final class Recoveries {
     private final CoreState core;
-    private final Deeds deeds;
+    private final Actions actions;
 
-    Recoveries(CoreState core, Deeds deeds) {
+    Recoveries(CoreState core, Actions actions) {
         this.core = core;
-        this.deeds = deeds;
+        this.actions = actions;
     }
 
     /** Begins to send a guest, each attempt once. */
@@ -37,10 +37,10 @@ final class Recoveries {
         Recovery.Situation situation = situation(vm, seen);
         Recovery.Verdict verdict = Recovery.decide(core.self, core.incarnation, seen.record(), situation);
         if (verdict instanceof Recovery.Abandon) {
-            deeds.call(vm, Deed.Kind.RECOVERY_ABANDON, "", Duration.ZERO);
+            actions.call(vm, PendingAction.Kind.RECOVERY_ABANDON, "", Duration.ZERO);
         } else if (verdict instanceof Recovery.Destroy destroy) {
             tell(vm, Severity.INFO, "a copy is destroyed: " + destroy.why());
-            deeds.call(vm, Deed.Kind.RECOVERY_DESTROY, "", Duration.ZERO);
+            actions.call(vm, PendingAction.Kind.RECOVERY_DESTROY, "", Duration.ZERO);
         } else if (verdict instanceof Recovery.Write write && isAllowed(seen, write)) {
             if (write.isNote() && seen.record().phase() instanceof Phase.Migrating migrating) {
                 core.decide(new NodeDecision.VoidAttempt(vm.id, migrating.operation(), migrating.attempt()));
@@ -48,7 +48,7 @@ final class Recoveries {
             if (vm.is(GuestState.PAUSED) && !situation.isNew()) {
                 core.pausedByMigration(vm);
             }
-            deeds.recover(vm, seen, write);
+            actions.recover(vm, seen, write);
         } else {
             vm.isWaiting = true;
         }
@@ -81,8 +81,8 @@ final class Recoveries {
     }
 
     /** What a recovery has decided is stored. */
-    void written(TrackedVm vm, Deed deed) {
-        Recovery.Write write = deed.recovery().orElseThrow();
+    void written(TrackedVm vm, PendingAction action) {
+        Recovery.Write write = action.recovery().orElseThrow();
         tell(
                 vm,
                 Severity.WARNING,
@@ -92,7 +92,7 @@ final class Recoveries {
                 && core.lease.mayBegin()
                 && core.lease.isFresh(vm.recordFrom)
                 && isUnchanged(vm, write)) {
-            deeds.call(vm, Deed.Kind.RECOVERY_RESUME, "", Duration.ZERO);
+            actions.call(vm, PendingAction.Kind.RECOVERY_RESUME, "", Duration.ZERO);
         }
     }
 

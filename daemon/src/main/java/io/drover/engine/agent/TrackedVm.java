@@ -1,9 +1,9 @@
 package io.drover.engine.agent;
 
-import io.drover.model.GuestStatus;
 import io.drover.model.Assignment;
 import io.drover.model.BackOff;
 import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.Phase;
@@ -87,13 +87,13 @@ final class TrackedVm {
 
     // ---- what is under way
     @Nullable
-    Deed write;
+    PendingAction write;
 
     @Nullable
-    Deed call;
+    PendingAction call;
     /** A turning off that did not wait for the call. */
     @Nullable
-    Deed cut;
+    PendingAction cut;
 
     // ---- its migration
     boolean hasSession;
@@ -203,7 +203,7 @@ final class TrackedVm {
 
     /** Whether the hypervisor has been told to stop it and has not answered. */
     boolean isShuttingDown() {
-        return call != null && call.kind() == Deed.Kind.STOP;
+        return call != null && call.kind() == PendingAction.Kind.STOP;
     }
 
     /** Whether the hypervisor has been told to start it and has not answered. */
@@ -274,7 +274,7 @@ final class TrackedVm {
         return TimeOrder.earlier(due, evaluateAt);
     }
 
-    private static Instant givenUpAt(@Nullable Deed deed) {
-        return deed == null ? Instant.MAX : deed.givenUpAt();
+    private static Instant givenUpAt(@Nullable PendingAction action) {
+        return action == null ? Instant.MAX : action.givenUpAt();
     }
 }

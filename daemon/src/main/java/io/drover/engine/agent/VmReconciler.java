@@ -1,8 +1,8 @@
 package io.drover.engine.agent;
 
-import io.drover.model.GuestStatus;
 import io.drover.model.DesiredState;
 import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
 import io.drover.model.Phase;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,16 +15,16 @@ final class VmReconciler {
     private Instant offIsSureFrom = Instant.MIN;
 
     private final CoreState core;
-    private final Deeds deeds;
-    private final Outcomes outcomes;
-    private final LettingGo lettingGo;
+    private final Actions actions;
+    private final ActionResults results;
+    private final SelfFencing selfFencing;
     private final StartQueue starts;
 
-    VmReconciler(CoreState core, Deeds deeds, Outcomes outcomes, LettingGo lettingGo, StartQueue starts) {
+    VmReconciler(CoreState core, Actions actions, ActionResults results, SelfFencing selfFencing, StartQueue starts) {
         this.core = core;
-        this.deeds = deeds;
-        this.outcomes = outcomes;
-        this.lettingGo = lettingGo;
+        this.actions = actions;
+        this.results = results;
+        this.selfFencing = selfFencing;
         this.starts = starts;
     }
 
@@ -43,12 +43,12 @@ final class VmReconciler {
 
     private void evaluate(TrackedVm vm) {
         vm.evaluateAt = Instant.MAX;
-        if (lettingGo.apply(vm)) {
+        if (selfFencing.apply(vm)) {
             return;
         }
         SeenVm seen = vm.record;
         if (seen != null && vm.isShuttingDown() && core.isPlacedHere(seen) && Duties.isToRun(seen.record())) {
-            outcomes.callOff(vm);
+            results.callOff(vm);
         }
         boolean isBlind = core.lastLook == 0 || core.isBlind(vm);
         if (seen == null || vm.isBusy() || vm.reading != 0 || isBlind || !core.isFollowing) {
@@ -72,7 +72,7 @@ final class VmReconciler {
             return;
         }
         duty.filter(due -> !isStartOfAssigned(vm, seen, due) || starts.hasSlot(vm))
-                .ifPresent(due -> deeds.perform(vm, seen, due));
+                .ifPresent(due -> actions.perform(vm, seen, due));
     }
 
     /** Whether a VM is claimed by it to be started. One that runs here already is claimed at once. */
@@ -89,7 +89,7 @@ final class VmReconciler {
     }
 
     private Optional<Duty> duty(TrackedVm vm, SeenVm seen) {
-        Optional<Duty> first = lettingGo.isHeldHere(vm) ? lettingGo.duty(vm, seen) : Optional.empty();
+        Optional<Duty> first = selfFencing.isHeldHere(vm) ? selfFencing.duty(vm, seen) : Optional.empty();
         if (first.isPresent()) {
             return first;
         }

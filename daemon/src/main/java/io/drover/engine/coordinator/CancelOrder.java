@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator;
 
+import io.drover.engine.coordinator.view.VmIndex;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;

@@ -1,5 +1,27 @@
 package io.drover.engine.coordinator;
 
+import io.drover.engine.coordinator.failover.Failover;
+import io.drover.engine.coordinator.failover.Fencing;
+import io.drover.engine.coordinator.failover.LeaseChanges;
+import io.drover.engine.coordinator.failover.Quarantine;
+import io.drover.engine.coordinator.failover.SafeMode;
+import io.drover.engine.coordinator.failover.UnmanagedGuestNotes;
+import io.drover.engine.coordinator.failover.Voters;
+import io.drover.engine.coordinator.requests.Arming;
+import io.drover.engine.coordinator.round.OperationHistory;
+import io.drover.engine.coordinator.round.Proposal;
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.Evacuations;
+import io.drover.engine.coordinator.scheduling.Failback;
+import io.drover.engine.coordinator.scheduling.MoveFigures;
+import io.drover.engine.coordinator.scheduling.Operations;
+import io.drover.engine.coordinator.scheduling.RebootFailback;
+import io.drover.engine.coordinator.scheduling.RuleRepair;
+import io.drover.engine.coordinator.scheduling.ShutdownDrain;
+import io.drover.engine.coordinator.scheduling.Starts;
+import io.drover.engine.coordinator.scheduling.StopFailures;
+import io.drover.engine.coordinator.scheduling.StopRequests;
+import io.drover.engine.coordinator.view.ClusterView;
 import java.util.List;
 
 /**
@@ -17,33 +39,33 @@ public final class Coordinator {
      * @return what to store, each proposal on its own; in the order in which they should be tried
      */
     public static List<Proposal> decide(ClusterView view) {
-        Draft draft = new Draft(view);
-        if (SafeMode.advance(draft)) {
-            return draft.proposals();
+        Round round = new Round(view);
+        if (SafeMode.advance(round)) {
+            return round.proposals();
         }
-        Fencing.advance(draft);
-        Voters.advance(draft);
-        Quarantine.advance(draft);
-        Failover.release(draft);
-        draft.running().forEach(operation -> Operations.advance(draft, operation));
-        Figures.amend(draft);
-        Operations.closeDrains(draft);
+        Fencing.advance(round);
+        Voters.advance(round);
+        Quarantine.advance(round);
+        Failover.release(round);
+        round.running().forEach(operation -> Operations.advance(round, operation));
+        MoveFigures.amend(round);
+        Operations.closeDrains(round);
         // Its first moves come in the next round: an operation is stored before anything is done in its name.
-        Leaving.advance(draft);
-        Homecoming.advance(draft);
-        Evacuations.advance(draft);
-        Starts.whatShouldRun(draft);
-        Starts.reassignUnclaimed(draft);
-        StopRequests.advance(draft);
-        StopFailures.advance(draft);
-        RuleRepair.advance(draft);
-        Failback.advance(draft);
-        Arming.advance(draft);
-        LeaseChanges.advance(draft);
-        Leaving.takeBack(draft);
+        ShutdownDrain.advance(round);
+        RebootFailback.advance(round);
+        Evacuations.advance(round);
+        Starts.whatShouldRun(round);
+        Starts.reassignUnclaimed(round);
+        StopRequests.advance(round);
+        StopFailures.advance(round);
+        RuleRepair.advance(round);
+        Failback.advance(round);
+        Arming.advance(round);
+        LeaseChanges.advance(round);
+        ShutdownDrain.takeBack(round);
         // Last: it must not bring forward what else the round writes about nodes.
-        StrangerNotes.advance(draft);
-        OperationHistory.forgetOld(draft);
-        return draft.proposals();
+        UnmanagedGuestNotes.advance(round);
+        OperationHistory.forgetOld(round);
+        return round.proposals();
     }
 }

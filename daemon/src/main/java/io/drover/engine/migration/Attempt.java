@@ -114,7 +114,7 @@ public record Attempt(VmId vm, NodeId self, long incarnation, Phase.Migrating mi
     }
 
     /** The result of a try that did not. */
-    public MigrationResult notMoved(Ending ending) {
+    public MigrationResult notMoved(AttemptFailure ending) {
         return MigrationResult.notMoved(
                 migrating, ending.outcome(), ending.reason(), ending.remedy(), ending.isRetryable());
     }

@@ -30,7 +30,7 @@ abstract class MigrationSide {
     boolean isLeaseHeld = true;
 
     MoveProgress progress = MoveProgress.NONE;
-    Optional<Ending> ending = Optional.empty();
+    Optional<AttemptFailure> ending = Optional.empty();
     Optional<Duration> retryAt = Optional.empty();
     private int losses;
 
@@ -135,13 +135,13 @@ abstract class MigrationSide {
         return isDue;
     }
 
-    final Ending leaseLost() {
-        return Ending.failed(
+    final AttemptFailure leaseLost() {
+        return AttemptFailure.failed(
                 "node " + attempt.self() + " is about to lose its lease",
                 "see whether it is in contact with a majority of the voters");
     }
 
-    final Ending endingOr(String reason) {
-        return ending.orElseGet(() -> Ending.failed(reason, ""));
+    final AttemptFailure endingOr(String reason) {
+        return ending.orElseGet(() -> AttemptFailure.failed(reason, ""));
     }
 }

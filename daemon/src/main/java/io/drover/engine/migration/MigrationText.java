@@ -19,14 +19,14 @@ final class MigrationText {
     }
 
     /** The copy took too long. */
-    static Ending didNotConverge(Duration limit, MoveProgress progress) {
+    static AttemptFailure didNotConverge(Duration limit, MoveProgress progress) {
         String text = String.format(
                 Locale.ROOT,
                 "did not converge in %s s: dirties %.1f MB/s, link %.1f MB/s",
                 limit.toSeconds(),
                 progress.dirtyRate() / MEGABYTE,
                 progress.rate() / MEGABYTE);
-        return Ending.hopeless(
+        return AttemptFailure.hopeless(
                 text, "raise migrationBandwidth or downtimeLimit, or move the VM while its guest is less busy");
     }
 

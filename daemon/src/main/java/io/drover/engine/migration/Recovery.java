@@ -179,7 +179,7 @@ public final class Recovery {
                 : String.format(RESTARTED, attempt.self());
         // One that was here before this process began may have executed, and been lost with its host since.
         boolean isSure = situation.isNew() || situation.hasDestroyed();
-        Ending ending = isSure ? failed(text) : Ending.lost(text, "");
+        AttemptFailure ending = isSure ? failed(text) : AttemptFailure.lost(text, "");
         return new Write(record.withLastMigration(attempt.notMoved(ending)), false, true);
     }
 
@@ -208,29 +208,30 @@ public final class Recovery {
                 : new Destroy("a copy left by an earlier migration");
     }
 
-    private static Verdict takeBack(Attempt attempt, VmRecord record, boolean isResuming, Ending why) {
-        Ending ending = attempt.hasNote(record)
+    private static Verdict takeBack(Attempt attempt, VmRecord record, boolean isResuming, AttemptFailure why) {
+        AttemptFailure ending = attempt.hasNote(record)
                 ? record.lastMigration().map(Recovery::ofNote).orElse(why)
                 : why;
         return takenBack(attempt, record, isResuming, ending);
     }
 
-    private static Verdict takenBack(Attempt attempt, VmRecord record, boolean isResuming, Ending ending) {
+    private static Verdict takenBack(Attempt attempt, VmRecord record, boolean isResuming, AttemptFailure ending) {
         VmRecord next = record.takenBackBy(attempt.self(), attempt.incarnation(), attempt.notMoved(ending));
         return new Write(next, isResuming, false);
     }
 
     /** What is here to be taken back is not lost, whatever the target's side had to fear. */
-    private static Ending ofNote(MigrationResult note) {
+    private static AttemptFailure ofNote(MigrationResult note) {
         MigrationResult.Outcome outcome =
                 note.outcome() == MigrationResult.Outcome.LOST ? MigrationResult.Outcome.FAILED : note.outcome();
-        return new Ending(outcome, note.reason(), note.remedy(), note.retryable());
+        return new AttemptFailure(outcome, note.reason(), note.remedy(), note.retryable());
     }
 
     /** The target holds nothing, and nothing is here. Whether the move or a restart of the host did that, nobody knows. */
     private static Verdict takeBackNothing(Attempt attempt, VmRecord record) {
         String why = record.lastMigration().map(MigrationResult::reason).orElse("");
-        Ending ending = Ending.lost(MigrationText.onNeither(attempt, why), Ending.SEE_BOTH_HOSTS);
+        AttemptFailure ending =
+                AttemptFailure.lost(MigrationText.onNeither(attempt, why), AttemptFailure.SEE_BOTH_HOSTS);
         return takenBack(attempt, record, false, ending);
     }
 
@@ -239,12 +240,12 @@ public final class Recovery {
         return record.arrivedAt(attempt.self(), attempt.incarnation(), result);
     }
 
-    private static Ending restarted(Attempt attempt) {
+    private static AttemptFailure restarted(Attempt attempt) {
         return failed(String.format(RESTARTED, attempt.self()));
     }
 
-    private static Ending failed(String text) {
-        return Ending.failed(text, "");
+    private static AttemptFailure failed(String text) {
+        return AttemptFailure.failed(text, "");
     }
 
     private static boolean is(Optional<GuestState> guest, GuestState state) {

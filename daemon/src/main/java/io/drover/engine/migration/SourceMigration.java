@@ -182,7 +182,8 @@ public final class SourceMigration extends SourceSettlement {
     private void rejected(Refusal refusal) {
         if (state == State.OFFERED) {
             String text = "node " + attempt.migrating().target() + " refused: " + refusal.text();
-            Ending refused = new Ending(MigrationResult.Outcome.FAILED, text, refusal.remedy(), refusal.isRetryable());
+            AttemptFailure refused =
+                    new AttemptFailure(MigrationResult.Outcome.FAILED, text, refusal.remedy(), refusal.isRetryable());
             takeBack(true, refused);
         }
     }
@@ -205,12 +206,12 @@ public final class SourceMigration extends SourceSettlement {
         } else if (ending.isPresent()) {
             tell(Severity.INFO, "cancel: the copy is being ended already");
         } else {
-            end(Ending.cancelled(why));
+            end(AttemptFailure.cancelled(why));
         }
     }
 
     /** Ends the migration before its switch-over; does nothing once that has begun. */
-    private void end(Ending why) {
+    private void end(AttemptFailure why) {
         if (state == State.OFFERED) {
             act(new MigrationAction.SendCancel(why.reason()));
             takeBack(true, why);
@@ -224,7 +225,8 @@ public final class SourceMigration extends SourceSettlement {
 
     @Override
     void targetFailed(String text, String remedy) {
-        Ending failed = Ending.failed("node " + attempt.migrating().target() + " failed: " + text, remedy);
+        AttemptFailure failed =
+                AttemptFailure.failed("node " + attempt.migrating().target() + " failed: " + text, remedy);
         if (state == State.OFFERED) {
             takeBack(true, failed);
         } else if (state == State.SENDING || state == State.LOOKING) {
@@ -239,7 +241,7 @@ public final class SourceMigration extends SourceSettlement {
     private void streamBroken(String text) {
         boolean wasOpen = isStreamOpen;
         isStreamOpen = false;
-        Ending broken = Ending.failed(
+        AttemptFailure broken = AttemptFailure.failed(
                 "the stream to node " + attempt.migrating().target() + " broke: " + text,
                 "see whether that node and the network between the two are well");
         if (state == State.OFFERED) {
@@ -257,7 +259,7 @@ public final class SourceMigration extends SourceSettlement {
     }
 
     /** Ends the sending, unless the switch-over has begun: then its outcome is waited for. */
-    private void endSending(Ending why) {
+    private void endSending(AttemptFailure why) {
         boolean isFirst = ending.isEmpty();
         ending = ending.or(() -> Optional.of(why));
         if (isFirst && state == State.SENDING && pausedAt.isEmpty()) {
@@ -271,7 +273,7 @@ public final class SourceMigration extends SourceSettlement {
                     + terms.offerTimeout().toSeconds() + " s";
             act(new MigrationAction.CutStream(text));
             isStreamOpen = false;
-            takeBack(true, Ending.failed(text, "see whether that node is overloaded"));
+            takeBack(true, AttemptFailure.failed(text, "see whether that node is overloaded"));
             return;
         }
         if (state == State.SENDING && isOverdue()) {
@@ -302,7 +304,7 @@ public final class SourceMigration extends SourceSettlement {
         if (state != State.SENDING && state != State.LOOKING) {
             return;
         }
-        Ending why = endingOr(reason);
+        AttemptFailure why = endingOr(reason);
         if (isStreamOpen) {
             act(new MigrationAction.SendSourceFailed(why.reason()));
         }
@@ -354,7 +356,7 @@ public final class SourceMigration extends SourceSettlement {
     private void actFailed(MigrationEvent.ActFailed failed) {
         if (failed.act() == GuestAct.SEND) {
             if (state == State.SENDING) {
-                ending = ending.or(() -> Optional.of(Ending.failed(failed.text(), failed.remedy())));
+                ending = ending.or(() -> Optional.of(AttemptFailure.failed(failed.text(), failed.remedy())));
                 look(failed.text());
             }
         } else if (failed.act() == GuestAct.RESUME && state == State.RESUMING) {

@@ -66,17 +66,17 @@ abstract sealed class SourceSettlement extends MigrationSide permits SourceMigra
     }
 
     /** An atomic hypervisor holds no copy of what has left: if the target has none either, there is none any more. */
-    private Ending vanished() {
-        Ending why = endingOr("it did not arrive");
-        String remedy = why.remedy().isEmpty() ? Ending.SEE_BOTH_HOSTS : why.remedy();
-        return Ending.vanished(MigrationText.onNeither(attempt, why.reason()), remedy);
+    private AttemptFailure vanished() {
+        AttemptFailure why = endingOr("it did not arrive");
+        String remedy = why.remedy().isEmpty() ? AttemptFailure.SEE_BOTH_HOSTS : why.remedy();
+        return AttemptFailure.vanished(MigrationText.onNeither(attempt, why.reason()), remedy);
     }
 
     /**
      * The target holds nothing of what was handed over. An atomic hypervisor may have kept the guest here all the same,
      * and called it gone: it is asked before the record says what has become of it.
      */
-    final void handedBack(Ending why) {
+    final void handedBack(AttemptFailure why) {
         if (!terms.isAtomic() || isGivingUp) {
             takeBack(false, why);
             return;
@@ -88,7 +88,7 @@ abstract sealed class SourceSettlement extends MigrationSide permits SourceMigra
         act(GuestAct.LOOK);
     }
 
-    final void takeBack(boolean isExecutingHere, Ending why) {
+    final void takeBack(boolean isExecutingHere, AttemptFailure why) {
         this.isExecutingHere = isExecutingHere;
         ending = Optional.of(why);
         state = SourceMigration.State.TAKING_BACK;
@@ -145,12 +145,12 @@ abstract sealed class SourceSettlement extends MigrationSide permits SourceMigra
             MigrationResult note = record.lastMigration().orElseThrow();
             // It was handed over, so it may have run there: what is here must not go on.
             isGivingUp = attempt.isLost(record);
-            handedBack(new Ending(note.outcome(), note.reason(), note.remedy(), note.retryable()));
+            handedBack(new AttemptFailure(note.outcome(), note.reason(), note.remedy(), note.retryable()));
         } else if (attempt.isWon(record)) {
             // Not by this session, which has given up its right: whoever wrote it resumes the guest, by a commit.
             String text = "the record names " + attempt.self() + " again, by another's write";
             tell(Severity.WARNING, text);
-            finish(attempt.notMoved(Ending.failed(text, "")));
+            finish(attempt.notMoved(AttemptFailure.failed(text, "")));
         } else if (!attempt.isCurrent(record)) {
             leave();
         }
@@ -198,7 +198,7 @@ abstract sealed class SourceSettlement extends MigrationSide permits SourceMigra
         } else if (state == SourceMigration.State.HANDED_OVER || state == SourceMigration.State.TAKING_BACK) {
             String text = "the record of the VM is gone; its guest is left as it is on " + attempt.self();
             tell(Severity.ERROR, text);
-            finish(attempt.notMoved(Ending.hopeless(text, "add the VM again, or turn the guest off by hand")));
+            finish(attempt.notMoved(AttemptFailure.hopeless(text, "add the VM again, or turn the guest off by hand")));
         }
     }
 

@@ -120,7 +120,7 @@ public final class TargetMigration extends TargetSettlement {
         } else if (event instanceof MigrationEvent.SourceFailed failed) {
             sourceFailed(failed.text());
         } else if (event instanceof MigrationEvent.CancelReported cancel) {
-            ending = ending.or(() -> Optional.of(Ending.cancelled(cancel.why())));
+            ending = ending.or(() -> Optional.of(AttemptFailure.cancelled(cancel.why())));
         } else if (event instanceof MigrationEvent.StreamBroken broken) {
             streamBroken(broken.text());
         } else if (event instanceof MigrationEvent.LeaseLost) {
@@ -198,7 +198,7 @@ public final class TargetMigration extends TargetSettlement {
 
     private void sourceFailed(String text) {
         isSourceKeeping = true;
-        ending = ending.or(() -> Optional.of(Ending.failed(text, "")));
+        ending = ending.or(() -> Optional.of(AttemptFailure.failed(text, "")));
         if (isWaitingForHandOver()) {
             // The source says that the guest executes there: what is here is never to run, however complete.
             discard();
@@ -220,7 +220,7 @@ public final class TargetMigration extends TargetSettlement {
 
     private void streamBroken(String text) {
         isStreamOpen = false;
-        ending = ending.or(() -> Optional.of(Ending.failed(
+        ending = ending.or(() -> Optional.of(AttemptFailure.failed(
                 "the stream from node " + attempt.migrating().source() + " broke: " + text,
                 "see whether that node and the network between the two are well")));
         if (state == State.RECEIVING) {
@@ -237,7 +237,8 @@ public final class TargetMigration extends TargetSettlement {
         if (state == State.RECEIVING && isExpired()) {
             String text = "nothing heard from node " + attempt.migrating().source() + " for "
                     + terms.promiseExpiry().toSeconds() + " s";
-            ending = ending.or(() -> Optional.of(Ending.failed(text, "see whether its migration network is well")));
+            ending = ending.or(
+                    () -> Optional.of(AttemptFailure.failed(text, "see whether its migration network is well")));
             tell(Severity.WARNING, text + ": the promise ends");
             endWaiting();
         }
@@ -296,7 +297,7 @@ public final class TargetMigration extends TargetSettlement {
             retryAt = Optional.of(now.plus(MigrationTerms.LOOK_AFTER));
         } else {
             if (isHandedOver) {
-                ending = ending.or(() -> Optional.of(Ending.failed(
+                ending = ending.or(() -> Optional.of(AttemptFailure.failed(
                         "the guest was handed over by node "
                                 + attempt.migrating().source() + " and did not arrive",
                         "")));
@@ -325,7 +326,7 @@ public final class TargetMigration extends TargetSettlement {
 
     private void discarded() {
         act(new MigrationAction.ReleasePromise());
-        Ending why = endingOr("the target gave up");
+        AttemptFailure why = endingOr("the target gave up");
         if (!attempt.isCurrent(record)) {
             finish(attempt.notMoved(why));
         } else if (isStreamOpen && !isSourceKeeping) {
@@ -353,7 +354,7 @@ public final class TargetMigration extends TargetSettlement {
             Refusal refusal = new Refusal(RefusalCause.HYPERVISOR_FAILED, text, failed.remedy(), true);
             act(new MigrationAction.SendReject(refusal));
             act(new MigrationAction.ReleasePromise());
-            finish(attempt.notMoved(Ending.failed(text, failed.remedy())));
+            finish(attempt.notMoved(AttemptFailure.failed(text, failed.remedy())));
         } else if (failed.act() == GuestAct.RESUME && state == State.RESUMING) {
             resumeFailed(failed);
         } else if (state == State.LOOKING || state == State.DISCARDING || state == State.TURNING_OFF) {
@@ -365,7 +366,7 @@ public final class TargetMigration extends TargetSettlement {
     private void resumeFailed(MigrationEvent.ActFailed failed) {
         String text = "the guest does not resume on node " + attempt.self() + ": " + failed.text();
         tell(Severity.ERROR, text);
-        ending = Optional.of(Ending.failed(text, failed.remedy()));
+        ending = Optional.of(AttemptFailure.failed(text, failed.remedy()));
         isResumeFailed = true;
         look();
     }

@@ -73,7 +73,7 @@ abstract sealed class TargetSettlement extends MigrationSide permits TargetMigra
     private void turnOff() {
         String text = "the guest executes on " + attempt.self() + " but the record says " + record.phase()
                 + ": turning it off here";
-        ending = Optional.of(Ending.failed(text, ""));
+        ending = Optional.of(AttemptFailure.failed(text, ""));
         state = TargetMigration.State.TURNING_OFF;
         retryAt = Optional.empty();
         act(GuestAct.TURN_OFF);
@@ -90,7 +90,7 @@ abstract sealed class TargetSettlement extends MigrationSide permits TargetMigra
         if (isCommitting) {
             return;
         }
-        Ending why = endingOr("the target gave up");
+        AttemptFailure why = endingOr("the target gave up");
         if (attempt.isCurrent(record) && !attempt.hasNote(record)) {
             commit(record.withLastMigration(attempt.notMoved(why)));
         } else {
@@ -109,7 +109,7 @@ abstract sealed class TargetSettlement extends MigrationSide permits TargetMigra
             case RECEIVING -> {
                 if (!attempt.isCurrent(record) || attempt.hasNote(record)) {
                     String text = "this attempt has been given up: the record says " + record.phase();
-                    ending = ending.or(() -> Optional.of(Ending.failed(text, "")));
+                    ending = ending.or(() -> Optional.of(AttemptFailure.failed(text, "")));
                     discard();
                 }
             }
@@ -125,7 +125,7 @@ abstract sealed class TargetSettlement extends MigrationSide permits TargetMigra
         } else if (state == TargetMigration.State.COMMITTING) {
             String text = "the record of the VM is gone; its guest is left as it is on " + attempt.self();
             tell(Severity.ERROR, text);
-            finish(attempt.notMoved(Ending.hopeless(text, "add the VM again, or turn the guest off by hand")));
+            finish(attempt.notMoved(AttemptFailure.hopeless(text, "add the VM again, or turn the guest off by hand")));
         }
     }
 

@@ -1,6 +1,6 @@
 package io.drover.fencing.fenceagent;
 
-import io.drover.fencing.Deadline;
+import io.drover.fencing.FencingDeadline;
 import io.drover.fencing.FencingException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -60,7 +60,7 @@ final class AgentRun {
      *
      * @throws FencingException if it has not ended in time; it is ended in any case, with all that it has started
      */
-    static Result of(Process process, String input, Deadline deadline) {
+    static Result of(Process process, String input, FencingDeadline deadline) {
         try {
             feed(process, input);
             return await(process, deadline);
@@ -81,7 +81,7 @@ final class AgentRun {
         }
     }
 
-    private static Result await(Process process, Deadline deadline) throws InterruptedException {
+    private static Result await(Process process, FencingDeadline deadline) throws InterruptedException {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         do {

@@ -1,14 +1,14 @@
 package io.drover.fencing.fenceagent;
 
 import io.drover.config.FencingConfig;
-import io.drover.fencing.Deadline;
+import io.drover.fencing.FencingDeadline;
 import io.drover.fencing.FencingDevice;
 import io.drover.fencing.FencingException;
 import io.drover.fencing.PasswordFile;
 import io.drover.fencing.PowerReading;
-import io.drover.model.PowerState;
 import io.drover.fencing.Secret;
 import io.drover.fencing.fenceagent.AgentRun.Result;
+import io.drover.model.PowerState;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -64,7 +64,7 @@ public final class FenceAgentDevice implements FencingDevice {
     }
 
     @Override
-    public PowerReading read(Deadline deadline) {
+    public PowerReading read(FencingDeadline deadline) {
         try {
             Answer answer = run("status", deadline);
             PowerState power = power(answer.result());
@@ -94,16 +94,16 @@ public final class FenceAgentDevice implements FencingDevice {
     }
 
     @Override
-    public void requestOff(Deadline deadline) {
+    public void requestOff(FencingDeadline deadline) {
         order("off", deadline);
     }
 
     @Override
-    public void requestOn(Deadline deadline) {
+    public void requestOn(FencingDeadline deadline) {
         order("on", deadline);
     }
 
-    private void order(String action, Deadline deadline) {
+    private void order(String action, FencingDeadline deadline) {
         Answer answer = run(action, deadline);
         if (answer.result().code() != 0) {
             throw new FencingException(answer.words() + " (expected: exit code 0)");
@@ -113,7 +113,7 @@ public final class FenceAgentDevice implements FencingDevice {
     /** How a run ended, and the same in words. */
     private record Answer(Result result, String words) {}
 
-    private Answer run(String action, Deadline deadline) {
+    private Answer run(String action, FencingDeadline deadline) {
         Optional<Secret> secret = password.map(PasswordFile::read);
         try {
             // Bad options are found before anything runs.

@@ -1,7 +1,7 @@
 package io.drover.fencing.redfish;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.drover.answer.Words;
+import io.drover.answer.RemoteText;
 import io.drover.config.FencingConfig.Identity;
 import io.drover.fencing.PowerReading;
 import io.drover.model.PowerState;
@@ -78,7 +78,7 @@ record ComputerSystem(String path, JsonNode resource) {
     }
 
     private String text(String key) {
-        return Words.of(resource.path(key).asText(""));
+        return RemoteText.of(resource.path(key).asText(""));
     }
 
     private static Set<String> texts(JsonNode list) {

@@ -3,13 +3,13 @@ package io.drover.fencing.redfish;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.drover.config.FencingConfig;
-import io.drover.fencing.Deadline;
+import io.drover.fencing.FencingDeadline;
 import io.drover.fencing.FencingDevice;
 import io.drover.fencing.FencingException;
 import io.drover.fencing.PasswordFile;
 import io.drover.fencing.PowerReading;
-import io.drover.model.PowerState;
 import io.drover.fencing.Secret;
+import io.drover.model.PowerState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +47,7 @@ public final class RedfishDevice implements FencingDevice {
     }
 
     @Override
-    public PowerReading read(Deadline deadline) {
+    public PowerReading read(FencingDeadline deadline) {
         try {
             return inSession(deadline, session -> enrolled(session).power());
         } catch (FencingException e) {
@@ -56,17 +56,17 @@ public final class RedfishDevice implements FencingDevice {
     }
 
     @Override
-    public void requestOff(Deadline deadline) {
+    public void requestOff(FencingDeadline deadline) {
         // Nothing softer will do: a shutdown that the node is asked for lets its guests run on.
         reset(PowerState.OFF, List.of("ForceOff"), deadline);
     }
 
     @Override
-    public void requestOn(Deadline deadline) {
+    public void requestOn(FencingDeadline deadline) {
         reset(PowerState.ON, List.of("On", "ForceOn"), deadline);
     }
 
-    private void reset(PowerState wanted, List<String> types, Deadline deadline) {
+    private void reset(PowerState wanted, List<String> types, FencingDeadline deadline) {
         inSession(deadline, session -> {
             ComputerSystem system = enrolled(session);
             // Controllers refuse to switch off what is off.
@@ -148,7 +148,7 @@ public final class RedfishDevice implements FencingDevice {
                 .collect(Collectors.joining(" and "));
     }
 
-    private <T> T inSession(Deadline deadline, Function<Session, T> work) {
+    private <T> T inSession(FencingDeadline deadline, Function<Session, T> work) {
         Secret secret = password.read();
         try (Session session = Session.open(connection, config.user(), secret, deadline)) {
             return work.apply(session);

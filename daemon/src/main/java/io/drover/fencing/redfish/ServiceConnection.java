@@ -7,9 +7,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.drover.answer.BoundedBody;
-import io.drover.answer.Words;
+import io.drover.answer.RemoteText;
 import io.drover.config.FencingConfig.Trust;
-import io.drover.fencing.Deadline;
+import io.drover.fencing.FencingDeadline;
 import io.drover.fencing.FencingException;
 import java.io.IOException;
 import java.net.URI;
@@ -73,7 +73,7 @@ final class ServiceConnection {
         String words() {
             String message = body.at("/error/@Message.ExtendedInfo/0/Message").asText("");
             String text = message.isEmpty() ? body.at("/error/message").asText("") : message;
-            return "HTTP " + status + (text.isEmpty() ? "" : " (" + Words.of(text) + ")");
+            return "HTTP " + status + (text.isEmpty() ? "" : " (" + RemoteText.of(text) + ")");
         }
     }
 
@@ -85,7 +85,7 @@ final class ServiceConnection {
      * @param body JSON to send; null without one
      * @throws FencingException if there is no answer in time, or none that can be read
      */
-    Answer send(String method, String path, @Nullable String token, @Nullable JsonNode body, Deadline deadline) {
+    Answer send(String method, String path, @Nullable String token, @Nullable JsonNode body, FencingDeadline deadline) {
         HttpRequest.Builder request = HttpRequest.newBuilder(within(path))
                 .header("Accept", "application/json")
                 .header("OData-Version", "4.0")
@@ -101,7 +101,7 @@ final class ServiceConnection {
         return new Answer(response.statusCode(), response.headers(), json(what, response));
     }
 
-    private HttpResponse<byte[]> await(String what, HttpRequest request, Deadline deadline) {
+    private HttpResponse<byte[]> await(String what, HttpRequest request, FencingDeadline deadline) {
         CompletableFuture<HttpResponse<byte[]>> answer =
                 client().sendAsync(request, headers -> new BoundedBody(ANSWER_BYTES_MAX));
         try {
@@ -125,7 +125,7 @@ final class ServiceConnection {
             cause = cause.getCause();
         }
         String message = cause.getMessage() == null ? "" : cause.getMessage();
-        return Words.of(
+        return RemoteText.of(
                 cause instanceof CertificateException
                         ? "the service is not trusted: " + message
                         : cause.getClass().getSimpleName() + (message.isEmpty() ? "" : ": " + message));
@@ -155,9 +155,10 @@ final class ServiceConnection {
                 return URI.create(service + path);
             }
         } catch (URISyntaxException e) {
-            throw new FencingException("link '" + Words.of(path) + "' is not a path (expected: an absolute path)", e);
+            throw new FencingException(
+                    "link '" + RemoteText.of(path) + "' is not a path (expected: an absolute path)", e);
         }
-        throw new FencingException("link '" + Words.of(path) + "' leads away (expected: an absolute path)");
+        throw new FencingException("link '" + RemoteText.of(path) + "' leads away (expected: an absolute path)");
     }
 
     private synchronized HttpClient client() {

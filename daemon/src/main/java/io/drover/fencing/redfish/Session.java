@@ -2,7 +2,7 @@ package io.drover.fencing.redfish;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.drover.fencing.Deadline;
+import io.drover.fencing.FencingDeadline;
 import io.drover.fencing.FencingException;
 import io.drover.fencing.Secret;
 import io.drover.fencing.redfish.ServiceConnection.Answer;
@@ -29,10 +29,14 @@ final class Session implements AutoCloseable {
     private final JsonNode root;
     private final String token;
     private final Optional<String> location;
-    private final Deadline deadline;
+    private final FencingDeadline deadline;
 
     private Session(
-            ServiceConnection connection, JsonNode root, String token, Optional<String> location, Deadline deadline) {
+            ServiceConnection connection,
+            JsonNode root,
+            String token,
+            Optional<String> location,
+            FencingDeadline deadline) {
         this.connection = connection;
         this.root = root;
         this.token = token;
@@ -45,7 +49,7 @@ final class Session implements AutoCloseable {
      *
      * @throws FencingException if the service does not answer, is no Redfish service, or refuses
      */
-    static Session open(ServiceConnection connection, String user, Secret password, Deadline deadline) {
+    static Session open(ServiceConnection connection, String user, Secret password, FencingDeadline deadline) {
         Answer root = connection.send("GET", ROOT, null, null, deadline);
         if (!root.isSuccess() || root.body().path("RedfishVersion").isMissingNode()) {
             throw new FencingException("GET " + ROOT + ": " + root.words() + " (expected: a Redfish service)");
@@ -115,7 +119,7 @@ final class Session implements AutoCloseable {
     public void close() {
         location.ifPresent(path -> {
             try {
-                connection.send("DELETE", path, token, null, Deadline.after(LOGOUT_TIMEOUT));
+                connection.send("DELETE", path, token, null, FencingDeadline.after(LOGOUT_TIMEOUT));
             } catch (FencingException e) {
                 LOG.debug("{}: the session is left to end by itself: {}", connection, e.getMessage());
             }

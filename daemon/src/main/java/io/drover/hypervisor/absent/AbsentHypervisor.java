@@ -1,8 +1,6 @@
 package io.drover.hypervisor.absent;
 
 import io.drover.hypervisor.Counterpart;
-import io.drover.model.GuestControl;
-import io.drover.model.GuestStatus;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
 import io.drover.hypervisor.Hypervisor;
@@ -12,6 +10,8 @@ import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.Reception;
 import io.drover.hypervisor.SendListener;
 import io.drover.hypervisor.SendOptions;
+import io.drover.model.GuestControl;
+import io.drover.model.GuestStatus;
 import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;

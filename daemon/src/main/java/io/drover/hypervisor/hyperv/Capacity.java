@@ -133,6 +133,6 @@ final class Capacity {
     }
 
     private static HypervisorException nameless() {
-        return Failures.exception("the host does not say its name", HypervProblem.INVALID_CALL, "");
+        return ErrorCodes.exception("the host does not say its name", HypervProblem.INVALID_CALL, "");
     }
 }

@@ -70,7 +70,7 @@ final class CompatibilityVectors {
                         .reference("ComputerSystem", system)
                         .build());
         if (result.returnValue() != HostCalls.DONE) {
-            throw Failures.exception(what, result);
+            throw ErrorCodes.exception(what, result);
         }
         try {
             return result.embedded("CompatibilityVectors").stream()
@@ -80,7 +80,7 @@ final class CompatibilityVectors {
                             each.uint64("CompatibilityInfo").orElse(0)))
                     .toList();
         } catch (CimException e) {
-            throw Failures.exception(what, e);
+            throw ErrorCodes.exception(what, e);
         }
     }
 

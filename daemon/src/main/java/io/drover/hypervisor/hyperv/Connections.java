@@ -118,7 +118,7 @@ final class Connections {
     }
 
     private static HypervisorException noSwitch(VmId vm, String name) {
-        return Failures.exception(
+        return ErrorCodes.exception(
                 "VM '" + vm + "' cannot be registered: no switch for '" + name + "'",
                 HypervProblem.INCOMPATIBLE_SWITCH,
                 "");
@@ -143,7 +143,7 @@ final class Connections {
                         .map(which -> leadsTo(each, which))
                         .orElse(true));
         if (!isKept) {
-            throw Failures.exception(what, HypervProblem.NOT_KEPT, "");
+            throw ErrorCodes.exception(what, HypervProblem.NOT_KEPT, "");
         }
     }
 

@@ -3,7 +3,7 @@ package io.drover.hypervisor.hyperv;
 import io.drover.config.HypervisorConfig;
 import io.drover.hostsetup.HostView;
 import io.drover.hostsetup.MigrationSettings;
-import io.drover.hostsetup.Trial;
+import io.drover.hostsetup.MoveTrial;
 import io.drover.hostsetup.WantedSettings;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
@@ -29,14 +29,14 @@ public final class HostAdministration implements AutoCloseable {
     private final HostCalls calls;
     private final MigrationServiceSettings settings;
     private final Inventory inventory;
-    private final Power power;
+    private final VmPower power;
 
     private HostAdministration(HypervisorConfig.Hyperv config) {
         this.config = config;
         this.calls = new HostCalls(HypervConnection.open(config));
         this.settings = new MigrationServiceSettings(calls);
         this.inventory = new Inventory(calls);
-        this.power = new Power(calls, inventory);
+        this.power = new VmPower(calls, inventory);
     }
 
     /**
@@ -84,7 +84,7 @@ public final class HostAdministration implements AutoCloseable {
         Map<String, Integer> actions = power.startActions();
         return inventory.systems().stream()
                 .filter(each -> clustered.contains(each.name()))
-                .filter(each -> actions.getOrDefault(each.guid(), 0) != Power.START_NOTHING)
+                .filter(each -> actions.getOrDefault(each.guid(), 0) != VmPower.START_NOTHING)
                 .map(SystemFacts::name)
                 .sorted()
                 .toList();
@@ -145,7 +145,7 @@ public final class HostAdministration implements AutoCloseable {
      * @return at the end what holds for the two hosts, before that what was against single VMs
      * @throws HypervisorException if this host cannot be asked
      */
-    public List<Trial> trials(HostView source, HostView target) {
+    public List<MoveTrial> trials(HostView source, HostView target) {
         return new MoveTrials(calls, inventory, source, target).run();
     }
 

@@ -2,7 +2,7 @@ package io.drover.hypervisor.hyperv;
 
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
-import io.drover.hypervisor.hyperv.Failures.HostError;
+import io.drover.hypervisor.hyperv.ErrorCodes.HostError;
 import io.drover.wsman.CimClass;
 import io.drover.wsman.CimException;
 import io.drover.wsman.CimInstance;
@@ -83,7 +83,7 @@ final class HostCalls {
         try {
             return listOrThrow(query);
         } catch (CimException e) {
-            throw Failures.exception("cannot read " + what, e);
+            throw ErrorCodes.exception("cannot read " + what, e);
         }
     }
 
@@ -118,7 +118,7 @@ final class HostCalls {
             if (e.kind() == CimException.Kind.NOT_FOUND) {
                 return Optional.empty();
             }
-            throw Failures.exception("cannot read " + what, e);
+            throw ErrorCodes.exception("cannot read " + what, e);
         }
     }
 
@@ -150,7 +150,7 @@ final class HostCalls {
             long unused = result.returnValue(); // An answer without one says nothing.
             return result;
         } catch (CimException e) {
-            throw Failures.exception(what, e);
+            throw ErrorCodes.exception(what, e);
         }
     }
 
@@ -174,13 +174,13 @@ final class HostCalls {
             return new JobEnd(true, List.of());
         }
         if (result.returnValue() != JOB_STARTED) {
-            throw Failures.exception(what, result);
+            throw ErrorCodes.exception(what, result);
         }
         return await(what, result.reference("Job").orElseThrow(() -> noJob(what)), within);
     }
 
     private static HypervisorException noJob(String what) {
-        return Failures.exception(what, HypervProblem.INVALID_CALL, "a job was started and not named");
+        return ErrorCodes.exception(what, HypervProblem.INVALID_CALL, "a job was started and not named");
     }
 
     /**
@@ -204,7 +204,7 @@ final class HostCalls {
                 }
                 case FAILED -> {
                     List<HostError> errors = errors(job);
-                    throw Failures.exception(what, errors.isEmpty() ? view.asErrors() : errors);
+                    throw ErrorCodes.exception(what, errors.isEmpty() ? view.asErrors() : errors);
                 }
                 case RUNNING -> pause(what, end);
             }
@@ -236,7 +236,7 @@ final class HostCalls {
                     return JobView.GONE;
                 }
                 if (e.kind() == CimException.Kind.CANCELLED || System.nanoTime() > end) {
-                    throw Failures.exception("cannot see how far a job of the host is", e);
+                    throw ErrorCodes.exception("cannot see how far a job of the host is", e);
                 }
                 pause("waiting for a job of the host", end);
             }

@@ -88,7 +88,7 @@ final class HostExamination {
     private CimInstance one(String type) {
         return calls.list(type, CimQuery.all(CimNamespace.CIMV2.cimClass(type))).stream()
                 .findFirst()
-                .orElseThrow(() -> Failures.exception("cannot read " + type, HypervProblem.NOT_FOUND, ""));
+                .orElseThrow(() -> ErrorCodes.exception("cannot read " + type, HypervProblem.NOT_FOUND, ""));
     }
 
     private static Map<String, String> versions(List<CimInstance> vms) {
@@ -135,9 +135,9 @@ final class HostExamination {
      * registered by it.
      */
     private Optional<String> trouble(String folder) {
-        Verdict verdict;
+        HostVerdict verdict;
         try {
-            verdict = Verdict.of(
+            verdict = HostVerdict.of(
                     calls,
                     "cannot look into the folder " + folder,
                     CimInvocation.of(HostCalls.management(), "ImportSystemDefinition")

@@ -20,7 +20,7 @@ final class HostInspection {
 
     private final HostCalls calls;
     private final Inventory inventory;
-    private final Power power;
+    private final VmPower power;
     private final Optional<WantedSettings> wanted;
 
     /**
@@ -28,7 +28,7 @@ final class HostInspection {
      *
      * @param wanted how it is to take part in migrations; empty: nobody says
      */
-    HostInspection(HostCalls calls, Inventory inventory, Power power, Optional<WantedSettings> wanted) {
+    HostInspection(HostCalls calls, Inventory inventory, VmPower power, Optional<WantedSettings> wanted) {
         this.calls = calls;
         this.inventory = inventory;
         this.power = power;
@@ -58,7 +58,7 @@ final class HostInspection {
         for (SystemFacts each : inventory.systems()) {
             Optional<VmId> vm = HypervHypervisor.nameOf(each).filter(unused -> clustered.test(each));
             int action = actions.getOrDefault(each.guid(), 0);
-            if (vm.isPresent() && action != Power.START_NOTHING && !each.isMigrating() && !each.isPassing()) {
+            if (vm.isPresent() && action != VmPower.START_NOTHING && !each.isMigrating() && !each.isPassing()) {
                 findings.add(putRight(vm.get(), each, action));
             }
         }

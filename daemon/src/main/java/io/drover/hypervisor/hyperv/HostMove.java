@@ -2,7 +2,7 @@ package io.drover.hypervisor.hyperv;
 
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.LiveMigration;
-import io.drover.hypervisor.hyperv.Failures.HostError;
+import io.drover.hypervisor.hyperv.ErrorCodes.HostError;
 import io.drover.model.MoveProgress;
 import io.drover.model.VmId;
 import io.drover.wsman.CimException;
@@ -189,10 +189,10 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
             if (e.isOutcomeUnknown()) {
                 return Optional.empty();
             }
-            throw Failures.exception(what, e);
+            throw ErrorCodes.exception(what, e);
         }
         if (result.returnValue() != HostCalls.JOB_STARTED && result.returnValue() != HostCalls.DONE) {
-            throw Failures.exception(what, result);
+            throw ErrorCodes.exception(what, result);
         }
         return result.reference("Job");
     }
@@ -260,7 +260,7 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
 
     private void warn(List<HostError> warnings) {
         if (!warnings.isEmpty()) {
-            HypervisorException warning = Failures.exception("VM '" + vm + "' has moved", warnings);
+            HypervisorException warning = ErrorCodes.exception("VM '" + vm + "' has moved", warnings);
             LOG.warn("{} ({})", warning.getMessage(), warning.remedy());
         }
     }
@@ -288,14 +288,14 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
     }
 
     private Runnable failed(List<HostError> errors) {
-        return judge(Failures.exception("VM '" + vm + "' could not be moved", errors));
+        return judge(ErrorCodes.exception("VM '" + vm + "' could not be moved", errors));
     }
 
     /** The event of a limit is also that of a service that is switched off: only the setting tells them apart. */
     private Runnable judge(HypervisorException failure) {
         boolean isLimit = failure.remedy().equals(HypervProblem.BUSY_RETRY.remedy());
         HypervisorException known = isLimit && !source.migration().isOn()
-                ? Failures.exception("VM '" + vm + "' could not be moved", HypervProblem.MIGRATION_DISABLED, "")
+                ? ErrorCodes.exception("VM '" + vm + "' could not be moved", HypervProblem.MIGRATION_DISABLED, "")
                 : failure;
         return judge(text(known), known.remedy());
     }

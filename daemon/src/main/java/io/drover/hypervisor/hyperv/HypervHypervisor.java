@@ -2,8 +2,6 @@ package io.drover.hypervisor.hyperv;
 
 import io.drover.config.HypervisorConfig;
 import io.drover.hostsetup.WantedSettings;
-import io.drover.model.GuestControl;
-import io.drover.model.GuestStatus;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostFinding;
 import io.drover.hypervisor.HostLoad;
@@ -12,7 +10,9 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.LiveMigration;
 import io.drover.model.DiskSpec;
+import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
 import io.drover.model.HostAspect;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
@@ -40,7 +40,7 @@ public final class HypervHypervisor implements Hypervisor {
 
     private final HostCalls calls;
     private final Inventory inventory;
-    private final Power power;
+    private final VmPower power;
     private final VmExecution execution;
     private final Registration registration;
     private final Connections connections;
@@ -91,7 +91,7 @@ public final class HypervHypervisor implements Hypervisor {
             Optional<WantedSettings> wanted) {
         this.calls = new HostCalls(session);
         this.inventory = new Inventory(calls);
-        this.power = new Power(calls, inventory);
+        this.power = new VmPower(calls, inventory);
         this.connections = new Connections(calls, switches);
         this.registration = new Registration(calls, folders, connections);
         this.definitions = new Definitions(calls);
@@ -298,7 +298,7 @@ public final class HypervHypervisor implements Hypervisor {
         }
         SystemFacts here = find(vm).orElseThrow(() -> noSuchGuest("start", vm.id()));
         power.neverByItself(vm.id(), here);
-        power.change(vm.id(), here.guid(), Power.START, GuestState.RUNNING);
+        power.change(vm.id(), here.guid(), VmPower.START, GuestState.RUNNING);
         forgotten.remove(vm.id());
         expected.arrived(vm.id());
     }
@@ -362,7 +362,7 @@ public final class HypervHypervisor implements Hypervisor {
         if (now.filter(found -> found.state() == GuestState.SAVED && !found.isStorageLost())
                 .isPresent()) {
             // Its registration is still to be told of: whoever is to start the VM from its disks waits for it.
-            power.change(vm, guid, Power.TURN_OFF, GuestState.OFF);
+            power.change(vm, guid, VmPower.TURN_OFF, GuestState.OFF);
         } else if (now.isPresent()) {
             forgotten.add(vm);
         }

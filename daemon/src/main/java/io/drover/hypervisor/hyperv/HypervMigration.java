@@ -111,7 +111,7 @@ final class HypervMigration implements LiveMigration {
     /** Refuses if as many moves of files are under way here as may be. */
     private void checkStorageSlot(VmId vm) {
         service.state().storageObstacle().ifPresent(each -> {
-            throw Failures.exception("cannot move the files of VM '" + vm + "'", each.problem(), each.evidence());
+            throw ErrorCodes.exception("cannot move the files of VM '" + vm + "'", each.problem(), each.evidence());
         });
     }
 
@@ -154,7 +154,7 @@ final class HypervMigration implements LiveMigration {
     private List<String> listeners(VmId vm) {
         MigrationService.State state = service.state();
         state.obstacle().ifPresent(each -> {
-            throw Failures.exception("cannot receive VM '" + vm + "'", each.problem(), each.evidence());
+            throw ErrorCodes.exception("cannot receive VM '" + vm + "'", each.problem(), each.evidence());
         });
         return state.addresses();
     }

@@ -1,9 +1,9 @@
 package io.drover.hypervisor.hyperv;
 
-import io.drover.model.GuestControl;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.LiveMigration;
+import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
 import io.drover.model.VmSpec;
 import java.time.Duration;

@@ -128,7 +128,7 @@ final class Inventory {
                 if (e.kind() == CimException.Kind.ENCODING_LIMIT) {
                     way = Way.SUMMARIES;
                 } else if (!MAY_ANSWER_A_QUERY.contains(e.kind())) {
-                    throw Failures.exception(WHAT, e);
+                    throw ErrorCodes.exception(WHAT, e);
                 }
             }
         }
@@ -151,7 +151,7 @@ final class Inventory {
                 .numbers("RequestedInformation", ASKED)
                 .build());
         if (result.returnValue() != HostCalls.DONE) {
-            throw Failures.exception(WHAT, result);
+            throw ErrorCodes.exception(WHAT, result);
         }
         List<CimInstance> rows = result.embedded("SummaryInformation");
         boolean isOther =
@@ -195,7 +195,7 @@ final class Inventory {
             if (NO_SUCH_CLASS.contains(e.kind())) {
                 return List.of();
             }
-            throw Failures.exception(WHAT, e);
+            throw ErrorCodes.exception(WHAT, e);
         }
     }
 
@@ -291,7 +291,7 @@ final class Inventory {
                         : each.guid().equalsIgnoreCase(guid))
                 .toList();
         if (found.size() > 1) {
-            throw Failures.exception(
+            throw ErrorCodes.exception(
                     "VM '" + vm + "' is not unique on this host",
                     HypervProblem.ALREADY_THERE,
                     found.size() + " VMs have this name");

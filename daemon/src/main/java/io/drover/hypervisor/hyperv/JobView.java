@@ -1,6 +1,6 @@
 package io.drover.hypervisor.hyperv;
 
-import io.drover.hypervisor.hyperv.Failures.HostError;
+import io.drover.hypervisor.hyperv.ErrorCodes.HostError;
 import io.drover.wsman.CimInstance;
 import java.util.List;
 import java.util.Set;

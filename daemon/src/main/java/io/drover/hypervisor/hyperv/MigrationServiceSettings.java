@@ -62,7 +62,7 @@ final class MigrationServiceSettings {
     private CimInstance instance() {
         return calls.list(WHAT, CimQuery.all(SETTINGS)).stream()
                 .findFirst()
-                .orElseThrow(() -> Failures.exception(
+                .orElseThrow(() -> ErrorCodes.exception(
                         "cannot read " + WHAT, HypervProblem.NOT_HYPERV, "there is no " + SETTINGS.name()));
     }
 

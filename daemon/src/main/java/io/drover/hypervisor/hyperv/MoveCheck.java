@@ -6,7 +6,7 @@ import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.Reception;
 import io.drover.hypervisor.hyperv.CompatibilityVectors.Vector;
-import io.drover.hypervisor.hyperv.Failures.HostError;
+import io.drover.hypervisor.hyperv.ErrorCodes.HostError;
 import io.drover.model.Severity;
 import io.drover.model.StoragePlan;
 import io.drover.model.VmSpec;
@@ -85,14 +85,14 @@ final class MoveCheck {
     List<Objection> objections() {
         Optional<SystemFacts> now = source.host().find(vm.id());
         if (now.isEmpty()) {
-            return List.of(Failures.finding(HypervProblem.NOT_FOUND, ""));
+            return List.of(ErrorCodes.finding(HypervProblem.NOT_FOUND, ""));
         }
         if (!now.get().hasMemory()) {
-            return List.of(Failures.finding(
+            return List.of(ErrorCodes.finding(
                     HypervProblem.INVALID_STATE, "it is " + now.get().state()));
         }
         if (now.get().isMigrating() || source.migration().isUnderWay(vm.id())) {
-            return List.of(Failures.finding(HypervProblem.INVALID_STATE, "it is being moved"));
+            return List.of(ErrorCodes.finding(HypervProblem.INVALID_STATE, "it is being moved"));
         }
         String guid = now.get().guid();
         MoveRequest request;
@@ -126,7 +126,7 @@ final class MoveCheck {
         try {
             result = source.calls().callOrThrow(request.call("CheckVirtualSystemIsMigratable"));
         } catch (CimException e) {
-            HypervProblem problem = Failures.of(e);
+            HypervProblem problem = ErrorCodes.of(e);
             return List.of(Objection.notKnown(
                     "the host does not take the question: " + e.getMessage(),
                     e.remedy().orElse(problem.remedy())));
@@ -135,12 +135,12 @@ final class MoveCheck {
             return List.of();
         }
         if (result.returnValue() != HostCalls.JOB_STARTED) {
-            return List.of(
-                    Failures.finding(Failures.ofReturn(result.returnValue()), "return value " + result.returnValue()));
+            return List.of(ErrorCodes.finding(
+                    ErrorCodes.ofReturn(result.returnValue()), "return value " + result.returnValue()));
         }
         return result.reference("Job")
                 .map(this::follow)
-                .orElse(List.of(Failures.finding(HypervProblem.INVALID_CALL, "a job was started and not named")));
+                .orElse(List.of(ErrorCodes.finding(HypervProblem.INVALID_CALL, "a job was started and not named")));
     }
 
     private List<Objection> follow(CimReference job) {
@@ -161,7 +161,7 @@ final class MoveCheck {
                 }
                 case SUCCEEDED -> {
                     return source.calls().errors(job).stream()
-                            .map(Failures::remark)
+                            .map(ErrorCodes::remark)
                             .distinct()
                             .toList();
                 }
@@ -183,11 +183,11 @@ final class MoveCheck {
 
     /** The event of a limit is also that of a service that is switched off, on either side. */
     private Objection objection(HostError error) {
-        HypervProblem problem = Failures.of(List.of(error));
+        HypervProblem problem = ErrorCodes.of(List.of(error));
         boolean isOff = problem == HypervProblem.BUSY_RETRY
                 && (target.filter(each -> each.addresses().isEmpty()).isPresent()
                         || !source.migration().isOn());
-        return Failures.objection(isOff ? HypervProblem.MIGRATION_DISABLED : problem, error.text());
+        return ErrorCodes.objection(isOff ? HypervProblem.MIGRATION_DISABLED : problem, error.text());
     }
 
     // ---- switches
@@ -245,7 +245,7 @@ final class MoveCheck {
         try {
             List<Vector> needed = CompatibilityVectors.read(source.calls(), HostCalls.vm(guid));
             return CompatibilityVectors.misfit(needed, CompatibilityVectors.parse(processors))
-                    .map(each -> Failures.finding(
+                    .map(each -> ErrorCodes.finding(
                             HypervProblem.INCOMPATIBLE_CPU,
                             "vector " + each.id() + " of the virtual machine is " + Long.toHexString(each.bits())
                                     + ", and the target's does not fit"));

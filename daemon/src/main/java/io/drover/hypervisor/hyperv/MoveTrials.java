@@ -1,8 +1,8 @@
 package io.drover.hypervisor.hyperv;
 
 import io.drover.hostsetup.HostView;
-import io.drover.hostsetup.Trial;
-import io.drover.hostsetup.Trial.Outcome;
+import io.drover.hostsetup.MoveTrial;
+import io.drover.hostsetup.MoveTrial.Outcome;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.GuestState;
 import java.time.Duration;
@@ -58,7 +58,7 @@ final class MoveTrials {
      *
      * @throws HypervisorException if the source cannot be asked
      */
-    List<Trial> run() {
+    List<MoveTrial> run() {
         List<SystemFacts> all = inventory.systems();
         List<SystemFacts> candidates = all.stream()
                 .filter(each -> each.hasMemory() || each.state() == GuestState.OFF)
@@ -74,23 +74,23 @@ final class MoveTrials {
                     : "no VM of the source is running, paused or off (it has " + all.size() + ")";
             return List.of(trial(Outcome.NOT_TRIED, "", why, ""));
         }
-        List<Trial> own = new ArrayList<>();
+        List<MoveTrial> own = new ArrayList<>();
         for (SystemFacts each : candidates) {
-            Trial trial = trial(each);
+            MoveTrial trial = trial(each);
             if (trial.outcome() != Outcome.OWN_OBSTACLE) {
                 own.add(trial);
                 return own;
             }
             own.add(trial);
         }
-        Trial first = own.remove(0);
+        MoveTrial first = own.remove(0);
         own.add(trial(Outcome.IMPOSSIBLE, first.vm(), first.text(), first.remedy()));
         return own;
     }
 
-    private Trial trial(SystemFacts vm) {
+    private MoveTrial trial(SystemFacts vm) {
         MoveRequest request = MoveRequest.plain(vm.guid(), Optional.of(new Endpoint(target.fullName(), List.of())));
-        Verdict verdict = Verdict.of(
+        HostVerdict verdict = HostVerdict.of(
                 calls,
                 "VM '" + vm.name() + "' could not move to " + target.fullName(),
                 request.call("CheckVirtualSystemIsMigratable"),
@@ -110,14 +110,14 @@ final class MoveTrials {
     }
 
     /** Its agents connect such a VM to the switch that {@code hypervisor.switches} of the target names. */
-    private boolean isSwitchAlone(Verdict verdict, SystemFacts vm) {
+    private boolean isSwitchAlone(HostVerdict verdict, SystemFacts vm) {
         return !verdict.errors().isEmpty()
                 && verdict.errors().stream()
-                        .allMatch(each -> Failures.of(List.of(each)) == HypervProblem.INCOMPATIBLE_SWITCH)
+                        .allMatch(each -> ErrorCodes.of(List.of(each)) == HypervProblem.INCOMPATIBLE_SWITCH)
                 && target.switches().containsAll(new Connections(calls, Map.of()).of(vm.guid()));
     }
 
-    private Trial trial(Outcome outcome, String vm, String text, String remedy) {
-        return new Trial(source.fullName(), target.fullName(), outcome, vm, text, remedy);
+    private MoveTrial trial(Outcome outcome, String vm, String text, String remedy) {
+        return new MoveTrial(source.fullName(), target.fullName(), outcome, vm, text, remedy);
     }
 }

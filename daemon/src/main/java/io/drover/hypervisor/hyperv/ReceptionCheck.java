@@ -54,12 +54,12 @@ final class ReceptionCheck {
         Set<String> missing = new TreeSet<>(vm.networks());
         missing.removeAll(networks);
         missing.forEach(each ->
-                objections.add(Failures.finding(HypervProblem.INCOMPATIBLE_SWITCH, "there is no '" + each + "'")));
+                objections.add(ErrorCodes.finding(HypervProblem.INCOMPATIBLE_SWITCH, "there is no '" + each + "'")));
         State state = service.state();
-        state.obstacle().ifPresent(each -> objections.add(Failures.finding(each.problem(), each.evidence())));
+        state.obstacle().ifPresent(each -> objections.add(ErrorCodes.finding(each.problem(), each.evidence())));
         if (!plan.isEmpty()) {
             state.storageObstacle()
-                    .ifPresent(each -> objections.add(Failures.finding(each.problem(), each.evidence())));
+                    .ifPresent(each -> objections.add(ErrorCodes.finding(each.problem(), each.evidence())));
         }
         // A host whose migrations are off has no addresses either: the source's host is asked all the same.
         List<String> addresses = state.isOn() ? state.addresses() : List.of();
@@ -71,7 +71,7 @@ final class ReceptionCheck {
         String needs = "it needs " + (vm.memory() >> MEBI) + " MiB, ";
         if (vm.memory() > memory.free()) {
             return Optional.of(
-                    Failures.finding(HypervProblem.NO_RESOURCES, needs + (memory.free() >> MEBI) + " MiB are free"));
+                    ErrorCodes.finding(HypervProblem.NO_RESOURCES, needs + (memory.free() >> MEBI) + " MiB are free"));
         }
         if (vm.memory() <= memory.largestNode() || capacity.isSpanning()) {
             return Optional.empty();
@@ -87,12 +87,12 @@ final class ReceptionCheck {
     private Optional<Objection> present(VmSpec vm, boolean isAwaited) {
         if (isAwaited) {
             // Not "already there": a source would take its own registration for stale.
-            return Optional.of(Failures.finding(HypervProblem.INVALID_STATE, "it is awaited already"));
+            return Optional.of(ErrorCodes.finding(HypervProblem.INVALID_STATE, "it is awaited already"));
         }
         try {
             return host.find(vm)
                     .map(SystemFacts::state)
-                    .map(state -> Failures.finding(HypervProblem.ALREADY_THERE, "it is " + state));
+                    .map(state -> ErrorCodes.finding(HypervProblem.ALREADY_THERE, "it is " + state));
         } catch (HypervisorException e) {
             if (e.kind() != HypervisorException.Kind.REFUSED) {
                 throw e;

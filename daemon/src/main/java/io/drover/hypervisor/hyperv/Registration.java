@@ -2,7 +2,7 @@ package io.drover.hypervisor.hyperv;
 
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
-import io.drover.hypervisor.hyperv.Failures.HostError;
+import io.drover.hypervisor.hyperv.ErrorCodes.HostError;
 import io.drover.model.DiskSpec;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
@@ -123,7 +123,7 @@ final class Registration {
                     onPlanned("RealizePlannedSystem", "PlannedSystem", vm.hypervisorId()),
                     STEP);
         } catch (HypervisorException e) {
-            if (!Failures.isUndecided(e)) {
+            if (!ErrorCodes.isUndecided(e)) {
                 clean(vm);
                 throw e;
             }

@@ -81,7 +81,7 @@ final class RegistrationMove {
         }
         Optional<SystemFacts> after = source.host().find(vm);
         if (after.isPresent()) {
-            throw Failures.exception(
+            throw ErrorCodes.exception(
                     "VM '" + vm.id() + "' has not been handed over",
                     HypervProblem.INVALID_STATE,
                     "its move has ended, and it is here and " + after.get().state());
@@ -119,7 +119,7 @@ final class RegistrationMove {
 
     private void migrate(String what, String guid, MoveRequest request) {
         if (System.nanoTime() - awaitedUntil > 0) {
-            throw Failures.exception(what, HypervProblem.TIMEOUT, "");
+            throw ErrorCodes.exception(what, HypervProblem.TIMEOUT, "");
         }
         try {
             HostCalls.JobEnd done = source.calls().run(what, request.call("MigrateVirtualSystemToHost"), left());
@@ -127,7 +127,7 @@ final class RegistrationMove {
                 awaitEnd(guid);
             }
         } catch (HypervisorException e) {
-            if (Failures.isUndecided(e)) {
+            if (ErrorCodes.isUndecided(e)) {
                 awaitEnd(guid); // It may have begun although nobody has said so.
             }
             if (source.host().find(vm).isPresent()) {

@@ -4,7 +4,7 @@ import io.drover.hypervisor.Counterpart;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.Objection;
-import io.drover.hypervisor.hyperv.Failures.HostError;
+import io.drover.hypervisor.hyperv.ErrorCodes.HostError;
 import io.drover.wsman.CimException;
 import io.drover.wsman.CimInvocation;
 import io.drover.wsman.CimReference;
@@ -37,13 +37,13 @@ final class SystemCompatibility {
                         .reference("ComputerSystem", system)
                         .build());
         if (result.returnValue() != HostCalls.DONE) {
-            throw Failures.exception(what, result);
+            throw ErrorCodes.exception(what, result);
         }
         byte[] bytes;
         try {
             bytes = result.bytes("CompatibilityInfo");
         } catch (CimException e) {
-            throw Failures.exception(what, e);
+            throw ErrorCodes.exception(what, e);
         }
         if (bytes.length == 0 || bytes.length > BYTES_MAX) {
             throw new HypervisorException(
@@ -77,11 +77,11 @@ final class SystemCompatibility {
             return List.of();
         }
         if (result.returnValue() != NOT_COMPATIBLE) {
-            throw Failures.exception(what, result);
+            throw ErrorCodes.exception(what, result);
         }
         List<HostError> reasons = HostError.parse(result.texts("Reasons"));
         return reasons.isEmpty()
-                ? List.of(Failures.finding(HypervProblem.INCOMPATIBLE_CPU, "return value " + NOT_COMPATIBLE))
+                ? List.of(ErrorCodes.finding(HypervProblem.INCOMPATIBLE_CPU, "return value " + NOT_COMPATIBLE))
                 : reasons.stream()
                         .map(SystemCompatibility::objection)
                         .distinct()
@@ -90,8 +90,8 @@ final class SystemCompatibility {
 
     /** The return value says what is wrong where a reason has no number that is known. */
     private static Objection objection(HostError reason) {
-        HypervProblem known = Failures.of(List.of(reason));
-        return Failures.objection(
+        HypervProblem known = ErrorCodes.of(List.of(reason));
+        return ErrorCodes.objection(
                 known == HypervProblem.UNKNOWN ? HypervProblem.INCOMPATIBLE_CPU : known, reason.text());
     }
 }

@@ -7,10 +7,10 @@ import java.util.function.BooleanSupplier;
 
 /** Pauses, resumes, saves, restores and stops a VM, taking a migration under way into account. */
 final class VmExecution {
-    private final Power power;
+    private final VmPower power;
     private final HypervMigration migration;
 
-    VmExecution(Power power, HypervMigration migration) {
+    VmExecution(VmPower power, HypervMigration migration) {
         this.power = power;
         this.migration = migration;
     }
@@ -21,7 +21,7 @@ final class VmExecution {
             migration.abandonSending(vm);
         }
         if (now.state() != GuestState.PAUSED) {
-            power.letGo(vm, now.guid(), Power.PAUSE, GuestState.PAUSED);
+            power.letGo(vm, now.guid(), VmPower.PAUSE, GuestState.PAUSED);
         }
     }
 
@@ -31,7 +31,7 @@ final class VmExecution {
         }
         if (now.state() == GuestState.PAUSED) {
             refuseIfSending("resume", vm, now);
-            power.change(vm, now.guid(), Power.START, GuestState.RUNNING);
+            power.change(vm, now.guid(), VmPower.START, GuestState.RUNNING);
         }
     }
 
@@ -40,7 +40,7 @@ final class VmExecution {
             throw HypervHypervisor.refused("save", vm, "it is " + now.state(), "save a guest that runs or is paused");
         }
         refuseIfSending("save", vm, now);
-        power.change(vm, now.guid(), Power.SAVE, GuestState.SAVED);
+        power.change(vm, now.guid(), VmPower.SAVE, GuestState.SAVED);
     }
 
     void restore(VmId vm, SystemFacts now) {
@@ -50,7 +50,7 @@ final class VmExecution {
         if (now.state() != GuestState.SAVED) {
             throw HypervHypervisor.refused("restore", vm, "it is " + now.state(), "restore a guest that is saved");
         }
-        power.change(vm, now.guid(), Power.START, GuestState.RUNNING);
+        power.change(vm, now.guid(), VmPower.START, GuestState.RUNNING);
     }
 
     private void refuseIfSending(String act, VmId vm, SystemFacts now) {
@@ -66,7 +66,7 @@ final class VmExecution {
         boolean mayShutDown = !grace.isZero() && now.state() == GuestState.RUNNING;
         boolean isOff = mayShutDown && power.shutDown(vm, now.guid(), grace, isWanted);
         if (!isOff && isWanted.getAsBoolean()) {
-            power.letGo(vm, now.guid(), Power.TURN_OFF, GuestState.OFF);
+            power.letGo(vm, now.guid(), VmPower.TURN_OFF, GuestState.OFF);
         }
     }
 }

@@ -25,7 +25,7 @@ final class GuestExecution {
 
     /** Starts it from its disks; does nothing if it runs. */
     static void start(QemuGuest guest, VmSpec spec) {
-        Optional<Observation> now = guest.observe();
+        Optional<RunState> now = guest.observe();
         if (now.isPresent()) {
             if (now.get().state() == GuestState.RUNNING) {
                 return;
@@ -46,7 +46,7 @@ final class GuestExecution {
     static void pause(QemuGuest guest) {
         guest.setHeld(true);
         for (int tries = 0; tries < HOLD_TRIES_MAX; tries++) {
-            Observation now = present(guest, "pause");
+            RunState now = present(guest, "pause");
             if (now.state() == GuestState.RUNNING) {
                 markLetGo(guest, now);
                 guest.ask("stop");
@@ -66,12 +66,12 @@ final class GuestExecution {
     /** Lets it go on. */
     static void resume(QemuGuest guest) {
         guest.setHeld(false);
-        Observation now = present(guest, "resume");
+        RunState now = present(guest, "resume");
         if (now.state() == GuestState.RUNNING) {
             markLetGo(guest, now);
             return;
         }
-        if (now.runState().equals(Observation.INCOMING)) {
+        if (now.runState().equals(RunState.INCOMING)) {
             throw refused("resume", guest, now, "wait until all of its state is here");
         }
         if (now.isInLastPart() || now.isMigrationActive()) {
@@ -84,7 +84,7 @@ final class GuestExecution {
     /** Gives the word to run, and checks that it does. */
     static void letGo(QemuGuest guest) {
         guest.ask("cont");
-        Observation now = present(guest, "resume");
+        RunState now = present(guest, "resume");
         if (now.state() != GuestState.RUNNING) {
             throw refused("resume", guest, now, "see the message of the guest");
         }
@@ -92,7 +92,7 @@ final class GuestExecution {
     }
 
     /** Keeps in its QEMU the fact that it has run here, so that it is never again taken for one that has just arrived. */
-    static void markLetGo(QemuGuest guest, Observation now) {
+    static void markLetGo(QemuGuest guest, RunState now) {
         if (now.lateActivation()) {
             guest.setCapability(false, "late-block-activate");
         }
@@ -158,7 +158,7 @@ final class GuestExecution {
 
     /** Destroys a copy that does not execute. */
     static void forget(QemuGuest guest) {
-        Optional<Observation> now = guest.observe();
+        Optional<RunState> now = guest.observe();
         if (now.isPresent()) {
             GuestState state = now.get().state();
             if (state == GuestState.RUNNING
@@ -174,7 +174,7 @@ final class GuestExecution {
     /** Ends any sending, and returns once there is none. */
     static void abandonSending(QemuGuest guest) {
         long end = System.nanoTime() + CANCEL_DEADLINE.toNanos();
-        Optional<Observation> now = guest.observe();
+        Optional<RunState> now = guest.observe();
         while (now.isPresent() && isUnderWay(now.get())) {
             if (System.nanoTime() - end > 0) {
                 throw new HypervisorException(
@@ -189,13 +189,13 @@ final class GuestExecution {
         }
     }
 
-    private static boolean isUnderWay(Observation now) {
+    private static boolean isUnderWay(RunState now) {
         return now.isMigrationActive()
-                || (now.isInLastPart() && !now.migration().equals(Observation.COMPLETED));
+                || (now.isInLastPart() && !now.migration().equals(RunState.COMPLETED));
     }
 
     /** What it does, for an act that needs a guest. */
-    static Observation present(QemuGuest guest, String act) {
+    static RunState present(QemuGuest guest, String act) {
         return guest.observe()
                 .orElseThrow(() -> new HypervisorException(
                         Kind.NO_SUCH_GUEST,
@@ -204,7 +204,7 @@ final class GuestExecution {
     }
 
     /** A refusal because of what it does. */
-    static HypervisorException refused(String act, QemuGuest guest, Observation now, String remedy) {
+    static HypervisorException refused(String act, QemuGuest guest, RunState now, String remedy) {
         return QemuFailure.refused(
                 act + " VM '" + guest.vm() + "'", "it is " + now.state() + " (" + now.runState() + ")", remedy);
     }

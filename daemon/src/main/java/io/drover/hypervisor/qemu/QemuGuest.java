@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.config.HypervisorConfig;
-import io.drover.model.GuestStatus;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import java.io.IOException;
@@ -144,9 +144,9 @@ final class QemuGuest {
      *
      * @throws HypervisorException with {@link Kind#UNREACHABLE} if its QEMU does not answer
      */
-    Optional<Observation> observe() {
+    Optional<RunState> observe() {
         QmpConnection current = connection();
-        CompletableFuture<Observation> answer = observe(current);
+        CompletableFuture<RunState> answer = observe(current);
         try {
             return Optional.of(answer.get(ANSWER_DEADLINE.toNanos(), TimeUnit.NANOSECONDS));
         } catch (ExecutionException e) {
@@ -163,18 +163,17 @@ final class QemuGuest {
     }
 
     /** Begins to ask what it does. */
-    CompletableFuture<Observation> observe(QmpConnection asked) {
+    CompletableFuture<RunState> observe(QmpConnection asked) {
         ObjectNode none = QmpConnection.arguments();
         CompletableFuture<JsonNode> status = asked.send("query-status", none);
         CompletableFuture<JsonNode> migration = asked.send("query-migrate", none);
         CompletableFuture<JsonNode> capabilities = asked.send("query-migrate-capabilities", none);
         return status.thenCombine(migration, (first, second) -> new JsonNode[] {first, second})
-                .thenCombine(
-                        capabilities, (both, third) -> Observation.of(both[0], both[1], third, folder.hasMemory()));
+                .thenCombine(capabilities, (both, third) -> RunState.of(both[0], both[1], third, folder.hasMemory()));
     }
 
     /** What to report of it, given an answer that may have failed or not come in time. */
-    GuestStatus report(VmSpec spec, QmpConnection asked, CompletableFuture<Observation> answer) {
+    GuestStatus report(VmSpec spec, QmpConnection asked, CompletableFuture<RunState> answer) {
         if (answer.isDone() && !answer.isCompletedExceptionally()) {
             GuestStatus status = answer.join().toStatus(spec);
             lastKnown = status.state();

@@ -2,14 +2,14 @@ package io.drover.hypervisor.qemu;
 
 import io.drover.config.HypervisorConfig;
 import io.drover.hypervisor.Foresight;
-import io.drover.model.GuestControl;
-import io.drover.model.GuestStatus;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.LiveMigration;
+import io.drover.model.GuestControl;
+import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
@@ -107,8 +107,7 @@ public final class QemuHypervisor implements Hypervisor {
     }
 
     /** A guest that has been asked what it does. */
-    private record Asked(
-            QemuGuest guest, VmSpec spec, QmpConnection connection, CompletableFuture<Observation> answer) {
+    private record Asked(QemuGuest guest, VmSpec spec, QmpConnection connection, CompletableFuture<RunState> answer) {
         GuestStatus report() {
             return guest.report(spec, connection, answer);
         }

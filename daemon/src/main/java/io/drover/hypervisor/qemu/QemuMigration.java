@@ -62,7 +62,7 @@ final class QemuMigration implements LiveMigration {
     @Override
     public Incoming receive(VmSpec vm) {
         QemuGuest guest = guests.apply(vm.id());
-        Optional<Observation> now = guest.observe();
+        Optional<RunState> now = guest.observe();
         if (now.isPresent()) {
             throw GuestExecution.refused("receive", guest, now.get(), "stop or forget the copy that is here");
         }
@@ -124,7 +124,7 @@ final class QemuMigration implements LiveMigration {
                     "endpoint '" + endpoint + "' (expected: an address and a port, for example 192.0.2.7:49152)",
                     "use the endpoint that the target gave");
         }
-        Observation now = GuestExecution.present(guest, "send");
+        RunState now = GuestExecution.present(guest, "send");
         boolean sendable = now.state() == GuestState.RUNNING || now.state() == GuestState.PAUSED;
         if (!sendable || now.isMigrationActive()) {
             throw GuestExecution.refused(

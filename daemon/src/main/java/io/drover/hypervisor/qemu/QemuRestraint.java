@@ -63,7 +63,7 @@ public final class QemuRestraint implements Restraint {
                     // One that is still arriving may have been told to run then; one in the last part may go on by
                     // itself.
                     boolean maySoon = now.state() == GuestState.INCOMING
-                            || (now.isInLastPart() && !now.migration().equals(Observation.COMPLETED));
+                            || (now.isInLastPart() && !now.migration().equals(RunState.COMPLETED));
                     return now.state() == GuestState.RUNNING || maySoon;
                 });
     }

@@ -59,7 +59,7 @@ final class Receiving implements LiveMigration.Incoming {
             guest.ask("cont");
         } catch (HypervisorException e) {
             if (e.kind() != Kind.STORAGE_LOCKED
-                    || !GuestExecution.present(guest, "resume").runState().equals(Observation.INCOMING)) {
+                    || !GuestExecution.present(guest, "resume").runState().equals(RunState.INCOMING)) {
                 throw e;
             }
         }
@@ -69,7 +69,7 @@ final class Receiving implements LiveMigration.Incoming {
         var unusedEnd = connection.ended().thenRun(changes::release);
         long end = System.nanoTime() + ARRIVAL_DEADLINE.toNanos();
         while (true) {
-            Optional<Observation> now = guest.observe();
+            Optional<RunState> now = guest.observe();
             if (now.isEmpty()) {
                 throw failure(Kind.FAILED, "its state did not arrive whole and its QEMU has ended");
             }
@@ -80,7 +80,7 @@ final class Receiving implements LiveMigration.Incoming {
             if (guest.isHeld()) {
                 throw failure(Kind.REFUSED, "it was paused meanwhile");
             }
-            if (now.get().runState().equals(Observation.INCOMING)) {
+            if (now.get().runState().equals(RunState.INCOMING)) {
                 await(changes, end);
             } else if (System.nanoTime() - end < 0) {
                 guest.ask("cont"); // The word came too early, or the guest was sent while held.
@@ -117,7 +117,7 @@ final class Receiving implements LiveMigration.Incoming {
 
     @Override
     public void discard() {
-        Optional<Observation> now = guest.observe();
+        Optional<RunState> now = guest.observe();
         if (now.isPresent() && now.get().state() == GuestState.RUNNING) {
             throw GuestExecution.refused("discard", guest, now.get(), "stop it");
         }

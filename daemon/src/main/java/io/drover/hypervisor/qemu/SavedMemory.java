@@ -33,11 +33,11 @@ final class SavedMemory {
 
     /** Holds the guest, writes its memory and ends it. If that fails, it goes on as before. */
     static void save(QemuGuest guest) {
-        Observation now = GuestExecution.present(guest, "save");
+        RunState now = GuestExecution.present(guest, "save");
         GuestFolder folder = guest.folder();
         if (folder.isSaved()
                 && now.state() == GuestState.PAUSED
-                && now.migration().equals(Observation.COMPLETED)) {
+                && now.migration().equals(RunState.COMPLETED)) {
             end(guest); // An earlier save, whose agent ended before this.
             return;
         }
@@ -84,7 +84,7 @@ final class SavedMemory {
      * memory that is older than they are would destroy what is on them.
      */
     static void restore(QemuGuest guest) {
-        Optional<Observation> now = guest.observe();
+        Optional<RunState> now = guest.observe();
         if (now.isPresent()) {
             if (now.get().state() == GuestState.RUNNING) {
                 return;

@@ -196,7 +196,7 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
             }
             try {
                 QmpConnection next = guest.connection();
-                Optional<Observation> now = guest.observe();
+                Optional<RunState> now = guest.observe();
                 if (now.isEmpty()) {
                     over(() -> listener.unclear("the QEMU that sent it has ended"));
                 } else if (now.get().isMigrationActive()) {
@@ -218,7 +218,7 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
     }
 
     private void lookAgain() {
-        if (guest.observe().filter(Observation::isMigrationActive).isEmpty()) {
+        if (guest.observe().filter(RunState::isMigrationActive).isEmpty()) {
             over(() -> tellWhereItIs("the connection to its QEMU broke meanwhile"));
         }
     }
@@ -260,7 +260,7 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
     private void tellWhereItIs(String why) {
         try {
             GuestExecution.abandonSending(guest);
-            Optional<Observation> now = guest.observe();
+            Optional<RunState> now = guest.observe();
             if (now.isEmpty()) {
                 listener.unclear(why + ", and the QEMU that sent it has ended");
             } else if (now.get().state() == GuestState.DEPARTED) {

@@ -1,8 +1,8 @@
 package io.drover.hypervisor.simulated;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import io.drover.model.GuestStatus;
 import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
 import io.drover.model.VmSpec;
 import java.time.Instant;
 

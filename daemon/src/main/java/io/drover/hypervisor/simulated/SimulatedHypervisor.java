@@ -2,15 +2,15 @@ package io.drover.hypervisor.simulated;
 
 import io.drover.config.HypervisorConfig;
 import io.drover.hypervisor.Foresight;
-import io.drover.model.GuestControl;
-import io.drover.model.GuestStatus;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.LiveMigration;
+import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;

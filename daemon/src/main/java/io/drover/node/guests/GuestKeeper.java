@@ -6,9 +6,9 @@ import io.drover.coordination.Versioned;
 import io.drover.engine.agent.NodeCore;
 import io.drover.engine.agent.NodeDecision;
 import io.drover.engine.agent.NodeEvent;
-import io.drover.model.GuestStatus;
-import io.drover.engine.agent.Subject;
+import io.drover.engine.agent.WatchedRecord;
 import io.drover.model.ClusterSettings;
+import io.drover.model.GuestStatus;
 import io.drover.model.LeaseState;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
@@ -39,7 +39,7 @@ public final class GuestKeeper {
     private final Neighbourhood others;
     private final NodeCore core;
     private final LeasePermits permits;
-    private final DeedRunner runner;
+    private final ActionRunner runner;
     private final Alarm wake;
     private final RecordKey<?> assignments;
     private final RecordKey<?> node;
@@ -89,7 +89,7 @@ public final class GuestKeeper {
                 ports.moves().isAtomic(),
                 ports.moves().hasRegistrations());
         this.permits = new LeasePermits(lease::state);
-        this.runner = new DeedRunner(ports, permits, this::feed);
+        this.runner = new ActionRunner(ports, permits, this::feed);
         this.wake = new Alarm(loop, this::wakeUp);
         this.assignments = RecordKey.assignmentsOf(ports.self());
         this.node = RecordKey.of(ports.self());
@@ -103,13 +103,13 @@ public final class GuestKeeper {
     public void start(Map<VmId, Instant> lateStarts) {
         toldMark = lease.isHoldMarkSet();
         feed(new NodeEvent.Started(toldMark, lease.inherited(loop.instant()), lease.clustered(), lateStarts));
-        watch(assignments, Subject.ASSIGNMENTS);
-        watch(RecordKey.CONFIG, Subject.SETTINGS);
-        watch(node, Subject.NODE);
+        watch(assignments, WatchedRecord.ASSIGNMENTS);
+        watch(RecordKey.CONFIG, WatchedRecord.SETTINGS);
+        watch(node, WatchedRecord.NODE);
         lease.onChange(() -> loop.execute(this::tick));
     }
 
-    private void watch(RecordKey<?> key, Subject subject) {
+    private void watch(RecordKey<?> key, WatchedRecord subject) {
         RecordStore.Watch watch = store.watch(key, () -> loop.execute(() -> feed(new NodeEvent.Hinted(subject))));
         endings.add(watch::close);
     }

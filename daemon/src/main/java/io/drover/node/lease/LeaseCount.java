@@ -34,5 +34,7 @@ record LeaseCount(long incarnation, LeaseMoments own, LeaseMoments inherited, bo
                 : Optional.empty();
     }
 
-boolean isRevoked(long asked) { return incarnation == asked && revoked; }
+    boolean isRevoked(long asked) {
+        return incarnation == asked && revoked;
+    }
 }

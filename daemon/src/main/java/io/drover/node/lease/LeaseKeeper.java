@@ -33,7 +33,7 @@ public final class LeaseKeeper {
     private static final Duration TIDY = Duration.ofSeconds(30);
 
     private final Loop loop;
-    private final VoterDesk desk;
+    private final LocalVoter desk;
     private final VoterAccess access;
     private final GuardPage page;
     private final GuardNotes guard;
@@ -78,7 +78,7 @@ public final class LeaseKeeper {
      */
     public LeaseKeeper(
             Loop loop,
-            VoterDesk desk,
+            LocalVoter desk,
             VoterAccess access,
             GuardPage page,
             Disk disk,
@@ -132,7 +132,11 @@ public final class LeaseKeeper {
     public void renew() {
         loop.execute(() -> {
             askAll();
-            boolean isSet = page.isHeld(); if (isSet != toldHoldMark) { toldHoldMark = isSet; onChange.run(); }
+            boolean isSet = page.isHeld();
+            if (isSet != toldHoldMark) {
+                toldHoldMark = isSet;
+                onChange.run();
+            }
         });
     }
 
@@ -296,7 +300,8 @@ public final class LeaseKeeper {
     }
 
     private void judgeOwnVote() {
-        long since = loop.nanos() - lately(holder.terms()).toNanos(); completesMajority = holder.needs(access.self(), since);
+        long since = loop.nanos() - lately(holder.terms()).toNanos();
+        completesMajority = holder.needs(access.self(), since);
     }
 
     private static Duration lately(LeaseTerms terms) {
@@ -386,8 +391,6 @@ public final class LeaseKeeper {
         return promised;
     }
 
-
-
     private void noted(String what, CompletionStage<Void> done) {
         var unused = done.whenComplete((nothing, failure) -> {
             if (failure != null) {
@@ -395,5 +398,4 @@ public final class LeaseKeeper {
             }
         });
     }
-
 }

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 public final class PlannedAbsence {
 
     /** An agent that is stopped in order is waited for as long as this. */
-    public static final Duration ABSENCE = VoterDesk.LONGER_MOST;
+    public static final Duration ABSENCE = LocalVoter.LONGER_MOST;
 
     /** A node that has so much of that left needs no voter. */
     static final Duration ABSENCE_LEFT = ABSENCE.dividedBy(2);

@@ -1,8 +1,8 @@
 package io.drover.node.lease;
 
-import io.drover.model.RenewalOutcome;
 import io.drover.engine.lease.LeaseHolder;
 import io.drover.model.NodeId;
+import io.drover.model.RenewalOutcome;
 import io.drover.model.VoterSet;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;

@@ -1,10 +1,10 @@
 package io.drover.node.lease;
 
-import io.drover.model.GuestControl;
-import io.drover.model.GuestStatus;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
 import io.drover.model.DiskSpec;
+import io.drover.model.GuestControl;
+import io.drover.model.GuestStatus;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import io.drover.node.guard.Stopwatch;

@@ -13,12 +13,12 @@ import java.util.function.Function;
 /** Asks voters by their names: this node itself, and others where they were reached last. Safe for any thread. */
 public final class VoterAccess {
     private final NodeId self;
-    private final VoterDesk own;
+    private final LocalVoter own;
     private final VoterCalls others;
     private volatile Map<NodeId, String> addresses;
 
     /** With the addresses that are known at the start. */
-    public VoterAccess(NodeId self, VoterDesk own, VoterCalls others, Map<NodeId, String> addresses) {
+    public VoterAccess(NodeId self, LocalVoter own, VoterCalls others, Map<NodeId, String> addresses) {
         this.self = self;
         this.own = own;
         this.others = others;

@@ -1,17 +1,16 @@
 package io.drover.node.port;
 
-import io.drover.model.LeaseAction;
-import io.drover.model.RenewalOutcome;
 import io.drover.coordination.CommitOutcome;
-import io.drover.engine.coordinator.ClusterView;
+import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.migration.RefusalCause;
+import io.drover.model.LeaseAction;
 import io.drover.model.MigrationResult;
 import io.drover.model.NodeId;
+import io.drover.model.RenewalOutcome;
 import java.time.Duration;
 
 /** Is told what a node does, to measure it. On the node's loops: it must not block. By itself it does nothing. */
 public interface NodeObserver {
-
 
     /** This node leads from now on. */
     default void elected(long epoch) {}

@@ -6,12 +6,12 @@ import io.drover.coordination.Epoch;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordStore;
 import io.drover.coordination.Transaction;
-import io.drover.engine.coordinator.AwaitedWords;
-import io.drover.engine.coordinator.ClusterView;
 import io.drover.engine.coordinator.NodeOrders;
-import io.drover.engine.coordinator.NodeView;
-import io.drover.engine.coordinator.Proposal;
-import io.drover.engine.coordinator.Request;
+import io.drover.engine.coordinator.requests.AwaitedReports;
+import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.round.Proposal;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.NodeId;
 import io.drover.model.NodeReport;
 import io.drover.model.ProblemException;
@@ -62,7 +62,7 @@ public final class CoordinatorSeat implements Election.Listener {
     private final NodeObserver observer;
     private final Supplier<Duration> clockOff;
     private final RecordMirror mirror;
-    private final FencingDesk fencing;
+    private final FencingRunner fencing;
     private final LatestReports heard = new LatestReports();
     private final WaitingRequests requests = new WaitingRequests();
     private final List<Runnable> listeners = new ArrayList<>();
@@ -92,7 +92,7 @@ public final class CoordinatorSeat implements Election.Listener {
             RecordStore store,
             Log log,
             Function<ClusterView, List<Proposal>> decide,
-            FencingDesk fencing,
+            FencingRunner fencing,
             NodeObserver observer,
             Supplier<Duration> clockOff) {
         this.loop = loop;
@@ -256,7 +256,7 @@ public final class CoordinatorSeat implements Election.Listener {
         List<Request> waiting = requests.aside();
         return new NodeOrders(
                 mirror.records().cancellations(node),
-                waiting.isEmpty() ? new TreeSet<>() : AwaitedWords.listings(view().orElseThrow(), waiting, node));
+                waiting.isEmpty() ? new TreeSet<>() : AwaitedReports.listings(view().orElseThrow(), waiting, node));
     }
 
     /** Looks at everything, and first at the requests that have been put aside. */

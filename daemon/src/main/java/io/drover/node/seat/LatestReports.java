@@ -1,6 +1,6 @@
 package io.drover.node.seat;
 
-import io.drover.engine.coordinator.NodeView;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.FencingState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;

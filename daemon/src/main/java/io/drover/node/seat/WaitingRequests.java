@@ -1,11 +1,11 @@
 package io.drover.node.seat;
 
 import io.drover.coordination.CommitOutcome;
-import io.drover.engine.coordinator.AwaitedWords;
-import io.drover.engine.coordinator.ClusterView;
-import io.drover.engine.coordinator.Intake;
-import io.drover.engine.coordinator.Request;
-import io.drover.engine.coordinator.Verdict;
+import io.drover.engine.coordinator.requests.AwaitedReports;
+import io.drover.engine.coordinator.requests.Intake;
+import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.requests.Verdict;
+import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.Problem;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
@@ -88,7 +88,7 @@ final class WaitingRequests {
 
     /** Decides a request. Returns the verdict if it has to be stored first; {@link #conclude} then answers it. */
     Optional<Verdict.Accepted> decide(Waiting waiting, ClusterView view, Instant now) {
-        if (now.isBefore(waiting.patientUntil()) && AwaitedWords.isAwaited(view, waiting.request())) {
+        if (now.isBefore(waiting.patientUntil()) && AwaitedReports.isAwaited(view, waiting.request())) {
             aside.add(waiting);
             return Optional.empty();
         }

@@ -7,8 +7,8 @@ import io.drover.hostsetup.Finding;
 import io.drover.hostsetup.HostView;
 import io.drover.hostsetup.HypervisorHost;
 import io.drover.hostsetup.MigrationSettings;
+import io.drover.hostsetup.MoveTrial;
 import io.drover.hostsetup.SettingDifference;
-import io.drover.hostsetup.Trial;
 import io.drover.hostsetup.Verification;
 import io.drover.hostsetup.WantedSettings;
 import io.drover.hypervisor.HypervisorException;
@@ -181,8 +181,8 @@ public final class DroverHostServices implements HostServices {
         return verification.build();
     }
 
-    private static List<Trial> trials(List<HostView> views, List<HypervisorConfig.Hyperv> hosts) {
-        List<Trial> trials = new ArrayList<>();
+    private static List<MoveTrial> trials(List<HostView> views, List<HypervisorConfig.Hyperv> hosts) {
+        List<MoveTrial> trials = new ArrayList<>();
         for (int i = 0; i < hosts.size(); i++) {
             HostView source = views.get(i);
             try (HostAdministration host = HostAdministration.of(hosts.get(i))) {
@@ -197,13 +197,13 @@ public final class DroverHostServices implements HostServices {
     }
 
     /** A host that has answered a moment ago may be gone: what was found of the others counts nevertheless. */
-    private static List<Trial> trials(HostAdministration host, HostView source, HostView target) {
+    private static List<MoveTrial> trials(HostAdministration host, HostView source, HostView target) {
         try {
             return host.trials(source, target);
         } catch (HypervisorException e) {
             String text = "the source could not be asked: " + e.getMessage();
-            return List.of(
-                    new Trial(source.fullName(), target.fullName(), Trial.Outcome.IMPOSSIBLE, "", text, e.remedy()));
+            return List.of(new MoveTrial(
+                    source.fullName(), target.fullName(), MoveTrial.Outcome.IMPOSSIBLE, "", text, e.remedy()));
         }
     }
 

@@ -5,8 +5,8 @@ import io.drover.coordination.codec.Times;
 import io.drover.engine.lease.LeaseVoter;
 import io.drover.model.NodeId;
 import io.drover.model.VoterSet;
+import io.drover.node.lease.LocalVoter;
 import io.drover.node.lease.Renewal;
-import io.drover.node.lease.VoterDesk;
 import io.drover.node.port.Failures;
 import io.drover.node.port.VoterCalls;
 import io.drover.proto.v1.AnnounceRequest;
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class LeaseServer extends LeaseServiceGrpc.LeaseServiceImplBase {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseServer.class);
 
-    private final VoterDesk desk;
+    private final LocalVoter desk;
     private final InstantSource clock;
 
     /**
@@ -40,7 +40,7 @@ public final class LeaseServer extends LeaseServiceGrpc.LeaseServiceImplBase {
      *
      * @param clock of its host
      */
-    public LeaseServer(VoterDesk desk, InstantSource clock) {
+    public LeaseServer(LocalVoter desk, InstantSource clock) {
         this.desk = desk;
         this.clock = clock;
     }

@@ -58,7 +58,7 @@ class EnumsTest {
                 .hasMessageContaining("VmState");
     }
 
-    private static <M extends Enum<M>, P extends Enum<P>> void check(M[] values, Words<M, P> words) {
+    private static <M extends Enum<M>, P extends Enum<P>> void check(M[] values, EnumMapping<M, P> words) {
         assertThat(values).isNotEmpty();
         assertThat(values)
                 .allSatisfy(value ->

@@ -31,7 +31,7 @@ import io.drover.model.StepState;
 import io.drover.model.StopRequest;
 import io.drover.model.StorageMove;
 import io.drover.model.StoragePlan;
-import io.drover.model.Strangers;
+import io.drover.model.UnmanagedGuests;
 import io.drover.model.VmFailure;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
@@ -148,7 +148,7 @@ final class Samples {
                 List.of(AT, AT.plusSeconds(60)),
                 Optional.of(AT.plusSeconds(7200)),
                 true,
-                new Strangers(4, new TreeSet<>(List.of(new VmId("own1"), new VmId("own2")))),
+                new UnmanagedGuests(4, new TreeSet<>(List.of(new VmId("own1"), new VmId("own2")))),
                 new NodeHome("5f0c", new TreeSet<>(List.of("3cecef0012ab", "3cecef0012ac")), "10.0.0.1:7071"),
                 Optional.of(AT.plusSeconds(90)));
     }

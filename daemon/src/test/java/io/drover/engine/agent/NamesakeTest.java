@@ -1,12 +1,12 @@
 package io.drover.engine.agent;
 
-import io.drover.model.GuestStatus;
 import static io.drover.engine.agent.NodeWorld.OTHER;
 import static io.drover.engine.agent.NodeWorld.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.DesiredState;
 import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
 import io.drover.model.LeaseState;
 import io.drover.model.Phase;
 import io.drover.model.VmId;

@@ -1,7 +1,5 @@
 package io.drover.engine.agent;
 
-import io.drover.model.GuestControl;
-import io.drover.model.GuestStatus;
 import static io.drover.engine.agent.NodeWorld.OTHER;
 import static io.drover.engine.agent.NodeWorld.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,7 +9,9 @@ import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.FencingState;
+import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
 import io.drover.model.LeaseState;
 import io.drover.model.MigrationResult;
 import io.drover.model.OperationId;
@@ -876,7 +876,7 @@ class NodeCoreTest {
         world.settings = ClusterSettings.DEFAULTS.withRules(
                 List.of(new AffinityRule("apart", AffinityRule.Kind.SEPARATE, List.of(VM, NodeWorld.vm(2)), true)));
 
-        world.give(new NodeEvent.Hinted(Subject.SETTINGS));
+        world.give(new NodeEvent.Hinted(WatchedRecord.SETTINGS));
         world.settle();
 
         assertThat(world.core.settings()).isEqualTo(world.settings);

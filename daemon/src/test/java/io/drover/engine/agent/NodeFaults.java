@@ -1,8 +1,8 @@
 package io.drover.engine.agent;
 
-import io.drover.model.GuestControl;
 import io.drover.model.DesiredState;
 import io.drover.model.FencingState;
+import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
 import io.drover.model.LeaseState;
 import io.drover.model.LeaseTerms;

@@ -1,14 +1,14 @@
 package io.drover.engine.agent;
 
-import io.drover.model.GuestControl;
-import io.drover.model.GuestStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.Assignments;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
 import io.drover.model.FencingState;
+import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
 import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
@@ -356,13 +356,13 @@ class NodeWorld {
     /** Somebody else writes a record, and the core is told that something has changed. */
     void change(VmRecord next) {
         write(next);
-        give(new NodeEvent.Hinted(Subject.ASSIGNMENTS));
+        give(new NodeEvent.Hinted(WatchedRecord.ASSIGNMENTS));
     }
 
     /** Somebody removes a VM from the cluster, and its guest stays as it is. */
     void removed(VmId vm) {
         store.remove(vm);
-        give(new NodeEvent.Hinted(Subject.ASSIGNMENTS));
+        give(new NodeEvent.Hinted(WatchedRecord.ASSIGNMENTS));
     }
 
     private NodeEvent call(NodeDecision decision) {
@@ -448,13 +448,13 @@ class NodeWorld {
 
     void fence(FencingState state) {
         node = node.withFencing(state, "test");
-        give(new NodeEvent.Hinted(Subject.NODE));
+        give(new NodeEvent.Hinted(WatchedRecord.NODE));
     }
 
     /** An agent on another host has joined under this node's name. */
     void joinElsewhere() {
         node = node.joined();
-        give(new NodeEvent.Hinted(Subject.NODE));
+        give(new NodeEvent.Hinted(WatchedRecord.NODE));
     }
 
     // ---- questions

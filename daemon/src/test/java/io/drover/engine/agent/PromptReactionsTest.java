@@ -1,10 +1,10 @@
 package io.drover.engine.agent;
 
-import io.drover.model.GuestControl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.ClusterSettings;
 import io.drover.model.FailoverPolicy;
+import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
 import io.drover.model.LeaseState;
 import io.drover.model.VmId;
@@ -101,7 +101,7 @@ class PromptReactionsTest {
         assertThat(world.guest(VM)).contains(GuestState.OFF);
 
         world.settings = ClusterSettings.DEFAULTS;
-        world.give(new NodeEvent.Hinted(Subject.SETTINGS));
+        world.give(new NodeEvent.Hinted(WatchedRecord.SETTINGS));
         world.settle();
 
         assertThat(world.guest(VM)).contains(GuestState.RUNNING);

@@ -1,11 +1,11 @@
 package io.drover.engine.agent;
 
-import io.drover.model.GuestControl;
 import static io.drover.engine.agent.NodeWorld.OTHER;
 import static io.drover.engine.agent.NodeWorld.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.DesiredState;
+import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
 import io.drover.model.OperationId;
 import io.drover.model.Phase;

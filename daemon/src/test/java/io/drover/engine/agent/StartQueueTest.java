@@ -32,7 +32,7 @@ class StartQueueTest {
 
     /** All is done but for the calls that start guests. */
     private void begin() {
-        world.give(new NodeEvent.Hinted(Subject.ASSIGNMENTS));
+        world.give(new NodeEvent.Hinted(WatchedRecord.ASSIGNMENTS));
         while (world.asked.stream().anyMatch(decision -> !(decision instanceof NodeDecision.Start))) {
             NodeDecision next = world.asked.stream()
                     .filter(decision -> !(decision instanceof NodeDecision.Start))
@@ -104,7 +104,7 @@ class StartQueueTest {
         VmId arrived = NodeWorld.vm(5);
         world.guests.put(arrived, GuestState.RUNNING);
         world.pass(Duration.ZERO);
-        world.give(new NodeEvent.Hinted(Subject.ASSIGNMENTS));
+        world.give(new NodeEvent.Hinted(WatchedRecord.ASSIGNMENTS));
         begin();
         assertThat(world.phase(arrived)).isIn(new Phase.Placed(SELF, 1));
     }

@@ -1,10 +1,10 @@
 package io.drover.engine.agent;
 
-import io.drover.model.GuestStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.DesiredState;
 import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;

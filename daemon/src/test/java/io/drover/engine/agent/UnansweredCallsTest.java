@@ -1,10 +1,10 @@
 package io.drover.engine.agent;
 
-import io.drover.model.GuestControl;
 import static io.drover.engine.agent.NodeWorld.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.DesiredState;
+import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
 import io.drover.model.LeaseState;
 import io.drover.model.OperationId;
@@ -222,7 +222,7 @@ class UnansweredCallsTest {
     @Test
     void assignmentThatComesWhileTheLastOnesAreReadIsReadToo() {
         world.started();
-        world.give(new NodeEvent.Hinted(Subject.ASSIGNMENTS));
+        world.give(new NodeEvent.Hinted(WatchedRecord.ASSIGNMENTS));
         NodeEvent before = world.act(world.next(NodeDecision.Read.class));
         world.change(world.added(VM).assignedTo(NodeWorld.SELF));
 

@@ -2,6 +2,9 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.requests.Verdict;
+import io.drover.engine.coordinator.scheduling.Plan;
 import io.drover.model.DrainStatus;
 import io.drover.model.GuestState;
 import io.drover.model.NodeMode;

@@ -2,7 +2,9 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.api.Picture;
+import io.drover.api.StatusResponses;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.NodeState;
 import io.drover.model.OperationId;
 import io.drover.model.OperationState;
@@ -46,7 +48,7 @@ class ClosedByItsOwnWordTest {
     }
 
     private static GetStatusResponse status(ClusterModel cluster) {
-        return Picture.of(cluster.view(), key -> Optional.empty()).build();
+        return StatusResponses.of(cluster.view(), key -> Optional.empty()).build();
     }
 
     @Test

@@ -1,8 +1,17 @@
 package io.drover.engine.coordinator;
 
-import io.drover.model.PowerState;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.coordinator.failover.EvidenceCollector;
+import io.drover.engine.coordinator.failover.FencingDuties;
+import io.drover.engine.coordinator.failover.FencingDuty;
+import io.drover.engine.coordinator.failover.VoterChoice;
+import io.drover.engine.coordinator.requests.Intake;
+import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.requests.Verdict;
+import io.drover.engine.coordinator.round.Proposal;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
 import io.drover.model.FailbackMode;
@@ -16,10 +25,11 @@ import io.drover.model.Operation;
 import io.drover.model.OperationId;
 import io.drover.model.OperationStep;
 import io.drover.model.Phase;
+import io.drover.model.PowerState;
 import io.drover.model.Problem;
 import io.drover.model.Reason;
 import io.drover.model.ShutdownPolicy;
-import io.drover.model.Strangers;
+import io.drover.model.UnmanagedGuests;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
@@ -59,7 +69,7 @@ final class ClusterModel {
     private final Invariants invariants = new Invariants(this);
     private final TreeSet<NodeId> switchedOff = new TreeSet<>();
     private final TreeMap<String, String> unreadable = new TreeMap<>();
-    private Takeovers takeovers = new Takeovers(COORDINATOR, List.of());
+    private EvidenceCollector takeovers = new EvidenceCollector(COORDINATOR, List.of());
     private MoveScript moves = (vm, source, target, attempt) -> MoveScript.End.ARRIVES;
     private Predicate<Proposal> lost = proposal -> false;
     private Runnable meanwhile = () -> {};
@@ -94,7 +104,11 @@ final class ClusterModel {
         hosts.put(id, new FakeHost(this, id, gib << 30));
         boolean isFounder = records.voters().version() == 0;
         records.nodes()
-                .put(id, NodeRecord.unseen(id, isFounder).joined().withStrangers(new Strangers(1, new TreeSet<>())));
+                .put(
+                        id,
+                        NodeRecord.unseen(id, isFounder)
+                                .joined()
+                                .withStrangers(new UnmanagedGuests(1, new TreeSet<>())));
         if (!isFounder) {
             host(id).lease().renew();
         }
@@ -429,7 +443,7 @@ final class ClusterModel {
         epoch++;
         since = now;
         heard.clear();
-        takeovers = new Takeovers(COORDINATOR, devices());
+        takeovers = new EvidenceCollector(COORDINATOR, devices());
         return this;
     }
 
@@ -443,7 +457,7 @@ final class ClusterModel {
     /** A host that has a fencing device, for the coordinators that follow. */
     ClusterModel device(String name) {
         host(name).withDevice();
-        takeovers = new Takeovers(COORDINATOR, devices());
+        takeovers = new EvidenceCollector(COORDINATOR, devices());
         return this;
     }
 
@@ -461,8 +475,7 @@ final class ClusterModel {
                     .forEach(voter -> takeovers.announced(
                             voter.id(), announce.voters(), voter.lease().announce(announce)));
         } else if (duty instanceof FencingDuty.AskPower ask) {
-            PowerState state =
-                    host(ask.node()).isPowered() ? PowerState.ON : PowerState.OFF;
+            PowerState state = host(ask.node()).isPowered() ? PowerState.ON : PowerState.OFF;
             takeovers.power(ask.node(), now, now, state);
         } else if (duty instanceof FencingDuty.SwitchOff off) {
             // It says yes, and does so a second later.

@@ -2,6 +2,10 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.requests.Verdict;
+import io.drover.engine.coordinator.scheduling.Plan;
+import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.model.DrainStatus;
 import io.drover.model.NodeMode;
 import io.drover.model.NodeState;

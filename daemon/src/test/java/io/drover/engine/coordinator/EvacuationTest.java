@@ -2,6 +2,8 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.coordinator.round.Proposal;
+import io.drover.engine.coordinator.scheduling.Evacuations;
 import io.drover.model.GuestState;
 import io.drover.model.HealthLevel;
 import io.drover.model.NodeMode;

@@ -2,6 +2,7 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.coordinator.requests.Request;
 import io.drover.model.AffinityRule;
 import io.drover.model.FailbackMode;
 import io.drover.model.HealthLevel;

@@ -2,6 +2,10 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.coordinator.requests.Verdict;
+import io.drover.engine.coordinator.scheduling.Operations;
+import io.drover.engine.coordinator.scheduling.OverdueMoves;
+import io.drover.engine.coordinator.status.VmStates;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DrainStatus;
 import io.drover.model.FailoverPolicy;
@@ -203,7 +207,7 @@ class FailedMovesTest {
     void aMoveThatIsNotEndedInTimeSaysSoAndIsFollowedOn() {
         ClusterModel cluster = cluster(2, (vm, source, target, attempt) -> MoveScript.End.HANGS);
         OperationId move = cluster.begin(Requests.migrate("vm1"));
-        Duration limit = cluster.settings().migrationTimeout().plus(Overdue.MARGIN);
+        Duration limit = cluster.settings().migrationTimeout().plus(OverdueMoves.MARGIN);
         cluster.ticks((int) limit.toSeconds() - 5);
         assertThat(cluster.step(move, "vm1").message()).isEmpty();
         assertThat(VmStates.of(cluster.vm("vm1"), cluster.view()).message()).isEqualTo("to hv2");

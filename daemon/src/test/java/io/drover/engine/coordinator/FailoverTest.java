@@ -2,6 +2,11 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.coordinator.round.Proposal;
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.status.VmStates;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
 import io.drover.model.FailoverPolicy;
@@ -291,9 +296,9 @@ class FailoverTest {
         }
         ClusterView view = cluster.view();
         assertThat(view.findings().startingSince()).hasSize(4);
-        assertThat(new Draft(view).busy()).containsExactly(HV1);
-        assertThat(new Draft(at(view, 59)).busy()).containsExactly(HV1);
-        assertThat(new Draft(at(view, 60)).busy()).isEmpty();
+        assertThat(new Round(view).busy()).containsExactly(HV1);
+        assertThat(new Round(at(view, 59)).busy()).containsExactly(HV1);
+        assertThat(new Round(at(view, 60)).busy()).isEmpty();
     }
 
     private static ClusterView at(ClusterView view, long later) {

@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator;
 
+import io.drover.engine.coordinator.failover.FencingDuty;
 import io.drover.engine.lease.LeaseHolder;
 import io.drover.engine.lease.LeaseVoter;
 import io.drover.engine.lease.VoterMemory;

@@ -2,6 +2,9 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.requests.Verdict;
+import io.drover.engine.coordinator.status.QuorumView;
 import io.drover.model.FencingState;
 import io.drover.model.NodeId;
 import io.drover.model.Problem;

@@ -1,5 +1,8 @@
 package io.drover.engine.coordinator;
 
+import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.requests.Verdict;
+import io.drover.engine.coordinator.status.VmStates;
 import io.drover.model.AffinityRule;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;

@@ -2,6 +2,9 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.coordinator.round.OperationHistory;
+import io.drover.engine.coordinator.round.Proposal;
+import io.drover.engine.coordinator.scheduling.Operations;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DrainStatus;
 import io.drover.model.FailbackMode;

@@ -2,6 +2,8 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.fail;
 
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.placement.Affinity;
 import io.drover.model.AffinityRule;
 import io.drover.model.FencingState;

@@ -2,6 +2,7 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.coordinator.scheduling.LostInMigration;
 import io.drover.model.DrainStatus;
 import io.drover.model.GuestState;
 import io.drover.model.HealthLevel;
@@ -108,9 +109,10 @@ class LostMovesTest {
         assertThat(cluster.movesBegun()).isEqualTo(1);
         isOnlyStartedAgain(cluster, "vm1", "hv1");
 
-        assertThat(Losses.isRecent(cluster.view(), cluster.vm("vm1"))).isTrue();
+        assertThat(LostInMigration.isRecent(cluster.view(), cluster.vm("vm1"))).isTrue();
         VmFailure start = cluster.vm("vm1").failures().get(0);
-        VmFailure yesterday = new VmFailure(cluster.now().minus(Losses.REMEMBERED), start.node(), start.reason());
+        VmFailure yesterday =
+                new VmFailure(cluster.now().minus(LostInMigration.REMEMBERED), start.node(), start.reason());
         cluster.put(cluster.vm("vm1").forgiven().withFailure(yesterday));
         cluster.until(() -> cluster.movesBegun() == 2, Duration.ofMinutes(5));
     }
@@ -124,7 +126,7 @@ class LostMovesTest {
         cluster.end(cluster.begin(Requests.migrate("vm1")));
 
         assertThat(cluster.nodeOf("vm1")).isEqualTo("hv2");
-        assertThat(Losses.isRecent(cluster.view(), cluster.vm("vm1"))).isFalse();
+        assertThat(LostInMigration.isRecent(cluster.view(), cluster.vm("vm1"))).isFalse();
     }
 
     @Test

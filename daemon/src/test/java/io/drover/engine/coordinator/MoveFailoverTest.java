@@ -2,6 +2,7 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.coordinator.round.Proposal;
 import io.drover.model.FencingState;
 import io.drover.model.MigrationResult;
 import io.drover.model.NodeId;

@@ -2,6 +2,9 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.ClusterSettings;
 import io.drover.model.FencingState;
 import io.drover.model.HealthLevel;

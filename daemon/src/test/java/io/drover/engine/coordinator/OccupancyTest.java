@@ -2,6 +2,8 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.DesiredState;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
@@ -27,14 +29,14 @@ class OccupancyTest {
         for (long seed = 1; seed <= CLUSTERS; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             ClusterView view = cluster(random).view();
-            List<Consumer<Draft>> changes = new ArrayList<>();
+            List<Consumer<Round>> changes = new ArrayList<>();
             for (int i = 0; i < CHANGES; i++) {
                 changes.add(change(random));
             }
-            Draft countedFirst = new Draft(view);
+            Round countedFirst = new Round(view);
             assertThat(countedFirst.hosts()).hasSize(HOSTS);
             changes.forEach(change -> change.accept(countedFirst));
-            Draft countedLast = new Draft(view);
+            Round countedLast = new Round(view);
             changes.forEach(change -> change.accept(countedLast));
 
             assertThat(countedFirst.hosts()).as("seed %d", seed).isEqualTo(countedLast.hosts());
@@ -64,34 +66,34 @@ class OccupancyTest {
         return new NodeId("hv" + (1 + random.nextInt(HOSTS)));
     }
 
-    private static Consumer<Draft> change(SplittableRandom random) {
+    private static Consumer<Round> change(SplittableRandom random) {
         VmId vm = new VmId("vm" + (1 + random.nextInt(VMS)));
         NodeId node = node(random);
         int other = 1 + random.nextInt(HOSTS - 1);
         NodeId target = new NodeId("hv" + (1 + (Integer.parseInt(node.value().substring(2)) - 1 + other) % HOSTS));
         OperationId operation = new OperationId("1-1");
         return switch (random.nextInt(8)) {
-            case 0 -> draft -> draft.plan(vm, node);
-            case 1 -> draft -> draft.unplan(vm);
-            case 2 -> draft -> draft.keepMemory(vm, node);
-            case 3 -> draft -> draft.put(record(draft, vm).assignedTo(node));
-            case 4 -> draft -> draft.put(record(draft, vm).assignedTo(node).claimedBy(node, 1));
-            case 5 -> draft -> draft.put(record(draft, vm).stopped(node));
+            case 0 -> round -> round.plan(vm, node);
+            case 1 -> round -> round.unplan(vm);
+            case 2 -> round -> round.keepMemory(vm, node);
+            case 3 -> round -> round.put(record(round, vm).assignedTo(node));
+            case 4 -> round -> round.put(record(round, vm).assignedTo(node).claimedBy(node, 1));
+            case 5 -> round -> round.put(record(round, vm).stopped(node));
             case 6 ->
-                draft -> draft.put(record(draft, vm)
+                round -> round.put(record(round, vm)
                         .assignedTo(node)
                         .claimedBy(node, 1)
                         .withStopRequest(new StopRequest(operation, StopRequest.Way.SHUT_DOWN))
                         .withDesired(DesiredState.RUNNING));
             default ->
-                draft -> draft.put(record(draft, vm)
+                round -> round.put(record(round, vm)
                         .assignedTo(node)
                         .claimedBy(node, 1)
                         .migrating(new Phase.Migrating(node, 1, target, operation, 1)));
         };
     }
 
-    private static VmRecord record(Draft draft, VmId vm) {
-        return draft.vm(vm).orElseThrow();
+    private static VmRecord record(Round round, VmId vm) {
+        return round.vm(vm).orElseThrow();
     }
 }

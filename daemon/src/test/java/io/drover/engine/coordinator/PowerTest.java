@@ -2,6 +2,9 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.requests.Verdict;
+import io.drover.engine.coordinator.status.VmStates;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
 import io.drover.model.GuestState;

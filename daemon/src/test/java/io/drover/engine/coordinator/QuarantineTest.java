@@ -2,6 +2,8 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.model.NodeId;
 import io.drover.model.NodeState;
 import io.drover.model.OperationKind;

@@ -1,5 +1,8 @@
 package io.drover.engine.coordinator;
 
+import io.drover.engine.coordinator.round.Proposal;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;

@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator;
 
+import io.drover.engine.coordinator.requests.Request;
 import io.drover.model.DesiredState;
 import io.drover.model.FailbackMode;
 import io.drover.model.MoveKind;

@@ -2,6 +2,8 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.model.DesiredState;
 import io.drover.model.DrainStatus;
 import io.drover.model.FailbackMode;

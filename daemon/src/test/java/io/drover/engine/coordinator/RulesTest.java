@@ -2,6 +2,9 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.coordinator.requests.Verdict;
+import io.drover.engine.coordinator.status.RuleStates;
+import io.drover.engine.coordinator.status.VmStates;
 import io.drover.model.AffinityRule;
 import io.drover.model.DesiredState;
 import io.drover.model.GuestState;

@@ -2,6 +2,7 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.coordinator.requests.Request;
 import io.drover.model.DesiredState;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.Phase;

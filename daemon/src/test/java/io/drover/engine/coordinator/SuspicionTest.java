@@ -2,6 +2,11 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.coordinator.failover.EvidenceCollector;
+import io.drover.engine.coordinator.status.VmStates;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.model.ClusterSettings;
 import io.drover.model.FailoverPolicyBuilder;
 import io.drover.model.FencingState;
@@ -147,7 +152,7 @@ class SuspicionTest {
         cluster.host("hv3").powerOff();
         cluster.ticks(3);
         ClusterView view = cluster.view();
-        ClusterView own = new Takeovers(new NodeId("hv3"), List.of())
+        ClusterView own = new EvidenceCollector(new NodeId("hv3"), List.of())
                 .seen(new ClusterView(
                         view.epoch(),
                         view.since(),

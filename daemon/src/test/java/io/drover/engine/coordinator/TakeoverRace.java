@@ -1,5 +1,11 @@
 package io.drover.engine.coordinator;
 
+import io.drover.engine.coordinator.failover.EvidenceCollector;
+import io.drover.engine.coordinator.failover.FencingDuties;
+import io.drover.engine.coordinator.failover.FencingDuty;
+import io.drover.engine.coordinator.round.Proposal;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.lease.LeaseHolder;
 import io.drover.engine.lease.LeaseVoter;
 import io.drover.engine.lease.VoterMemory;
@@ -148,7 +154,7 @@ final class TakeoverRace {
     private final TreeSet<String> fenced = new TreeSet<>();
     private final TreeMap<NodeId, NodeView.Heard> heard = new TreeMap<>();
     private VoterSet voters = VoterSet.NONE;
-    private Takeovers takeovers = new Takeovers(new NodeId("c"), List.of());
+    private EvidenceCollector takeovers = new EvidenceCollector(new NodeId("c"), List.of());
     private Clock coordinator = new Clock(1, 0);
     private Instant since = Instant.EPOCH;
     private long epoch = 1;
@@ -302,7 +308,7 @@ final class TakeoverRace {
     }
 
     private void fulfil(FencingDuty duty) {
-        Takeovers asking = takeovers;
+        EvidenceCollector asking = takeovers;
         Instant sent = now();
         if (duty instanceof FencingDuty.Revoke revoke) {
             revoke.voters()
@@ -368,7 +374,7 @@ final class TakeoverRace {
                 tell("another coordinator");
                 epoch++;
                 coordinator = clock();
-                takeovers = new Takeovers(new NodeId("c"), List.of());
+                takeovers = new EvidenceCollector(new NodeId("c"), List.of());
                 heard.clear();
                 since = now();
             }

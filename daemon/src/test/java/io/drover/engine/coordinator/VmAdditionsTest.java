@@ -2,6 +2,11 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.coordinator.failover.FencingDuties;
+import io.drover.engine.coordinator.failover.FencingDuty;
+import io.drover.engine.coordinator.requests.AwaitedReports;
+import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.model.DesiredState;
 import io.drover.model.FencingState;
 import io.drover.model.GuestState;
@@ -167,7 +172,7 @@ class VmAdditionsTest {
         cluster.joinAgain(HV3);
         Request.AddVm request = add("vm9", DesiredState.RUNNING);
 
-        assertThat(AwaitedWords.isAwaited(cluster.newCoordinator().view(), request))
+        assertThat(AwaitedReports.isAwaited(cluster.newCoordinator().view(), request))
                 .isTrue();
         assertThat(cluster.refused(request).why()).contains("hv3", "joined anew");
 
@@ -207,13 +212,13 @@ class VmAdditionsTest {
         cluster.host("hv3").forget("vm1");
         cluster.hear();
 
-        assertThat(AwaitedWords.isAwaited(cluster.view(), Requests.remove("vm1")))
+        assertThat(AwaitedReports.isAwaited(cluster.view(), Requests.remove("vm1")))
                 .isTrue();
         assertThat(cluster.refused(Requests.remove("vm1")).why())
                 .isEqualTo("it is being started or stopped on node hv3");
 
         cluster.ticks(2);
-        assertThat(AwaitedWords.isAwaited(cluster.view(), Requests.remove("vm1")))
+        assertThat(AwaitedReports.isAwaited(cluster.view(), Requests.remove("vm1")))
                 .isFalse();
         assertThat(cluster.ask(Requests.remove("vm1"))).isInstanceOf(Verdict.Accepted.class);
     }
@@ -237,7 +242,7 @@ class VmAdditionsTest {
         ClusterModel cluster =
                 ClusterModel.of(4).running("vm1", "hv3", 4).ticks(2).newCoordinator();
 
-        assertThat(AwaitedWords.isAwaited(cluster.view(), Requests.remove("vm1")))
+        assertThat(AwaitedReports.isAwaited(cluster.view(), Requests.remove("vm1")))
                 .isTrue();
         assertThat(cluster.ask(Requests.remove("vm1"))).isInstanceOf(Verdict.Accepted.class);
         assertThat(cluster.node("hv3").strangers().vms()).contains(VM);
@@ -274,16 +279,17 @@ class VmAdditionsTest {
         cluster.hear();
         Request.AddVm request = add("vm1", DesiredState.RUNNING);
 
-        assertThat(AwaitedWords.isAwaited(cluster.view(), request)).isTrue();
-        assertThat(AwaitedWords.listings(cluster.view(), List.of(request), HV3)).containsExactly(VM);
-        assertThat(AwaitedWords.listings(cluster.view(), List.of(request), new NodeId("hv1")))
+        assertThat(AwaitedReports.isAwaited(cluster.view(), request)).isTrue();
+        assertThat(AwaitedReports.listings(cluster.view(), List.of(request), HV3))
+                .containsExactly(VM);
+        assertThat(AwaitedReports.listings(cluster.view(), List.of(request), new NodeId("hv1")))
                 .isEmpty();
         assertThat(cluster.refused(request).why())
                 .isEqualTo("node hv3 runs it, and has not said yet that its lease holds it");
 
         cluster.host("hv3").listed("vm1", true);
         cluster.hear();
-        assertThat(AwaitedWords.isAwaited(cluster.view(), request)).isFalse();
+        assertThat(AwaitedReports.isAwaited(cluster.view(), request)).isFalse();
         cluster.ask(request);
         assertThat(cluster.vm("vm1").phase()).as("from its first record on").isEqualTo(new Phase.Placed(HV3, 1));
     }

@@ -2,6 +2,13 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.status.VmStateChanges;
+import io.drover.engine.coordinator.status.VmStates;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Reports;
+import io.drover.engine.coordinator.view.VmIndex;
 import io.drover.engine.placement.Host;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
@@ -79,7 +86,7 @@ class VmIndexTest {
     @Test
     void guestsMemoryAndSlotsOfHostsAreWhatAScanCounts() {
         afterEachChange(view -> {
-            Draft draft = new Draft(view);
+            Round draft = new Round(view);
             for (Host host : draft.hosts()) {
                 NodeId node = host.id();
                 List<VmRecord> here = scan(vm -> vm.phase() instanceof Phase.Migrating move

@@ -2,6 +2,7 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.coordinator.failover.EvidenceCollector;
 import io.drover.model.NodeId;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,7 +32,7 @@ class VoterAnswersTest {
 
     @Test
     void lateAnswerAboutAnEarlierIncarnationTakesNothingBack() {
-        Takeovers takeovers = new Takeovers(VOTER, List.of());
+        EvidenceCollector takeovers = new EvidenceCollector(VOTER, List.of());
         takeovers.seen(cluster.view());
         Instant now = cluster.now();
         takeovers.revoked(VOTER, GONE, 2, now, now, Duration.ofSeconds(-9));
@@ -43,7 +44,7 @@ class VoterAnswersTest {
 
     @Test
     void earlierOfTwoAnswersSaysWhenTheLastPromiseHasEnded() {
-        Takeovers takeovers = new Takeovers(VOTER, List.of());
+        EvidenceCollector takeovers = new EvidenceCollector(VOTER, List.of());
         takeovers.seen(cluster.view());
         Instant now = cluster.now();
         takeovers.revoked(VOTER, GONE, 1, now, now, Duration.ofSeconds(-9));

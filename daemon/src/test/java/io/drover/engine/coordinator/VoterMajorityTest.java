@@ -2,6 +2,11 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.coordinator.failover.VoterChoice;
+import io.drover.engine.coordinator.failover.Voters;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.Findings;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.FencingState;
 import io.drover.model.NodeId;
 import java.util.List;

@@ -2,6 +2,13 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.coordinator.failover.EvidenceCollector;
+import io.drover.engine.coordinator.failover.FencingDuties;
+import io.drover.engine.coordinator.failover.FencingDuty;
+import io.drover.engine.coordinator.failover.VoterChoice;
+import io.drover.engine.coordinator.failover.Voters;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.ClusterSettings;
 import io.drover.model.FencingState;
 import io.drover.model.NodeId;
@@ -30,7 +37,7 @@ class VotersKnownTest {
     private static final VoterSet THREE = voters(A, B, C);
     private static final long NEXT = THREE.version() + 1;
 
-    private final Takeovers takeovers = new Takeovers(A, List.of());
+    private final EvidenceCollector takeovers = new EvidenceCollector(A, List.of());
     private final TreeMap<NodeId, NodeView> nodes = new TreeMap<>();
 
     VotersKnownTest() {

@@ -2,6 +2,13 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.coordinator.failover.UnmanagedGuestNotes;
+import io.drover.engine.coordinator.requests.AwaitedReports;
+import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Whereabouts;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
 import io.drover.model.GuestReport;
@@ -47,7 +54,7 @@ class WhereaboutsTest {
     @Test
     void aStartWaitsUntilTheHostHasListedTheGuest() {
         ClusterView view = view(false, 0, Map.of(VM.id(), OFF.stopped(OTHER)));
-        assertThat(AwaitedWords.listings(view, List.of(Requests.start("vm1")), HOST))
+        assertThat(AwaitedReports.listings(view, List.of(Requests.start("vm1")), HOST))
                 .containsExactly(VM.id());
     }
 
@@ -55,15 +62,15 @@ class WhereaboutsTest {
     void aRequestThatWillBeRefusedWaitsForNothing() {
         Request add = Requests.add(VM, DesiredState.RUNNING);
         ClusterView unreadable = view(false, 0, Map.of()).withUnreadable(new TreeMap<>(Map.of("vms/vm1", "too new")));
-        assertThat(AwaitedWords.isAwaited(view(false, 0, Map.of(VM.id(), OFF)), add))
+        assertThat(AwaitedReports.isAwaited(view(false, 0, Map.of(VM.id(), OFF)), add))
                 .isFalse();
-        assertThat(AwaitedWords.isAwaited(unreadable, add)).isFalse();
+        assertThat(AwaitedReports.isAwaited(unreadable, add)).isFalse();
     }
 
     @Test
     void aGuestWhoseRecordIsUnreadableIsNotNotedAsAStranger() {
-        Draft draft = new Draft(view(true, 0, Map.of()).withUnreadable(new TreeMap<>(Map.of("vms/vm1", "too new"))));
-        StrangerNotes.advance(draft);
+        Round draft = new Round(view(true, 0, Map.of()).withUnreadable(new TreeMap<>(Map.of("vms/vm1", "too new"))));
+        UnmanagedGuestNotes.advance(draft);
         assertThat(draft.node(HOST).orElseThrow().strangers().vms()).isEmpty();
     }
 

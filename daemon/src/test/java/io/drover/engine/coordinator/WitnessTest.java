@@ -2,6 +2,9 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.coordinator.requests.Verdict;
+import io.drover.engine.coordinator.scheduling.Plan;
+import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.ProblemKind;

@@ -29,9 +29,10 @@ final class Fixture {
     static final Attempt AT_TARGET = Attempt.of(MIGRATING, B, 1);
     static final VmRecord ARRIVED = MIGRATING.arrivedAt(
             B, 1, AT_TARGET.moved(new MigrationFigures(Duration.ZERO, Duration.ZERO, Duration.ZERO, 0)));
-    static final VmRecord TAKEN_BACK = MIGRATING.takenBackBy(A, 1, AT_SOURCE.notMoved(Ending.failed("it failed", "")));
+    static final VmRecord TAKEN_BACK =
+            MIGRATING.takenBackBy(A, 1, AT_SOURCE.notMoved(AttemptFailure.failed("it failed", "")));
     static final VmRecord NOTED =
-            MIGRATING.withLastMigration(AT_TARGET.notMoved(Ending.failed("it was destroyed", "look there")));
+            MIGRATING.withLastMigration(AT_TARGET.notMoved(AttemptFailure.failed("it was destroyed", "look there")));
     static final VmRecord TOUCHED = MIGRATING.withDesired(DesiredState.OFF);
 
     private Fixture() {}

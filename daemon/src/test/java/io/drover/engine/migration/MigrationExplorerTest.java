@@ -284,7 +284,8 @@ class MigrationExplorerTest {
                     return verdict;
                 }
                 Attempt attempt = Attempt.of(record, self, incarnation);
-                VmRecord next = record.takenBackBy(self, incarnation, attempt.notMoved(Ending.failed("guessed", "")));
+                VmRecord next =
+                        record.takenBackBy(self, incarnation, attempt.notMoved(AttemptFailure.failed("guessed", "")));
                 return new Recovery.Write(next, true, false);
             }
         };

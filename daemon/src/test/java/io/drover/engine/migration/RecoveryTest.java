@@ -59,7 +59,7 @@ class RecoveryTest {
 
     @Test
     void aGuestThatRunsAtItsSourceIsNotLostWhateverTheTargetFeared() {
-        VmRecord feared = MIGRATING.withLastMigration(Fixture.AT_TARGET.notMoved(Ending.lost("b is gone", "")));
+        VmRecord feared = MIGRATING.withLastMigration(Fixture.AT_TARGET.notMoved(AttemptFailure.lost("b is gone", "")));
         for (GuestState state : List.of(GuestState.RUNNING, GuestState.PAUSED)) {
             Recovery.Write write = (Recovery.Write) restarted(A, feared, state, false);
             MigrationResult result = write.next().lastMigration().orElseThrow();
@@ -114,7 +114,7 @@ class RecoveryTest {
 
     @Test
     void aDepartedGuestThatMayHaveRunAtTheTargetIsGivenUp() {
-        VmRecord feared = MIGRATING.withLastMigration(Fixture.AT_TARGET.notMoved(Ending.lost("b is gone", "")));
+        VmRecord feared = MIGRATING.withLastMigration(Fixture.AT_TARGET.notMoved(AttemptFailure.lost("b is gone", "")));
         Recovery.Write write = (Recovery.Write) restarted(A, feared, GuestState.DEPARTED, false);
         assertThat(write.next().phase()).isEqualTo(new Phase.Stopped(Optional.of(A)));
         assertThat(write.isResuming()).isFalse();

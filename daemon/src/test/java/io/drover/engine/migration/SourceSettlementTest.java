@@ -28,7 +28,7 @@ class SourceSettlementTest {
     /** Its memory is older than what it has written to its disks at the target. */
     @Test
     void guestThatMayHaveRunAtTheTargetIsGivenUpAndNotResumed() {
-        VmRecord lost = MIGRATING.withLastMigration(AT_TARGET.notMoved(Ending.lost("b was restarted", "")));
+        VmRecord lost = MIGRATING.withLastMigration(AT_TARGET.notMoved(AttemptFailure.lost("b was restarted", "")));
         Source source = Source.handedOver().on(new MigrationEvent.RecordSeen(lost));
         MigrationAction.Commit commit = (MigrationAction.Commit) source.last.get(0);
         assertThat(commit.next().phase()).isEqualTo(new Phase.Stopped(Optional.of(A)));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.config.FencingConfig;
-import io.drover.fencing.Deadline;
+import io.drover.fencing.FencingDeadline;
 import io.drover.fencing.FencingException;
 import io.drover.fencing.PowerReading;
 import io.drover.model.PowerState;
@@ -130,7 +130,7 @@ class FenceAgentDeviceTest {
                 wait""".formatted(pids));
 
         // The limit is what the three processes need to start, on whatever machine; then there is nothing to wait for.
-        PowerReading reading = device.read(Deadline.after(Duration.ofSeconds(4)));
+        PowerReading reading = device.read(FencingDeadline.after(Duration.ofSeconds(4)));
 
         assertThat(reading.power()).isEqualTo(PowerState.UNKNOWN);
         assertThat(reading.words()).isEqualTo("action status: has not ended in time");
@@ -266,7 +266,7 @@ class FenceAgentDeviceTest {
                 1, Duration.ofSeconds(10), program, new TreeMap<>(options), Optional.of(password)));
     }
 
-    private static Deadline limit() {
-        return Deadline.after(Duration.ofSeconds(30));
+    private static FencingDeadline limit() {
+        return FencingDeadline.after(Duration.ofSeconds(30));
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.config.FencingConfig;
-import io.drover.fencing.Deadline;
+import io.drover.fencing.FencingDeadline;
 import io.drover.fencing.FencingDevice;
 import io.drover.fencing.FencingDeviceContract;
 import io.drover.fencing.FencingException;
@@ -78,7 +78,8 @@ class FenceIpmilanTest extends FencingDeviceContract {
 
         controller.die();
 
-        assertThat(device.read(Deadline.after(Duration.ofSeconds(2))).power()).isEqualTo(PowerState.UNKNOWN);
+        assertThat(device.read(FencingDeadline.after(Duration.ofSeconds(2))).power())
+                .isEqualTo(PowerState.UNKNOWN);
     }
 
     @Override

@@ -6,15 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.drover.config.FencingConfig;
 import io.drover.config.FencingConfig.Identity;
 import io.drover.config.FencingConfig.Trust;
-import io.drover.fencing.Deadline;
-import io.drover.fencing.Fencing;
+import io.drover.fencing.FencingDeadline;
 import io.drover.fencing.FencingDevice;
 import io.drover.fencing.FencingDeviceContract;
+import io.drover.fencing.FencingDevices;
 import io.drover.fencing.FencingException;
 import io.drover.fencing.PowerReading;
-import io.drover.model.PowerState;
 import io.drover.fencing.redfish.FakeRedfish.Computer;
 import io.drover.fencing.redfish.FakeRedfish.Strange;
+import io.drover.model.PowerState;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -175,7 +175,7 @@ class RedfishDeviceTest extends FencingDeviceContract {
 
         assertThat(device.read(limit()).power()).isEqualTo(PowerState.ON);
         assertThat(system.powered).isTrue();
-        try (Fencing fencing = fencing(device)) {
+        try (FencingDevices fencing = fencing(device)) {
             assertThat(fencing.powerOff(NODE).power()).isEqualTo(PowerState.OFF);
         }
         assertThat(system.powered).isFalse();
@@ -185,7 +185,7 @@ class RedfishDeviceTest extends FencingDeviceContract {
     void systemThatTakesTheOrderAndStaysOnIsNeverOff() {
         system.stuck = true;
         FencingDevice device = device(password());
-        try (Fencing fencing = fencing(device, Duration.ofSeconds(1))) {
+        try (FencingDevices fencing = fencing(device, Duration.ofSeconds(1))) {
             PowerReading reading = fencing.powerOff(NODE);
 
             assertThat(reading.power()).isEqualTo(PowerState.ON);
@@ -228,7 +228,7 @@ class RedfishDeviceTest extends FencingDeviceContract {
     void orderWhoseAnswerGotLostIsReadBack() {
         service.dropResets.set(1);
         service.droppedResetIsFollowed = true;
-        try (Fencing fencing = fencing(device(password()))) {
+        try (FencingDevices fencing = fencing(device(password()))) {
             assertThat(fencing.powerOff(NODE).power()).isEqualTo(PowerState.OFF);
         }
         assertThat(system.powered).isFalse();
@@ -238,7 +238,7 @@ class RedfishDeviceTest extends FencingDeviceContract {
     @Test
     void orderThatGotLostIsGivenOnceMore() {
         service.dropResets.set(1);
-        try (Fencing fencing = fencing(device(password()))) {
+        try (FencingDevices fencing = fencing(device(password()))) {
             assertThat(fencing.powerOff(NODE).power()).isEqualTo(PowerState.OFF);
         }
         assertThat(system.powered).isFalse();
@@ -288,7 +288,7 @@ class RedfishDeviceTest extends FencingDeviceContract {
         FencingDevice device = device(password());
         long begun = System.nanoTime();
 
-        PowerReading reading = device.read(Deadline.after(Duration.ofSeconds(5)));
+        PowerReading reading = device.read(FencingDeadline.after(Duration.ofSeconds(5)));
 
         assertThat(reading.power()).isEqualTo(PowerState.UNKNOWN);
         assertThat(reading.words()).doesNotContain(FakeRedfish.PASSWORD);

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.config.HypervisorConfig;
-import io.drover.model.GuestControl;
 import io.drover.hypervisor.GuestSpecs;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorContract;
@@ -15,6 +14,7 @@ import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.LiveMigration;
 import io.drover.hypervisor.SendRecord;
 import io.drover.model.DiskSpec;
+import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;

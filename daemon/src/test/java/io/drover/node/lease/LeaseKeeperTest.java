@@ -1,6 +1,5 @@
 package io.drover.node.lease;
 
-import io.drover.model.RenewalOutcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.disk.BootMark;
@@ -12,6 +11,7 @@ import io.drover.engine.lease.Drift;
 import io.drover.model.LeaseState;
 import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
+import io.drover.model.RenewalOutcome;
 import io.drover.model.VmId;
 import io.drover.model.VoterSet;
 import io.drover.node.TestDisk;
@@ -61,7 +61,7 @@ class LeaseKeeperTest {
 
     private final TestLoop loop = new TestLoop();
     private final TestLog log = new TestLog();
-    private final Map<NodeId, VoterDesk> desks = new TreeMap<>();
+    private final Map<NodeId, LocalVoter> desks = new TreeMap<>();
     private final Map<NodeId, String> addresses = new TreeMap<>();
     private final Set<NodeId> silent = new HashSet<>();
     private final Told told = new Told();
@@ -79,7 +79,7 @@ class LeaseKeeperTest {
     void begin() throws IOException {
         for (NodeId node : List.of(A, B, C)) {
             TestDisk voters = new TestDisk();
-            VoterDesk desk = new VoterDesk(node, TERMS, voters.voter(), voters, loop::nanos);
+            LocalVoter desk = new LocalVoter(node, TERMS, voters.voter(), voters, loop::nanos);
             assertThat(desk.open()).isCompleted();
             desk.isNew();
             desks.put(node, desk);
@@ -116,7 +116,7 @@ class LeaseKeeperTest {
 
     private LeaseKeeper keeper() {
         Disk.LeaseRecord kept = disk.lease();
-        VoterDesk own = desks.get(A);
+        LocalVoter own = desks.get(A);
         VoterAccess access = new VoterAccess(A, own, new Wire(), kept.addresses());
         LeaseKeeper keeper = new LeaseKeeper(loop, own, access, file, disk, kept, log, told, () -> 0.5);
         keeper.onChange(() -> told.changed(keeper));
@@ -446,7 +446,7 @@ class LeaseKeeperTest {
     /** Other voters, as they are reached from here. One that is silent does not answer within the deadline. */
     private final class Wire implements VoterCalls {
         private <T> CompletionStage<T> ask(
-                String address, Duration deadline, Function<VoterDesk, CompletionStage<T>> question) {
+                String address, Duration deadline, Function<LocalVoter, CompletionStage<T>> question) {
             NodeId voter = new NodeId(address.substring(0, address.indexOf(':')));
             if (!silent.contains(voter)) {
                 return question.apply(desks.get(voter));

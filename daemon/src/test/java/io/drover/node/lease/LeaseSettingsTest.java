@@ -41,7 +41,7 @@ class LeaseSettingsTest {
     private final TestLoop loop = new TestLoop();
     private final GuardPage page = new GuardPage();
     private final TestDisk voterDisk = new TestDisk();
-    private final VoterDesk desk = new VoterDesk(SELF, TERMS, voterDisk.voter(), voterDisk, loop::nanos);
+    private final LocalVoter desk = new LocalVoter(SELF, TERMS, voterDisk.voter(), voterDisk, loop::nanos);
 
     @TempDir
     private Path folder;
@@ -70,7 +70,7 @@ class LeaseSettingsTest {
         return keeper(desk, kept);
     }
 
-    private LeaseKeeper keeper(VoterDesk own, Disk.LeaseRecord kept) {
+    private LeaseKeeper keeper(LocalVoter own, Disk.LeaseRecord kept) {
         VoterAccess access = new VoterAccess(SELF, own, new Alone(), Map.of());
         return new LeaseKeeper(loop, own, access, page, disk, kept, new TestLog(), new NodeObserver() {}, () -> 0.5);
     }
@@ -162,7 +162,7 @@ class LeaseSettingsTest {
         NodeId other = new NodeId("b");
         assertThat(desk.revoke(other, 1, 1)).as("its node is new").isCompleted();
         TestDisk lost = new TestDisk();
-        VoterDesk blank = new VoterDesk(SELF, TERMS, lost.voter(), lost, loop::nanos);
+        LocalVoter blank = new LocalVoter(SELF, TERMS, lost.voter(), lost, loop::nanos);
         assertThat(blank.open()).isCompleted();
         LeaseKeeper next = keeper(blank, Disk.LeaseRecord.NOTHING);
         next.joined(2);

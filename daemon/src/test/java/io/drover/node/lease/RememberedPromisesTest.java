@@ -26,12 +26,12 @@ class RememberedPromisesTest {
 
     @Test
     void aLongPromiseIsKeptUntilItHasEndedCountedFromTheLastRestart() {
-        VoterDesk desk = member();
+        LocalVoter desk = member();
         desk.renew(B, 1, 1, LONG);
         tidyAfter(desk, LONG);
         assertThat(disk.voter().memory().longer()).containsKey(B);
 
-        VoterDesk restarted = open();
+        LocalVoter restarted = open();
         tidyAfter(restarted, LONG);
         assertThat(disk.voter().memory().longer()).containsKey(B);
         tidyAfter(restarted, Duration.ofSeconds(2));
@@ -40,7 +40,7 @@ class RememberedPromisesTest {
 
     @Test
     void aLongPromiseIsWrittenAgainForTheNextIncarnation() {
-        VoterDesk desk = member();
+        LocalVoter desk = member();
         desk.renew(B, 1, 1, LONG);
         desk.renew(B, 2, 1, LONG);
         assertThat(disk.voter().memory().longer().values())
@@ -50,9 +50,9 @@ class RememberedPromisesTest {
 
     @Test
     void whatALostDiskMayHavePromisedIsKeptUntilItHasEnded() {
-        VoterDesk desk = open();
+        LocalVoter desk = open();
         desk.longestLeaseIs(LONG);
-        Duration most = LONG.plus(VoterDesk.LONGER_MOST);
+        Duration most = LONG.plus(LocalVoter.LONGER_MOST);
 
         tidyAfter(desk, most);
         assertThat(disk.voter().longestPromise()).isEqualTo(most);
@@ -66,20 +66,20 @@ class RememberedPromisesTest {
         assertThat(open().highestEpoch()).isEqualTo(7);
     }
 
-    private void tidyAfter(VoterDesk desk, Duration time) {
+    private void tidyAfter(LocalVoter desk, Duration time) {
         clock.addAndGet(time.toNanos());
         assertThat(desk.tidy()).isCompleted();
     }
 
-    private VoterDesk member() {
-        VoterDesk desk = open();
+    private LocalVoter member() {
+        LocalVoter desk = open();
         desk.isNew();
         assertThat(desk.announce(VoterSet.NONE.with(A), Map.of(), 1)).isCompleted();
         return desk;
     }
 
-    private VoterDesk open() {
-        VoterDesk desk = new VoterDesk(A, LeaseTerms.DEFAULTS, disk.voter(), disk, clock::get);
+    private LocalVoter open() {
+        LocalVoter desk = new LocalVoter(A, LeaseTerms.DEFAULTS, disk.voter(), disk, clock::get);
         assertThat(desk.open()).isCompleted();
         return desk;
     }

@@ -3,8 +3,8 @@ package io.drover.node.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.GuestControl;
-import io.drover.model.GuestStatus;
 import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
 import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
@@ -40,7 +40,7 @@ class TimedGuestsTest {
 
     private final TestLoop loop = new TestLoop();
     private final TestDisk disk = new TestDisk();
-    private final VoterDesk desk = new VoterDesk(SELF, TERMS, disk.voter(), disk, loop::nanos);
+    private final LocalVoter desk = new LocalVoter(SELF, TERMS, disk.voter(), disk, loop::nanos);
     private final GuardPage page = new GuardPage();
     private final LeaseKeeper keeper = new LeaseKeeper(
             loop,

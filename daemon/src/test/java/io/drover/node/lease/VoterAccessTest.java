@@ -19,7 +19,7 @@ class VoterAccessTest {
     private static final Duration DEADLINE = Duration.ofSeconds(1);
 
     private final TestDisk disk = new TestDisk();
-    private final VoterDesk desk = new VoterDesk(SELF, LeaseTerms.DEFAULTS, disk.voter(), disk, () -> 0);
+    private final LocalVoter desk = new LocalVoter(SELF, LeaseTerms.DEFAULTS, disk.voter(), disk, () -> 0);
     private final VoterAccess access = new VoterAccess(SELF, desk, new Alone(), Map.of());
 
     @Test

@@ -7,9 +7,9 @@ import io.drover.coordination.Election;
 import io.drover.coordination.Epoch;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
-import io.drover.engine.coordinator.ClusterView;
 import io.drover.engine.coordinator.NodeOrders;
-import io.drover.engine.coordinator.Request;
+import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
 import io.drover.model.GuestReport;
@@ -33,8 +33,8 @@ import io.drover.node.SlowRecords;
 import io.drover.node.TestDisk;
 import io.drover.node.TestLog;
 import io.drover.node.TestLoop;
+import io.drover.node.lease.LocalVoter;
 import io.drover.node.lease.VoterAccess;
-import io.drover.node.lease.VoterDesk;
 import io.drover.node.port.NodeObserver;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,7 +66,7 @@ class CoordinatorSeatTest {
 
     private CoordinatorSeat seat() {
         TestDisk disk = new TestDisk();
-        VoterDesk desk = new VoterDesk(SELF, LeaseTerms.DEFAULTS, disk.voter(), disk, loop::nanos);
+        LocalVoter desk = new LocalVoter(SELF, LeaseTerms.DEFAULTS, disk.voter(), disk, loop::nanos);
         VoterAccess voters = new VoterAccess(SELF, desk, new Alone(), Map.of());
         return new CoordinatorSeat(
                 loop,
@@ -76,7 +76,7 @@ class CoordinatorSeatTest {
                     views.add(view);
                     return List.of();
                 },
-                new FencingDesk(SELF, loop, voters, new Alone(), log),
+                new FencingRunner(SELF, loop, voters, new Alone(), log),
                 new NodeObserver() {},
                 () -> clockAhead);
     }

@@ -6,7 +6,7 @@ import io.drover.coordination.RecordKey;
 import io.drover.coordination.StepPages;
 import io.drover.coordination.Versioned;
 import io.drover.coordination.codec.RecordCodec;
-import io.drover.engine.coordinator.Proposal;
+import io.drover.engine.coordinator.round.Proposal;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;

@@ -8,7 +8,7 @@ import io.drover.disk.NodeDisk;
 import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
 import io.drover.model.VoterSet;
-import io.drover.node.lease.VoterDesk;
+import io.drover.node.lease.LocalVoter;
 import io.drover.node.port.VoterCalls;
 import io.drover.transport.Channels;
 import io.grpc.Server;
@@ -45,13 +45,13 @@ class LeaseServiceTest {
     private Path folder;
 
     private NodeDisk disk;
-    private VoterDesk desk;
+    private LocalVoter desk;
     private Server server;
 
     @BeforeEach
     void begin() throws Exception {
         disk = new NodeDisk(folder, folder, new BootMark(5L << 40));
-        desk = new VoterDesk(A, LeaseTerms.DEFAULTS, disk.voter(), disk, System::nanoTime);
+        desk = new LocalVoter(A, LeaseTerms.DEFAULTS, disk.voter(), disk, System::nanoTime);
         get(desk.open());
         desk.isNew();
         while (!desk.isIdle()) {

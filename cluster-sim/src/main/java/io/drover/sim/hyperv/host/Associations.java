@@ -2,8 +2,8 @@ package io.drover.sim.hyperv.host;
 
 import io.drover.sim.hyperv.repository.CimObject;
 import io.drover.sim.hyperv.repository.Ref;
-import io.drover.sim.hyperv.schema.CimClass;
 import io.drover.sim.hyperv.schema.Schema;
+import io.drover.sim.hyperv.schema.SchemaClass;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ final class Associations {
         this.host = host;
     }
 
-    void addTo(Map<String, Function<CimClass, List<CimObject>>> sources) {
+    void addTo(Map<String, Function<SchemaClass, List<CimObject>>> sources) {
         sources.put("Msvm_SettingsDefineState", this::settingsOfVms);
         sources.put("Msvm_VirtualSystemSettingDataComponent", this::resourcesOfSettings);
         sources.put("Msvm_VirtualSystemMigrationServiceSettingDataComponent", this::networksOfSettings);
@@ -29,7 +29,7 @@ final class Associations {
         sources.put("Msvm_ElementSettingData", this::settingsOfServices);
     }
 
-    private List<CimObject> settingsOfVms(CimClass type) {
+    private List<CimObject> settingsOfVms(SchemaClass type) {
         return host.vms().stream()
                 .map(vm -> new CimObject(type)
                         .with("ManagedElement", HostMethods.ref(host, vm))
@@ -37,7 +37,7 @@ final class Associations {
                 .toList();
     }
 
-    private List<CimObject> resourcesOfSettings(CimClass type) {
+    private List<CimObject> resourcesOfSettings(SchemaClass type) {
         List<CimObject> all = new ArrayList<>();
         for (Vm vm : host.vms()) {
             for (CimObject resource : vm.resources) {
@@ -47,17 +47,17 @@ final class Associations {
         return all;
     }
 
-    private List<CimObject> networksOfSettings(CimClass type) {
+    private List<CimObject> networksOfSettings(SchemaClass type) {
         return host.settings.networks.stream()
                 .map(each -> component(type, host.settings.migration.ref(), each.ref()))
                 .toList();
     }
 
-    private static CimObject component(CimClass type, Ref group, Ref part) {
+    private static CimObject component(SchemaClass type, Ref group, Ref part) {
         return new CimObject(type).with("GroupComponent", group).with("PartComponent", part);
     }
 
-    private List<CimObject> affected(CimClass type) {
+    private List<CimObject> affected(SchemaClass type) {
         List<CimObject> all = new ArrayList<>();
         for (Job job : host.jobs.all()) {
             job.affected.forEach(each -> all.add(affects(type, job, each, 0)));
@@ -66,7 +66,7 @@ final class Associations {
         return all;
     }
 
-    private static CimObject affects(CimClass type, Job job, Ref element, long effect) {
+    private static CimObject affects(SchemaClass type, Job job, Ref element, long effect) {
         return new CimObject(type)
                 .with("AffectedElement", element)
                 .with("AffectingElement", job.ref())
@@ -74,7 +74,7 @@ final class Associations {
     }
 
     /** Memory and processors depend on the node that they belong to. */
-    private List<CimObject> hosted(CimClass type) {
+    private List<CimObject> hosted(SchemaClass type) {
         List<Ref> nodes = refs("Msvm_NumaNode");
         List<CimObject> all = new ArrayList<>();
         List<Ref> memories = refs("Msvm_Memory");
@@ -89,11 +89,11 @@ final class Associations {
         return all;
     }
 
-    private static CimObject dependency(CimClass type, Ref antecedent, Ref dependent) {
+    private static CimObject dependency(SchemaClass type, Ref antecedent, Ref dependent) {
         return new CimObject(type).with("Antecedent", antecedent).with("Dependent", dependent);
     }
 
-    private List<CimObject> devices(CimClass type) {
+    private List<CimObject> devices(SchemaClass type) {
         List<CimObject> all = new ArrayList<>();
         for (String device : GuestDevices.classes()) {
             for (Ref each : refs(device)) {
@@ -106,13 +106,13 @@ final class Associations {
         return all;
     }
 
-    private List<CimObject> settingsOfServices(CimClass type) {
+    private List<CimObject> settingsOfServices(SchemaClass type) {
         return List.of(
                 settingsOf(type, refs("Msvm_VirtualSystemMigrationService"), host.settings.migration.ref()),
                 settingsOf(type, refs("Msvm_VirtualSystemManagementService"), host.settings.management.ref()));
     }
 
-    private static CimObject settingsOf(CimClass type, List<Ref> services, Ref settings) {
+    private static CimObject settingsOf(SchemaClass type, List<Ref> services, Ref settings) {
         return new CimObject(type)
                 .with("IsCurrent", 1L)
                 .with("IsDefault", 1L)

@@ -82,7 +82,7 @@ final class Compatibility {
     }
 
     /** Why a VM cannot run. */
-    static Problem problem(EmulatedHost host) {
-        return Problem.of("21502", 0, host.site().texts().text("processor") + " '" + host.hostName() + "'.");
+    static MsvmError problem(EmulatedHost host) {
+        return MsvmError.of("21502", 0, host.site().texts().text("processor") + " '" + host.hostName() + "'.");
     }
 }

@@ -1,7 +1,7 @@
 package io.drover.sim.hyperv.host;
 
 import io.drover.sim.hyperv.repository.CimObject;
-import io.drover.sim.hyperv.repository.ObjectPath;
+import io.drover.sim.hyperv.repository.WmiPath;
 import io.drover.sim.hyperv.schema.Schema;
 import java.util.List;
 
@@ -40,14 +40,14 @@ final class Copies {
 
     private static CimObject moved(CimObject resource, EmulatedHost target) {
         CimObject copy = resource.copy();
-        ObjectPath.parse(resource.text("Parent"), Schema.VIRTUALIZATION)
-                .ifPresent(each -> copy.with("Parent", ObjectPath.format(target.hostName(), each)));
+        WmiPath.parse(resource.text("Parent"), Schema.VIRTUALIZATION)
+                .ifPresent(each -> copy.with("Parent", WmiPath.format(target.hostName(), each)));
         if (resource.type().name().equals("Msvm_EthernetPortAllocationSettingData")) {
             String name = resource.text("LastKnownSwitchName");
             copy.with(
                     "HostResource",
                     target.shape().switches().contains(name)
-                            ? List.of(ObjectPath.format(target.hostName(), Switches.ref(target.hostName(), name)))
+                            ? List.of(WmiPath.format(target.hostName(), Switches.ref(target.hostName(), name)))
                             : List.of());
         }
         return copy;

@@ -4,10 +4,10 @@ import io.drover.sim.hyperv.misbehaviour.Misbehaviours;
 import io.drover.sim.hyperv.repository.CimObject;
 import io.drover.sim.hyperv.repository.Methods;
 import io.drover.sim.hyperv.repository.Repository;
-import io.drover.sim.hyperv.schema.CimClass;
 import io.drover.sim.hyperv.schema.Method;
 import io.drover.sim.hyperv.schema.Schema;
-import io.drover.sim.hyperv.storage.GuestTruth;
+import io.drover.sim.hyperv.schema.SchemaClass;
+import io.drover.sim.hyperv.storage.GuestTicks;
 import io.drover.sim.hyperv.storage.SharedStorage;
 import io.drover.sim.hyperv.storage.Tick;
 import java.nio.file.Path;
@@ -64,7 +64,7 @@ public final class EmulatedHost implements Repository, Methods {
         return nextFailures;
     }
 
-    Optional<Problem> nextFailure(NextFailures.Work work, String vm) {
+    Optional<MsvmError> nextFailure(NextFailures.Work work, String vm) {
         return nextFailures.take(work, site.texts(), vm);
     }
 
@@ -106,7 +106,7 @@ public final class EmulatedHost implements Repository, Methods {
     }
 
     @Override
-    public List<CimObject> objectsOf(CimClass type) {
+    public List<CimObject> objectsOf(SchemaClass type) {
         return objects.of(type);
     }
 
@@ -143,7 +143,7 @@ public final class EmulatedHost implements Repository, Methods {
     }
 
     /** Makes a VM with its files and registers it here. */
-    public Vm create(VmSpec spec) {
+    public Vm create(VmTemplate spec) {
         synchronized (site.lock()) {
             Vm vm = forms.make(spec, site.texts(), now());
             for (String disk : vm.diskPaths()) {
@@ -218,16 +218,16 @@ public final class EmulatedHost implements Repository, Methods {
     void boot(Vm vm) {
         long before = vm.diskPaths().stream()
                 .findFirst()
-                .map(each -> GuestTruth.lastBoot(file(each)))
+                .map(each -> GuestTicks.lastBoot(file(each)))
                 .orElse(0L);
         lockDisks(vm);
-        vm.guest = Optional.of(new Guest(before + 1, now()));
+        vm.guest = Optional.of(new GuestMemory(before + 1, now()));
         vm.features = vm.resources("Msvm_ProcessorSettingData").stream()
                         .anyMatch(each -> each.truth("LimitProcessorFeatures"))
                 ? shape.features() & Compatibility.BASELINE
                 : shape.features();
         vm.processId = ++lastProcess;
-        vm.become(VmState.RUNNING, now());
+        vm.become(EnabledState.RUNNING, now());
     }
 
     long newProcess() {
@@ -236,12 +236,13 @@ public final class EmulatedHost implements Repository, Methods {
 
     void tick() {
         for (Vm vm : vms.values()) {
-            boolean executes =
-                    vm.state == VmState.RUNNING || vm.state == VmState.STOPPING || vm.state == VmState.PAUSING;
+            boolean executes = vm.state == EnabledState.RUNNING
+                    || vm.state == EnabledState.STOPPING
+                    || vm.state == EnabledState.PAUSING;
             if (executes && !vm.isPlanned && vm.guest.isPresent()) {
-                Guest guest = vm.guest.get();
+                GuestMemory guest = vm.guest.get();
                 Tick tick = new Tick(vm.id(), guest.boot, guest.counter++, shape.name(), now());
-                vm.diskPaths().stream().findFirst().ifPresent(each -> GuestTruth.write(file(each), tick));
+                vm.diskPaths().stream().findFirst().ifPresent(each -> GuestTicks.write(file(each), tick));
             }
         }
     }
@@ -270,10 +271,10 @@ public final class EmulatedHost implements Repository, Methods {
             jobs.forgetAll();
             vms.values().removeIf(each -> each.isPlanned);
             for (Vm vm : vms.values()) {
-                boolean isSaved = vm.state == VmState.SAVED;
+                boolean isSaved = vm.state == EnabledState.SAVED;
                 vm.guest = isSaved ? vm.guest : Optional.empty();
                 vm.operation = 0;
-                vm.become(isSaved ? VmState.SAVED : VmState.OFF, now());
+                vm.become(isSaved ? EnabledState.SAVED : EnabledState.OFF, now());
             }
             storage().unlockAll(shape.name());
         }

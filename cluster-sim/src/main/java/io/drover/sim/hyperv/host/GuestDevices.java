@@ -1,10 +1,10 @@
 package io.drover.sim.hyperv.host;
 
 import io.drover.sim.hyperv.repository.CimObject;
-import io.drover.sim.hyperv.repository.InstanceText;
+import io.drover.sim.hyperv.repository.CimXml;
 import io.drover.sim.hyperv.repository.Ref;
-import io.drover.sim.hyperv.schema.CimClass;
 import io.drover.sim.hyperv.schema.Schema;
+import io.drover.sim.hyperv.schema.SchemaClass;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -51,7 +51,7 @@ final class GuestDevices {
         this.vms = vms;
     }
 
-    void addTo(Map<String, Function<CimClass, List<CimObject>>> sources) {
+    void addTo(Map<String, Function<SchemaClass, List<CimObject>>> sources) {
         COMPONENTS.forEach((name, id) -> {
             sources.put(name, type -> vms.components(type, id));
             sources.put(name + "SettingData", type -> settings(type, id));
@@ -76,7 +76,7 @@ final class GuestDevices {
     }
 
     /** All are on but one, as they are in a new VM. */
-    private List<CimObject> settings(CimClass type, String id) {
+    private List<CimObject> settings(SchemaClass type, String id) {
         boolean isOn = !type.name().startsWith("Msvm_GuestServiceInterface");
         return host.vms().stream()
                 .map(vm -> host.forms
@@ -88,7 +88,7 @@ final class GuestDevices {
 
     // ---- what a guest tells its host
 
-    private List<CimObject> exchanges(CimClass type) {
+    private List<CimObject> exchanges(SchemaClass type) {
         Map<String, Vm> up = guestsThatAreUp();
         List<CimObject> all = vms.components(type, COMPONENTS.getOrDefault(type.name(), ""));
         for (CimObject each : all) {
@@ -113,12 +113,12 @@ final class GuestDevices {
     private List<String> items(Vm vm) {
         Map<String, String> items = new LinkedHashMap<>();
         items.put("FullyQualifiedDomainName", vm.name());
-        items.put("OSName", Summaries.GUEST_SYSTEM);
+        items.put("OSName", SummaryInformation.GUEST_SYSTEM);
         items.put("OSVersion", SystemObjects.VERSION);
         items.put("ProcessorArchitecture", "9");
         List<String> texts = new ArrayList<>();
         items.forEach((name, data) -> texts.add(
-                InstanceText.format(new CimObject(host.schema().get(Schema.VIRTUALIZATION, "Msvm_KvpExchangeDataItem"))
+                CimXml.format(new CimObject(host.schema().get(Schema.VIRTUALIZATION, "Msvm_KvpExchangeDataItem"))
                         .with("Data", data)
                         .with("Name", name)
                         .with("Source", 2L))));
@@ -128,7 +128,7 @@ final class GuestDevices {
     // ---- what it shows
 
     /** A VM starts with the simpler one of its two controllers, and its system goes over to the other. */
-    private List<CimObject> heads(CimClass type) {
+    private List<CimObject> heads(SchemaClass type) {
         Map<String, Vm> up = guestsThatAreUp();
         List<CimObject> all = new ArrayList<>();
         CONTROLLERS.forEach((controller, id) -> {
@@ -143,7 +143,7 @@ final class GuestDevices {
         return all;
     }
 
-    private List<CimObject> headsOnControllers(CimClass type) {
+    private List<CimObject> headsOnControllers(SchemaClass type) {
         Map<String, Ref> heads = new HashMap<>();
         objects(HEAD).forEach(each -> heads.put(each.text("DeviceID"), each.ref()));
         List<CimObject> all = new ArrayList<>();
@@ -170,18 +170,18 @@ final class GuestDevices {
         long height = inputs.get("HeightPixels") instanceof Long number ? number : 0;
         boolean isMeant = HostMethods.vmOf(host, inputs.get("TargetSystem")).isPresent();
         if (!isMeant || width == 0 || height == 0 || width * height > PIXELS_MAX) {
-            return Outcome.of(ReturnCode.INVALID_PARAMETER);
+            return MethodResult.of(ReturnCode.INVALID_PARAMETER);
         }
         boolean isThere = HostMethods.vmOf(host, inputs.get("TargetSystem"))
                 .filter(vm -> vm.state.isInMemory())
                 .isPresent();
         if (!isThere) {
-            return Outcome.of(ReturnCode.INVALID_STATE);
+            return MethodResult.of(ReturnCode.INVALID_STATE);
         }
         byte[] pixels = new byte[(int) (width * height) * BYTES_PER_PIXEL];
         for (int i = 0; i < pixels.length; i++) {
             pixels[i] = (byte) (i / BYTES_PER_PIXEL / width);
         }
-        return Outcome.done("ImageData", Base64.getEncoder().encodeToString(pixels));
+        return MethodResult.done("ImageData", Base64.getEncoder().encodeToString(pixels));
     }
 }

@@ -2,7 +2,7 @@ package io.drover.sim.hyperv.host;
 
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.sim.hyperv.repository.CimObject;
-import io.drover.sim.hyperv.repository.InstanceText;
+import io.drover.sim.hyperv.repository.CimXml;
 import io.drover.sim.hyperv.repository.Ref;
 import io.drover.sim.hyperv.schema.Method;
 import io.drover.sim.hyperv.schema.Schema;
@@ -28,7 +28,7 @@ final class HostMethods {
             add(job, "RequestStateChange", (target, inputs) -> host.jobs.change(target.text("InstanceID"), inputs));
             add(job, "GetErrorEx", (target, inputs) -> host.jobs.errors(target.text("InstanceID")));
             add(job, "GetError", (target, inputs) -> host.jobs.error(target.text("InstanceID")));
-            add(job, "KillJob", (target, inputs) -> Outcome.of(ReturnCode.NOT_SUPPORTED));
+            add(job, "KillJob", (target, inputs) -> MethodResult.of(ReturnCode.NOT_SUPPORTED));
         }
         new PowerMethods(host).addTo(this);
         new ManagementMethods(host).addTo(this);
@@ -39,7 +39,7 @@ final class HostMethods {
         new MigrationSettingsMethods(host).addTo(this);
         for (String each :
                 List.of("TypeText", "TypeCtrlAltDel", "TypeKey", "PressKey", "ReleaseKey", "TypeScancodes")) {
-            add("Msvm_Keyboard", each, (target, inputs) -> Outcome.of(ReturnCode.DONE));
+            add("Msvm_Keyboard", each, (target, inputs) -> MethodResult.of(ReturnCode.DONE));
         }
     }
 
@@ -50,16 +50,16 @@ final class HostMethods {
     Map<String, Object> invoke(CimObject target, Method method, Map<String, Object> inputs) {
         Handler handler = handlers.get(target.type().name() + "." + method.name());
         if (handler == null) {
-            return Outcome.of(ReturnCode.NOT_SUPPORTED);
+            return MethodResult.of(ReturnCode.NOT_SUPPORTED);
         }
         Optional<Long> told = host.nextFailures().takeAnswer(method.name());
         if (told.isPresent()) {
-            return Outcome.of(told.get());
+            return MethodResult.of(told.get());
         }
         try {
             return handler.invoke(target, inputs);
         } catch (IllegalArgumentException e) {
-            return Outcome.of(ReturnCode.INVALID_PARAMETER);
+            return MethodResult.of(ReturnCode.INVALID_PARAMETER);
         }
     }
 
@@ -93,7 +93,7 @@ final class HostMethods {
 
     /** An object that came as text. */
     static CimObject read(EmulatedHost host, String className, Object text) {
-        return InstanceText.parse(host.schema(), Schema.VIRTUALIZATION, className, text.toString());
+        return CimXml.parse(host.schema(), Schema.VIRTUALIZATION, className, text.toString());
     }
 
     static List<?> list(Map<String, Object> inputs, String name) {

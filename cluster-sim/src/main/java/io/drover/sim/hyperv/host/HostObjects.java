@@ -2,8 +2,8 @@ package io.drover.sim.hyperv.host;
 
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.sim.hyperv.repository.CimObject;
-import io.drover.sim.hyperv.schema.CimClass;
 import io.drover.sim.hyperv.schema.Schema;
+import io.drover.sim.hyperv.schema.SchemaClass;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** Where the objects of each class come from. A class that is not here has none. */
 final class HostObjects {
-    private final Map<String, Function<CimClass, List<CimObject>>> virtualization = new TreeMap<>();
+    private final Map<String, Function<SchemaClass, List<CimObject>>> virtualization = new TreeMap<>();
     private final SystemObjects system;
     private final EmulatedHost host;
 
@@ -24,7 +24,7 @@ final class HostObjects {
         Associations associations = new Associations(host);
         virtualization.put("Msvm_ComputerSystem", type -> vms.systems(type, false));
         virtualization.put("Msvm_PlannedComputerSystem", type -> vms.systems(type, true));
-        Summaries summaries = new Summaries(host);
+        SummaryInformation summaries = new SummaryInformation(host);
         virtualization.put("Msvm_SummaryInformation", type -> summaries.objects());
         virtualization.put("Msvm_VirtualSystemSettingData", type -> vms.settings());
         for (String each : List.of(
@@ -49,12 +49,12 @@ final class HostObjects {
         associations.addTo(virtualization);
     }
 
-    List<CimObject> of(CimClass type) {
+    List<CimObject> of(SchemaClass type) {
         boolean isOfService = type.namespace().equals(Schema.VIRTUALIZATION);
         if (isOfService && host.misbehaviours().has(Misbehaviour.SERVICE_ENDED)) {
             return List.of();
         }
-        Function<CimClass, List<CimObject>> source =
+        Function<SchemaClass, List<CimObject>> source =
                 isOfService ? virtualization.get(type.name()) : system.source(type.name());
         return source == null ? List.of() : source.apply(type);
     }

@@ -2,7 +2,7 @@ package io.drover.sim.hyperv.host;
 
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.sim.hyperv.repository.CimObject;
-import io.drover.sim.hyperv.repository.InstanceText;
+import io.drover.sim.hyperv.repository.CimXml;
 import io.drover.sim.hyperv.schema.Schema;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,19 +40,21 @@ final class ImageMethods {
         String ending = path.substring(path.lastIndexOf('.') + 1);
         Optional<Path> file = ENDINGS.contains(ending) ? file(path) : Optional.empty();
         if (file.isEmpty()) {
-            return Outcome.of(ReturnCode.INVALID_PARAMETER);
+            return MethodResult.of(ReturnCode.INVALID_PARAMETER);
         }
         if (host.misbehaviours().has(Misbehaviour.STORAGE_GONE)) {
-            return failed(Problem.PATH_NOT_FOUND, path, "the system cannot find the path specified");
+            return failed(MsvmError.PATH_NOT_FOUND, path, "the system cannot find the path specified");
         }
         if (!Files.isRegularFile(file.get())) {
-            return Outcome.of(ReturnCode.FILE_NOT_FOUND);
+            return MethodResult.of(ReturnCode.FILE_NOT_FOUND);
         }
         if (!host.storage().isFree(host.shape().name(), file.get())) {
             return failed(
-                    Problem.SHARING_VIOLATION, path, "the process cannot access the file, because another one uses it");
+                    MsvmError.SHARING_VIOLATION,
+                    path,
+                    "the process cannot access the file, because another one uses it");
         }
-        return Outcome.done("SettingData", InstanceText.format(data(path)));
+        return MethodResult.done("SettingData", CimXml.format(data(path)));
     }
 
     private Optional<Path> file(String path) {
@@ -64,8 +66,8 @@ final class ImageMethods {
     }
 
     private Map<String, Object> failed(long hresult, String path, String why) {
-        Problem problem = Problem.of("", hresult, "Getting the settings of '" + path + "' failed: " + why);
-        return Outcome.started(
+        MsvmError problem = MsvmError.of("", hresult, "Getting the settings of '" + path + "' failed: " + why);
+        return MethodResult.started(
                 host.jobs.run("Msvm_StorageJob", 0, LENGTH, List.of(), job -> host.jobs.fail(job, List.of(problem))));
     }
 

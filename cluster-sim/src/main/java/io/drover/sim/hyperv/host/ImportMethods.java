@@ -2,8 +2,8 @@ package io.drover.sim.hyperv.host;
 
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.sim.hyperv.repository.CimObject;
-import io.drover.sim.hyperv.repository.ObjectPath;
 import io.drover.sim.hyperv.repository.Ref;
+import io.drover.sim.hyperv.repository.WmiPath;
 import io.drover.sim.hyperv.schema.Schema;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,10 +51,10 @@ final class ImportMethods {
         boolean isInUse = host.misbehaviours().has(Misbehaviour.FILE_IN_USE)
                 || !host.storage().isFree(host.shape().name(), file);
         if (isInUse) {
-            return Outcome.of(ReturnCode.FILE_IN_USE);
+            return MethodResult.of(ReturnCode.FILE_IN_USE);
         }
         Job job = host.jobs.begin("Msvm_ConcreteJob", 61, LENGTH, Map.of());
-        Optional<Problem> early = problem(path, isNew);
+        Optional<MsvmError> early = problem(path, isNew);
         if (early.isEmpty()) {
             plan(path, file, isNew, job);
         }
@@ -65,26 +65,26 @@ final class ImportMethods {
                 host.jobs.succeed(job);
             }
         });
-        Map<String, Object> outputs = new java.util.TreeMap<>(Outcome.started(job));
+        Map<String, Object> outputs = new java.util.TreeMap<>(MethodResult.started(job));
         job.created.stream().findFirst().ifPresent(each -> outputs.put("ImportedSystem", each));
         return outputs;
     }
 
-    private Optional<Problem> problem(String path, boolean isNew) {
+    private Optional<MsvmError> problem(String path, boolean isNew) {
         boolean isStorageGone = host.misbehaviours().has(Misbehaviour.STORAGE_GONE);
         Optional<Vm> vm = isStorageGone ? Optional.empty() : vmIn(host, path);
         if (vm.isEmpty()) {
             boolean isFolderThere = !isStorageGone && hasFolderOf(path);
-            return Optional.of(Problem.of(
+            return Optional.of(MsvmError.of(
                     "20413",
-                    isFolderThere ? Problem.FILE_NOT_FOUND : Problem.PATH_NOT_FOUND,
+                    isFolderThere ? MsvmError.FILE_NOT_FOUND : MsvmError.PATH_NOT_FOUND,
                     "The Virtual Machine Management service failed to register the configuration at '" + path
                             + "': the system cannot find the " + (isFolderThere ? "file" : "path") + " specified"));
         }
         if (!isNew
                 && (host.vm(vm.get().id()).isPresent()
                         || host.planned(vm.get().id()).isPresent())) {
-            return Optional.of(Problem.of(
+            return Optional.of(MsvmError.of(
                     "16430",
                     0x80070050L,
                     "Unable to import: a virtual machine with the identifier "
@@ -121,8 +121,8 @@ final class ImportMethods {
 
     private Map<String, Object> importSnapshots(CimObject target, Map<String, Object> inputs) {
         return HostMethods.vmOf(host, inputs.get("PlannedSystem")).isPresent()
-                ? Outcome.of(ReturnCode.DONE)
-                : Outcome.of(ReturnCode.INVALID_PARAMETER);
+                ? MethodResult.of(ReturnCode.DONE)
+                : MethodResult.of(ReturnCode.INVALID_PARAMETER);
     }
 
     private Optional<Vm> plannedIn(Map<String, Object> inputs) {
@@ -132,11 +132,11 @@ final class ImportMethods {
     private Map<String, Object> validate(CimObject target, Map<String, Object> inputs) {
         Optional<Vm> planned = plannedIn(inputs);
         if (planned.isEmpty()) {
-            return Outcome.of(ReturnCode.INVALID_PARAMETER);
+            return MethodResult.of(ReturnCode.INVALID_PARAMETER);
         }
         Job job = host.jobs.run(
                 "Msvm_ConcreteJob", 140, LENGTH, List.of(HostMethods.ref(host, planned.get())), running -> {
-                    List<Problem> all = new ArrayList<>(problems(host, planned.get()));
+                    List<MsvmError> all = new ArrayList<>(problems(host, planned.get()));
                     host.nextFailure(NextFailures.Work.VALIDATE, planned.get().name())
                             .ifPresent(all::add);
                     boolean isMendable =
@@ -147,44 +147,44 @@ final class ImportMethods {
                         host.jobs.fail(running, all);
                     }
                 });
-        return Outcome.started(job);
+        return MethodResult.started(job);
     }
 
     /** What keeps a planned VM from being realised here. */
-    static List<Problem> problems(EmulatedHost host, Vm vm) {
-        List<Problem> all = new ArrayList<>();
+    static List<MsvmError> problems(EmulatedHost host, Vm vm) {
+        List<MsvmError> all = new ArrayList<>();
         for (CimObject each : vm.resources("Msvm_EthernetPortAllocationSettingData")) {
             if (each.number("EnabledState") != 3 && !isConnected(host, each)) {
-                all.add(Problem.of(
+                all.add(MsvmError.of(
                         "33012", 0, "Could not find Ethernet switch '" + each.text("LastKnownSwitchName") + "'."));
             }
         }
         for (String disk : vm.diskPaths()) {
             if (host.storage().read(host.file(disk)).isEmpty()) {
-                all.add(Problem.of("40010", 0x80070002L, "Could not find the virtual hard disk '" + disk + "'"));
+                all.add(MsvmError.of("40010", 0x80070002L, "Could not find the virtual hard disk '" + disk + "'"));
             }
         }
-        if (vm.state == VmState.SAVED
+        if (vm.state == EnabledState.SAVED
                 && !Compatibility.fits(vm.features, host.shape().features())) {
-            all.add(Problem.of("40004", 0xC0370027L, "The saved state of '" + vm.name() + "' cannot be read here"));
+            all.add(MsvmError.of("40004", 0xC0370027L, "The saved state of '" + vm.name() + "' cannot be read here"));
         }
         return all;
     }
 
     private static boolean isConnected(EmulatedHost host, CimObject connection) {
         return connection.texts("HostResource").stream()
-                .flatMap(each -> ObjectPath.parse(each, Schema.VIRTUALIZATION).stream())
+                .flatMap(each -> WmiPath.parse(each, Schema.VIRTUALIZATION).stream())
                 .anyMatch(each -> host.find(each).isPresent());
     }
 
     private Map<String, Object> realize(CimObject target, Map<String, Object> inputs) {
         Optional<Vm> planned = plannedIn(inputs);
         if (planned.isEmpty()) {
-            return Outcome.of(ReturnCode.INVALID_PARAMETER);
+            return MethodResult.of(ReturnCode.INVALID_PARAMETER);
         }
         Vm vm = planned.get();
         Job job = host.jobs.run("Msvm_ConcreteJob", 141, LENGTH, List.of(HostMethods.ref(host, vm)), running -> {
-            List<Problem> all = new ArrayList<>(problems(host, vm));
+            List<MsvmError> all = new ArrayList<>(problems(host, vm));
             host.nextFailure(NextFailures.Work.REALIZE, vm.name()).ifPresent(all::add);
             if (all.isEmpty() && host.vm(vm.id()).isEmpty()) {
                 host.remove(vm);
@@ -201,7 +201,7 @@ final class ImportMethods {
         Ref result = Ref.to(
                 host.schema().get(Schema.VIRTUALIZATION, "Msvm_ComputerSystem"),
                 Map.of("CreationClassName", "Msvm_ComputerSystem", "Name", vm.id()));
-        Map<String, Object> outputs = new java.util.TreeMap<>(Outcome.started(job));
+        Map<String, Object> outputs = new java.util.TreeMap<>(MethodResult.started(job));
         outputs.put("ResultingSystem", result);
         return outputs;
     }

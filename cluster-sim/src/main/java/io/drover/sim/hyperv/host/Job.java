@@ -1,7 +1,7 @@
 package io.drover.sim.hyperv.host;
 
 import io.drover.sim.hyperv.repository.Ref;
-import io.drover.sim.hyperv.schema.CimClass;
+import io.drover.sim.hyperv.schema.SchemaClass;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ final class Job {
     static final int COMPLETED_WITH_WARNINGS = 32768;
 
     final String id;
-    final CimClass type;
+    final SchemaClass type;
     final int jobType;
     final Instant submittedAt;
     final Duration expected;
@@ -27,7 +27,7 @@ final class Job {
     final List<Ref> affected = new ArrayList<>();
 
     final List<Ref> created = new ArrayList<>();
-    final List<Problem> problems = new ArrayList<>();
+    final List<MsvmError> problems = new ArrayList<>();
     final Map<String, Object> details;
     int state = RUNNING;
     long errorCode;
@@ -40,7 +40,7 @@ final class Job {
     /** What cancelling it undoes. */
     Runnable undo = () -> {};
 
-    Job(String id, CimClass type, int jobType, Instant submittedAt, Duration expected, Map<String, Object> details) {
+    Job(String id, SchemaClass type, int jobType, Instant submittedAt, Duration expected, Map<String, Object> details) {
         this.id = id;
         this.type = type;
         this.jobType = jobType;

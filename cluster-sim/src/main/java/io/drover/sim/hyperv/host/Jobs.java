@@ -4,8 +4,8 @@ import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviours;
 import io.drover.sim.hyperv.repository.CimObject;
 import io.drover.sim.hyperv.repository.Ref;
-import io.drover.sim.hyperv.schema.CimClass;
 import io.drover.sim.hyperv.schema.Schema;
+import io.drover.sim.hyperv.schema.SchemaClass;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -38,7 +38,7 @@ final class Jobs {
 
     /** Begins one that is not over before somebody says so. */
     Job begin(String className, int jobType, Duration expected, Map<String, Object> details) {
-        CimClass type = schema.get(Schema.VIRTUALIZATION, className);
+        SchemaClass type = schema.get(Schema.VIRTUALIZATION, className);
         String id = UUID.randomUUID().toString().toUpperCase(Locale.ROOT);
         Job job = new Job(id, type, jobType, timeline.instant(), expected, details);
         jobs.put(id, job);
@@ -66,7 +66,7 @@ final class Jobs {
         end(job, hasWarnings ? Job.COMPLETED_WITH_WARNINGS : Job.COMPLETED);
     }
 
-    void fail(Job job, List<Problem> problems) {
+    void fail(Job job, List<MsvmError> problems) {
         job.problems.addAll(problems);
         job.errorCode = ReturnCode.FAILED;
         end(job, Job.EXCEPTION);
@@ -102,7 +102,7 @@ final class Jobs {
         return all().stream().filter(job -> job.id.equalsIgnoreCase(id)).findFirst();
     }
 
-    List<CimObject> objects(CimClass type) {
+    List<CimObject> objects(SchemaClass type) {
         return all().stream()
                 .filter(job -> job.type.equals(type))
                 .map(this::object)
@@ -141,7 +141,7 @@ final class Jobs {
                 .with("TimeSubmitted", job.submittedAt);
         if (!job.problems.isEmpty()) {
             String all = String.join(
-                    "\n", job.problems.stream().map(Problem::message).toList());
+                    "\n", job.problems.stream().map(MsvmError::message).toList());
             object.with("ErrorDescription", all)
                     .with("ErrorSummaryDescription", job.problems.get(0).message());
         }
@@ -152,23 +152,23 @@ final class Jobs {
     /** RequestStateChange of a job: 4 ends it in order, 5 at once. */
     Map<String, Object> change(String id, Map<String, Object> inputs) {
         if (inputs.containsKey("TimeoutPeriod")) {
-            return Outcome.of(ReturnCode.TIMEOUT_NOT_SUPPORTED);
+            return MethodResult.of(ReturnCode.TIMEOUT_NOT_SUPPORTED);
         }
         Job job = find(id).orElseThrow();
         long requested = inputs.get("RequestedState") instanceof Long number ? number : 0;
         if (requested != 4 && requested != 5) {
-            return Outcome.of(ReturnCode.INVALID_PARAMETER);
+            return MethodResult.of(ReturnCode.INVALID_PARAMETER);
         }
         if (!job.isCancellable) {
-            return Outcome.of(ReturnCode.INVALID_STATE);
+            return MethodResult.of(ReturnCode.INVALID_STATE);
         }
         if (requested == 4 && misbehaviours.has(Misbehaviour.TERMINATE_IGNORED)) {
-            return Outcome.of(ReturnCode.DONE);
+            return MethodResult.of(ReturnCode.DONE);
         }
         job.undo.run();
         job.errorCode = ReturnCode.FAILED;
         end(job, requested == 4 ? Job.TERMINATED : Job.KILLED);
-        return Outcome.of(ReturnCode.DONE);
+        return MethodResult.of(ReturnCode.DONE);
     }
 
     /** GetErrorEx. */
@@ -176,14 +176,14 @@ final class Jobs {
         Job job = find(id).orElseThrow();
         List<String> texts =
                 job.problems.stream().map(each -> each.instance(schema, host)).toList();
-        return Outcome.done("Errors", texts);
+        return MethodResult.done("Errors", texts);
     }
 
     /** GetError: the first one only. */
     Map<String, Object> error(String id) {
         return find(id).orElseThrow().problems.stream()
                 .findFirst()
-                .map(each -> Outcome.done("Error", each.instance(schema, host)))
-                .orElse(Outcome.of(ReturnCode.DONE));
+                .map(each -> MethodResult.done("Error", each.instance(schema, host)))
+                .orElse(MethodResult.of(ReturnCode.DONE));
     }
 }

@@ -38,36 +38,36 @@ final class ManagementMethods {
         String given = wanted.text("VirtualSystemIdentifier");
         String id = given.isEmpty() ? VmForms.newGuid() : given.toUpperCase(java.util.Locale.ROOT);
         if (host.vm(id).isPresent()) {
-            return Outcome.of(ReturnCode.INVALID_PARAMETER);
+            return MethodResult.of(ReturnCode.INVALID_PARAMETER);
         }
         String root = wanted.text("ConfigurationDataRoot").isEmpty()
                 ? host.settings.management.text("DefaultExternalDataRoot")
                 : wanted.text("ConfigurationDataRoot");
         String name = wanted.text("ElementName").isEmpty() ? "New Virtual Machine" : wanted.text("ElementName");
-        Vm vm = host.create(new VmSpec(id, name, 1024, 1, root, "", false));
+        Vm vm = host.create(new VmTemplate(id, name, 1024, 1, root, "", false));
         vm.settings.takeFrom(wanted.without("InstanceID"));
         vm.settings.with("VirtualSystemIdentifier", id);
         for (Object each : HostMethods.list(inputs, "ResourceSettings")) {
             new ResourceForms(host).add(vm, HostMethods.read(host, "CIM_ResourceAllocationSettingData", each));
         }
         host.save(vm);
-        return Outcome.done("ResultingSystem", HostMethods.ref(host, vm));
+        return MethodResult.done("ResultingSystem", HostMethods.ref(host, vm));
     }
 
     /** Deletes the configuration file too, if nobody else has it open, but no disk. */
     private Map<String, Object> destroy(CimObject target, Map<String, Object> inputs) {
         Optional<Vm> found = HostMethods.vmOf(host, inputs.get("AffectedSystem"));
         if (found.isEmpty()) {
-            return Outcome.of(ReturnCode.INVALID_PARAMETER);
+            return MethodResult.of(ReturnCode.INVALID_PARAMETER);
         }
         Vm vm = found.get();
-        boolean isOff = vm.state == VmState.OFF || vm.state == VmState.SAVED;
+        boolean isOff = vm.state == EnabledState.OFF || vm.state == EnabledState.SAVED;
         if (!vm.isPlanned && (!isOff || vm.operation != 0)) {
-            return Outcome.of(ReturnCode.INVALID_STATE);
+            return MethodResult.of(ReturnCode.INVALID_STATE);
         }
         Job job = host.jobs.run(
                 "Msvm_ConcreteJob", 4, PowerMethods.CHANGE, List.of(HostMethods.ref(host, vm)), unused -> remove(vm));
-        return Outcome.started(job);
+        return MethodResult.started(job);
     }
 
     private void remove(Vm vm) {
@@ -90,7 +90,7 @@ final class ManagementMethods {
         Optional<Vm> vm = HostMethods.vmOf(host, inputs.get("AffectedConfiguration"));
         List<?> texts = HostMethods.list(inputs, "ResourceSettings");
         if (vm.isEmpty() || texts.isEmpty()) {
-            return Outcome.of(ReturnCode.INVALID_PARAMETER);
+            return MethodResult.of(ReturnCode.INVALID_PARAMETER);
         }
         List<CimObject> wanted = texts.stream()
                 .map(each -> HostMethods.read(host, "CIM_ResourceAllocationSettingData", each))
@@ -100,7 +100,7 @@ final class ManagementMethods {
             wanted.forEach(each -> added.add(new ResourceForms(host).add(vm.get(), each)));
             changed(vm.get());
         }
-        return Outcome.done("ResultingResourceSettings", added);
+        return MethodResult.done("ResultingResourceSettings", added);
     }
 
     private void changed(Vm vm) {
@@ -117,11 +117,11 @@ final class ManagementMethods {
         for (CimObject each : wanted) {
             Optional<Vm> owner = ownerOf(each.text("InstanceID"));
             if (owner.isEmpty()) {
-                return Outcome.of(ReturnCode.INVALID_PARAMETER);
+                return MethodResult.of(ReturnCode.INVALID_PARAMETER);
             }
             CimObject resource = resource(owner.get(), each.text("InstanceID")).orElseThrow();
-            if (owner.get().state != VmState.OFF && changesProcessors(resource, each)) {
-                return Outcome.of(ReturnCode.INVALID_STATE);
+            if (owner.get().state != EnabledState.OFF && changesProcessors(resource, each)) {
+                return MethodResult.of(ReturnCode.INVALID_STATE);
             }
             if (!HostMethods.ignoresWrites(host)) {
                 resource.takeFrom(each);
@@ -130,8 +130,8 @@ final class ManagementMethods {
             modified.add(resource.ref());
         }
         return modified.isEmpty()
-                ? Outcome.of(ReturnCode.INVALID_PARAMETER)
-                : Outcome.done("ResultingResourceSettings", modified);
+                ? MethodResult.of(ReturnCode.INVALID_PARAMETER)
+                : MethodResult.done("ResultingResourceSettings", modified);
     }
 
     /** Their number is as it was when the VM was started; a caller may well send it along unchanged. */
@@ -160,14 +160,14 @@ final class ManagementMethods {
             String id = each instanceof Ref ref ? ref.key("InstanceID") : "";
             Optional<Vm> owner = ownerOf(id);
             if (owner.isEmpty()) {
-                return Outcome.of(ReturnCode.INVALID_PARAMETER);
+                return MethodResult.of(ReturnCode.INVALID_PARAMETER);
             }
             if (!HostMethods.ignoresWrites(host)) {
                 owner.get().resources.removeIf(known -> known.text("InstanceID").equalsIgnoreCase(id));
                 changed(owner.get());
             }
         }
-        return Outcome.of(refs.isEmpty() ? ReturnCode.INVALID_PARAMETER : ReturnCode.DONE);
+        return MethodResult.of(refs.isEmpty() ? ReturnCode.INVALID_PARAMETER : ReturnCode.DONE);
     }
 
     private Map<String, Object> modifySystem(CimObject target, Map<String, Object> inputs) {
@@ -177,17 +177,17 @@ final class ManagementMethods {
                 .filter(each -> each.settings.text("InstanceID").equalsIgnoreCase(wanted.text("InstanceID")))
                 .findFirst();
         if (vm.isEmpty()) {
-            return Outcome.of(ReturnCode.INVALID_PARAMETER);
+            return MethodResult.of(ReturnCode.INVALID_PARAMETER);
         }
         if (VmObjects.isStorageGone(host, vm.get())) {
             // Its definition is out of reach, or another host's to write: it can only be turned off or removed.
-            return Outcome.of(ReturnCode.INVALID_STATE);
+            return MethodResult.of(ReturnCode.INVALID_STATE);
         }
         if (!HostMethods.ignoresWrites(host)) {
             vm.get().settings.takeFrom(wanted);
             changed(vm.get());
         }
-        return Outcome.of(ReturnCode.DONE);
+        return MethodResult.of(ReturnCode.DONE);
     }
 
     private Map<String, Object> modifyService(CimObject target, Map<String, Object> inputs) {
@@ -196,7 +196,7 @@ final class ManagementMethods {
         if (!HostMethods.ignoresWrites(host)) {
             host.settings.management.takeFrom(wanted.without("InstanceID"));
         }
-        return Outcome.of(ReturnCode.DONE);
+        return MethodResult.of(ReturnCode.DONE);
     }
 
     private Map<String, Object> summaries(CimObject target, Map<String, Object> inputs) {
@@ -211,12 +211,12 @@ final class ManagementMethods {
                         .flatMap(each -> HostMethods.vmOf(host, each).stream())
                         .toList();
         if (vms.size() < wanted.size()) {
-            return Outcome.of(ReturnCode.INVALID_PARAMETER);
+            return MethodResult.of(ReturnCode.INVALID_PARAMETER);
         }
-        Summaries summaries = new Summaries(host);
+        SummaryInformation summaries = new SummaryInformation(host);
         List<CimObject> found =
                 vms.stream().map(each -> summaries.of(each, codes)).toList();
-        return Outcome.done("SummaryInformation", found);
+        return MethodResult.done("SummaryInformation", found);
     }
 
     private Map<String, Object> fileSummaries(CimObject target, Map<String, Object> inputs) {
@@ -224,13 +224,13 @@ final class ManagementMethods {
         for (Object file : HostMethods.list(inputs, "DefinitionFiles")) {
             Optional<Vm> vm = ImportMethods.vmIn(host, file.toString());
             if (vm.isEmpty()) {
-                return Outcome.of(ReturnCode.FAILED);
+                return MethodResult.of(ReturnCode.FAILED);
             }
             found.add(new CimObject(host.schema().get(Schema.VIRTUALIZATION, "Msvm_SummaryInformation"))
                     .with("Name", vm.get().id())
                     .with("ElementName", vm.get().name())
                     .with("Notes", String.join("\n", vm.get().settings.texts("Notes"))));
         }
-        return Outcome.done("SummaryInformation", found);
+        return MethodResult.done("SummaryInformation", found);
     }
 }

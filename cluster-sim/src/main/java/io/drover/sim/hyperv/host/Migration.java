@@ -2,7 +2,7 @@ package io.drover.sim.hyperv.host;
 
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.sim.hyperv.repository.CimObject;
-import io.drover.sim.hyperv.repository.InstanceText;
+import io.drover.sim.hyperv.repository.CimXml;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -91,7 +91,7 @@ final class Migration {
 
     private Duration length() {
         int sharedBy = active(source) + 1;
-        MigrationNetwork network = source.site().network();
+        MigrationLink network = source.site().network();
         Duration length = SHORTEST;
         if (request.type() != MigrationRequest.STAGED && request.movesVm() && vm.state.isInMemory()) {
             length = length.plus(network.memory(vm.memory(), sharedBy));
@@ -107,17 +107,17 @@ final class Migration {
         details.put("DestinationHost", request.destination());
         details.put("MigrationType", request.type());
         details.put("VirtualSystemName", vm.id());
-        request.newSystem().ifPresent(each -> details.put("NewSystemSettingData", InstanceText.format(each)));
+        request.newSystem().ifPresent(each -> details.put("NewSystemSettingData", CimXml.format(each)));
         if (!request.newResources().isEmpty()) {
             details.put(
                     "NewResourceSettingData",
-                    request.newResources().stream().map(InstanceText::format).toList());
+                    request.newResources().stream().map(CimXml::format).toList());
         }
         return details;
     }
 
     private void begin() {
-        List<Problem> problems = new ArrayList<>(MigrationChecks.of(source, request));
+        List<MsvmError> problems = new ArrayList<>(MigrationChecks.of(source, request));
         limit().ifPresent(problems::add);
         source.nextFailure(NextFailures.Work.MOVE, vm.name()).ifPresent(problems::add);
         if (!problems.isEmpty()) {
@@ -136,12 +136,12 @@ final class Migration {
         source.timeline().after(job.expected, this::finish);
     }
 
-    private Optional<Problem> limit() {
+    private Optional<MsvmError> limit() {
         for (EmulatedHost each : hosts()) {
             long max = each.settings.migration.number("MaximumActiveVirtualSystemMigration");
             boolean isOver = request.type() != MigrationRequest.STAGED && request.movesVm() && active(each) > max;
             if (isOver || source.misbehaviours().has(Misbehaviour.MIGRATION_LIMIT_REACHED)) {
-                return Optional.of(Problem.of(
+                return Optional.of(MsvmError.of(
                         "21501",
                         0,
                         "The virtual machine migration for '" + vm.name()
@@ -206,7 +206,7 @@ final class Migration {
         }
         job.isStuck = source.misbehaviours().has(Misbehaviour.MIGRATION_HANGS);
         if (source.misbehaviours().has(Misbehaviour.MIGRATION_FAILS)) {
-            fail(Problem.CONNECTION_RESET, "an existing connection was closed by the remote host");
+            fail(MsvmError.CONNECTION_RESET, "an existing connection was closed by the remote host");
         }
     }
 
@@ -214,7 +214,7 @@ final class Migration {
         undo();
         source.jobs.fail(
                 job,
-                List.of(Problem.of(
+                List.of(MsvmError.of(
                         "21502",
                         hresult,
                         "Live migration of '" + vm.name() + "' failed at migration source '" + source.hostName() + "': "
@@ -237,7 +237,7 @@ final class Migration {
         boolean isTargetGone =
                 request.movesVm() && !target().map(EmulatedHost::isUp).orElse(false);
         if (isTargetGone) {
-            fail(Problem.CONNECTION_RESET, "the connection to the target was lost");
+            fail(MsvmError.CONNECTION_RESET, "the connection to the target was lost");
             return;
         }
         vm.operation = 0;
@@ -270,9 +270,9 @@ final class Migration {
         arrived.stateSince = vm.stateSince;
         arrived.features = vm.features;
         arrived.isLocked = vm.isLocked;
-        arrived.guest = isDouble ? vm.guest.map(Guest::copy) : vm.guest;
+        arrived.guest = isDouble ? vm.guest.map(GuestMemory::copy) : vm.guest;
         arrived.processId = vm.state.isInMemory() ? target.newProcess() : 0;
-        arrived.settings.with("IsSaved", vm.state == VmState.SAVED);
+        arrived.settings.with("IsSaved", vm.state == EnabledState.SAVED);
         if (!isDouble) {
             handOver(target, arrived);
             source.remove(vm);

@@ -11,23 +11,23 @@ import java.util.Optional;
 final class MigrationChecks {
     private final EmulatedHost source;
     private final MigrationRequest request;
-    private final List<Problem> problems = new ArrayList<>();
+    private final List<MsvmError> problems = new ArrayList<>();
 
     private MigrationChecks(EmulatedHost source, MigrationRequest request) {
         this.source = source;
         this.request = request;
     }
 
-    static List<Problem> of(EmulatedHost source, MigrationRequest request) {
+    static List<MsvmError> of(EmulatedHost source, MigrationRequest request) {
         return new MigrationChecks(source, request).problems();
     }
 
-    private List<Problem> problems() {
+    private List<MsvmError> problems() {
         if (source.misbehaviours().has(Misbehaviour.STORAGE_GONE)) {
-            add("21502", Problem.PATH_NOT_FOUND, "the storage of the virtual machine is out of reach");
+            add("21502", MsvmError.PATH_NOT_FOUND, "the storage of the virtual machine is out of reach");
         }
         if (request.vm().isBroken) {
-            add("21502", Problem.SHARING_VIOLATION, "another host has its configuration open");
+            add("21502", MsvmError.SHARING_VIOLATION, "another host has its configuration open");
         }
         if (request.movesVm()) {
             Optional<EmulatedHost> target =
@@ -35,7 +35,7 @@ final class MigrationChecks {
             if (target.isEmpty()) {
                 add(
                         "21501",
-                        Problem.RPC_UNAVAILABLE,
+                        MsvmError.RPC_UNAVAILABLE,
                         "could not connect to the Virtual Machine Management service on '" + request.destination()
                                 + "'");
                 return problems;
@@ -50,7 +50,7 @@ final class MigrationChecks {
     }
 
     private void add(String id, long hresult, String why) {
-        problems.add(Problem.of(
+        problems.add(MsvmError.of(
                 id,
                 hresult,
                 "Virtual machine migration operation for '" + request.vm().name() + "' failed at migration source '"
@@ -68,7 +68,7 @@ final class MigrationChecks {
             }
         }
         if (source.settings.migration.number("AuthenticationType") != 1) {
-            add("21501", Problem.NO_CREDENTIALS, "no credentials are available in the security package");
+            add("21501", MsvmError.NO_CREDENTIALS, "no credentials are available in the security package");
         }
         List<String> listeners = target.settings.listeners();
         List<String> given = request.settings().texts("DestinationIPAddressList");
@@ -77,7 +77,7 @@ final class MigrationChecks {
         if (target.settings.isMigrationOn() && !isReachable) {
             add(
                     "21501",
-                    Problem.CONNECTION_TIMED_OUT,
+                    MsvmError.CONNECTION_TIMED_OUT,
                     "failed to establish a connection with host '" + target.hostName() + "'");
         }
     }
@@ -88,7 +88,7 @@ final class MigrationChecks {
             add("21502", 0x80070050L, "the virtual machine is on '" + target.hostName() + "' already");
         }
         if (vm.state.isInMemory() && !target.hasRoom(vm.memory(), target.freeMemory())) {
-            add("21502", Problem.NOT_ENOUGH_MEMORY, "there is not enough memory on '" + target.hostName() + "'");
+            add("21502", MsvmError.NOT_ENOUGH_MEMORY, "there is not enough memory on '" + target.hostName() + "'");
         }
         if (vm.state.isInMemory()
                 && !Compatibility.fits(vm.features, target.shape().features())) {
@@ -117,12 +117,12 @@ final class MigrationChecks {
             if (isLocal && isIso && request.movesVm()) {
                 add("21502", 0xC03A0014L, "the attachment '" + path + "' failed to open");
             } else if (isLocal && request.type() == MigrationRequest.VM_ONLY) {
-                add("21502", Problem.PATH_NOT_FOUND, "the virtual hard disk '" + path + "' is on local storage");
+                add("21502", MsvmError.PATH_NOT_FOUND, "the virtual hard disk '" + path + "' is on local storage");
             }
         }
         boolean isLocal = !SharedStorage.isShared(request.vm().configuration());
         if (isLocal && request.type() == MigrationRequest.VM_ONLY) {
-            add("21502", Problem.PATH_NOT_FOUND, "the configuration is on local storage");
+            add("21502", MsvmError.PATH_NOT_FOUND, "the configuration is on local storage");
         }
     }
 }

@@ -35,9 +35,9 @@ final class MigrationMethods {
     private Map<String, Object> migrate(CimObject target, Map<String, Object> inputs) {
         MigrationRequest request = MigrationRequest.read(host, inputs);
         if (!request.vm().state.isSettled() || request.vm().operation != 0) {
-            return Outcome.of(ReturnCode.INVALID_STATE);
+            return MethodResult.of(ReturnCode.INVALID_STATE);
         }
-        return Outcome.started(Migration.begin(host, request));
+        return MethodResult.started(Migration.begin(host, request));
     }
 
     private Map<String, Object> check(CimObject target, Map<String, Object> inputs) {
@@ -52,10 +52,10 @@ final class MigrationMethods {
         job.isCancellable = true;
         if (host.misbehaviours().has(Misbehaviour.CHECK_HANGS)) {
             job.isStuck = true;
-            return Outcome.started(job);
+            return MethodResult.started(job);
         }
         host.timeline().after(CHECK, () -> {
-            List<Problem> problems = new ArrayList<>(MigrationChecks.of(host, request));
+            List<MsvmError> problems = new ArrayList<>(MigrationChecks.of(host, request));
             host.nextFailure(NextFailures.Work.CHECK, request.vm().name()).ifPresent(problems::add);
             if (problems.isEmpty()) {
                 host.jobs.succeed(job);
@@ -63,12 +63,13 @@ final class MigrationMethods {
                 host.jobs.fail(job, problems);
             }
         });
-        return Outcome.started(job);
+        return MethodResult.started(job);
     }
 
     private Map<String, Object> checkShort(CimObject target, Map<String, Object> inputs) {
         MigrationRequest request = MigrationRequest.read(host, inputs);
-        return Outcome.done("IsMigratable", MigrationChecks.of(host, request).isEmpty());
+        return MethodResult.done(
+                "IsMigratable", MigrationChecks.of(host, request).isEmpty());
     }
 
     /** Features that the VM needs, or that the host has if it is meant. */
@@ -83,8 +84,8 @@ final class MigrationMethods {
 
     private Map<String, Object> info(CimObject target, Map<String, Object> inputs) {
         return features(inputs)
-                .map(each -> Outcome.done("CompatibilityInfo", Compatibility.blob(each, infoLength())))
-                .orElse(Outcome.of(ReturnCode.INVALID_PARAMETER));
+                .map(each -> MethodResult.done("CompatibilityInfo", Compatibility.blob(each, infoLength())))
+                .orElse(MethodResult.of(ReturnCode.INVALID_PARAMETER));
     }
 
     private int infoLength() {
@@ -94,19 +95,19 @@ final class MigrationMethods {
     private Map<String, Object> checkInfo(CimObject target, Map<String, Object> inputs) {
         OptionalLong features = Compatibility.features(HostMethods.list(inputs, "CompatibilityInfo"));
         if (features.isEmpty()) {
-            return Outcome.of(ReturnCode.INVALID_PARAMETER);
+            return MethodResult.of(ReturnCode.INVALID_PARAMETER);
         }
         if (Compatibility.fits(features.getAsLong(), host.shape().features())) {
-            return Outcome.of(ReturnCode.DONE);
+            return MethodResult.of(ReturnCode.DONE);
         }
-        Map<String, Object> outputs = new TreeMap<>(Outcome.of(ReturnCode.NOT_COMPATIBLE));
+        Map<String, Object> outputs = new TreeMap<>(MethodResult.of(ReturnCode.NOT_COMPATIBLE));
         outputs.put("Reasons", List.of(Compatibility.problem(host).instance(host.schema(), host.hostName())));
         return outputs;
     }
 
     private Map<String, Object> vectors(CimObject target, Map<String, Object> inputs) {
         return features(inputs)
-                .map(each -> Outcome.done("CompatibilityVectors", Compatibility.vectors(host.schema(), each)))
-                .orElse(Outcome.of(ReturnCode.INVALID_PARAMETER));
+                .map(each -> MethodResult.done("CompatibilityVectors", Compatibility.vectors(host.schema(), each)))
+                .orElse(MethodResult.of(ReturnCode.INVALID_PARAMETER));
     }
 }

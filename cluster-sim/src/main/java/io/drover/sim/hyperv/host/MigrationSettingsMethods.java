@@ -28,12 +28,12 @@ final class MigrationSettingsMethods {
         CimObject wanted = HostMethods.read(
                 host, "Msvm_VirtualSystemMigrationServiceSettingData", inputs.getOrDefault("ServiceSettingData", ""));
         if (!wanted.text("InstanceID").equals(host.settings.migration.text("InstanceID"))) {
-            return Outcome.of(ReturnCode.INVALID_PARAMETER);
+            return MethodResult.of(ReturnCode.INVALID_PARAMETER);
         }
         if (!HostMethods.ignoresWrites(host)) {
             host.settings.migration.takeFrom(wanted);
         }
-        return Outcome.of(ReturnCode.DONE);
+        return MethodResult.of(ReturnCode.DONE);
     }
 
     private List<CimObject> read(Map<String, Object> inputs) {
@@ -46,13 +46,13 @@ final class MigrationSettingsMethods {
         List<Ref> added = new ArrayList<>();
         for (CimObject each : read(inputs)) {
             if (each.text("SubnetNumber").isEmpty()) {
-                return Outcome.of(ReturnCode.INVALID_PARAMETER);
+                return MethodResult.of(ReturnCode.INVALID_PARAMETER);
             }
             if (!HostMethods.ignoresWrites(host)) {
                 added.add(host.settings.added(each).ref());
             }
         }
-        return Outcome.done("ResultingNetworkSettings", added);
+        return MethodResult.done("ResultingNetworkSettings", added);
     }
 
     private Map<String, Object> modifyNetworks(CimObject target, Map<String, Object> inputs) {
@@ -60,14 +60,14 @@ final class MigrationSettingsMethods {
         for (CimObject each : read(inputs)) {
             Optional<CimObject> known = find(each.text("InstanceID"));
             if (known.isEmpty()) {
-                return Outcome.of(ReturnCode.INVALID_PARAMETER);
+                return MethodResult.of(ReturnCode.INVALID_PARAMETER);
             }
             if (!HostMethods.ignoresWrites(host)) {
                 known.get().takeFrom(each);
             }
             modified.add(known.get().ref());
         }
-        return Outcome.done("ResultingNetworkSettings", modified);
+        return MethodResult.done("ResultingNetworkSettings", modified);
     }
 
     private Optional<CimObject> find(String instanceId) {
@@ -80,12 +80,12 @@ final class MigrationSettingsMethods {
         for (Object each : HostMethods.list(inputs, "NetworkSettings")) {
             Optional<CimObject> known = each instanceof Ref ref ? find(ref.key("InstanceID")) : Optional.empty();
             if (known.isEmpty()) {
-                return Outcome.of(ReturnCode.INVALID_PARAMETER);
+                return MethodResult.of(ReturnCode.INVALID_PARAMETER);
             }
             if (!HostMethods.ignoresWrites(host)) {
                 host.settings.networks.remove(known.get());
             }
         }
-        return Outcome.of(ReturnCode.DONE);
+        return MethodResult.of(ReturnCode.DONE);
     }
 }

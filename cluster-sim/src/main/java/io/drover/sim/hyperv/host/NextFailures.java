@@ -53,10 +53,10 @@ public final class NextFailures {
         answers.computeIfAbsent(method, unused -> new ArrayDeque<>()).add(returnValue);
     }
 
-    synchronized Optional<Problem> take(Work work, Texts texts, String vm) {
+    synchronized Optional<MsvmError> take(Work work, Texts texts, String vm) {
         return Optional.ofNullable(failures.get(work))
                 .flatMap(all -> Optional.ofNullable(all.poll()))
-                .map(each -> Problem.of(each.messageId(), each.hresult(), texts.text("failed") + " '" + vm + "'"));
+                .map(each -> MsvmError.of(each.messageId(), each.hresult(), texts.text("failed") + " '" + vm + "'"));
     }
 
     synchronized Optional<Long> takeAnswer(String method) {

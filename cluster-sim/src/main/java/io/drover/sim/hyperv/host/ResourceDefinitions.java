@@ -1,7 +1,7 @@
 package io.drover.sim.hyperv.host;
 
 import io.drover.sim.hyperv.repository.CimObject;
-import io.drover.sim.hyperv.schema.CimClass;
+import io.drover.sim.hyperv.schema.SchemaClass;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +47,7 @@ final class ResourceDefinitions {
         return new Kind(type, subType, Switches.id("definition", subType));
     }
 
-    static List<CimObject> of(CimClass type) {
+    static List<CimObject> of(SchemaClass type) {
         return switch (type.name()) {
             case "Msvm_ProcessorSettingData" -> processors(type);
             case "Msvm_MemorySettingData" -> memories(type);
@@ -58,7 +58,7 @@ final class ResourceDefinitions {
         };
     }
 
-    private static List<CimObject> processors(CimClass type) {
+    private static List<CimObject> processors(SchemaClass type) {
         Kind kind = new Kind(3, "Processor", "B637F346-6A0E-4DEC-AF52-BD70CB80A21D");
         List<CimObject> all = new ArrayList<>();
         for (String each : List.of("Default", "Maximum", "Minimum", "Increment")) {
@@ -69,7 +69,7 @@ final class ResourceDefinitions {
         return all;
     }
 
-    private static List<CimObject> memories(CimClass type) {
+    private static List<CimObject> memories(SchemaClass type) {
         Kind kind = new Kind(4, "Memory", "4764334D-E001-4176-82EE-5594EC9B530E");
         List<CimObject> all = new ArrayList<>();
         for (String each : List.of("Default", "Maximum", "Minimum", "Increment")) {
@@ -81,7 +81,7 @@ final class ResourceDefinitions {
         return all;
     }
 
-    private static CimObject definition(CimClass type, Kind kind, String which) {
+    private static CimObject definition(SchemaClass type, Kind kind, String which) {
         return new CimObject(type)
                 .with("ElementName", kind.subType())
                 .with("InstanceID", "Microsoft:Definition\\" + kind.pool() + "\\" + which)

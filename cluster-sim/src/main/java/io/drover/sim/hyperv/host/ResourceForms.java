@@ -1,8 +1,8 @@
 package io.drover.sim.hyperv.host;
 
 import io.drover.sim.hyperv.repository.CimObject;
-import io.drover.sim.hyperv.repository.ObjectPath;
 import io.drover.sim.hyperv.repository.Ref;
+import io.drover.sim.hyperv.repository.WmiPath;
 import io.drover.sim.hyperv.schema.Schema;
 
 /** Adds resources to VMs, as callers describe them: with a type, a subtype, and a parent. */
@@ -52,7 +52,7 @@ final class ResourceForms {
     }
 
     private static String part(CimObject wanted) {
-        String parent = ObjectPath.parse(wanted.text("Parent"), Schema.VIRTUALIZATION)
+        String parent = WmiPath.parse(wanted.text("Parent"), Schema.VIRTUALIZATION)
                 .map(each -> each.key("InstanceID"))
                 .map(each -> each.substring(each.indexOf('\\') + 1))
                 .orElse("");

@@ -2,10 +2,10 @@ package io.drover.sim.hyperv.host;
 
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.sim.hyperv.repository.CimObject;
-import io.drover.sim.hyperv.repository.ObjectPath;
 import io.drover.sim.hyperv.repository.Ref;
-import io.drover.sim.hyperv.schema.CimClass;
+import io.drover.sim.hyperv.repository.WmiPath;
 import io.drover.sim.hyperv.schema.Schema;
+import io.drover.sim.hyperv.schema.SchemaClass;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ final class ServiceObjects {
         this.host = host;
     }
 
-    void addTo(Map<String, Function<CimClass, List<CimObject>>> sources) {
+    void addTo(Map<String, Function<SchemaClass, List<CimObject>>> sources) {
         sources.put(
                 "Msvm_VirtualSystemManagementService",
                 type -> List.of(service(type, "vmms", "Hyper-V Virtual System Management Service")));
@@ -45,7 +45,7 @@ final class ServiceObjects {
                 type -> List.of(service(type, "vssnapsvc", "Hyper-V Virtual System Snapshot Service")));
     }
 
-    private CimObject service(CimClass type, String name, String elementName) {
+    private CimObject service(SchemaClass type, String name, String elementName) {
         return new CimObject(type)
                 .with("Caption", elementName)
                 .with("CreationClassName", type.name())
@@ -65,7 +65,7 @@ final class ServiceObjects {
                 .with("SystemName", host.hostName());
     }
 
-    private CimObject migrationService(CimClass type) {
+    private CimObject migrationService(SchemaClass type) {
         CimObject service = service(type, "vmms", "Hyper-V Virtual System Migration Service")
                 .with("ActiveVirtualSystemMigrationCount", (long) Migration.active(host))
                 .with("ActiveStorageMigrationCount", (long) Migration.activeStorage(host));
@@ -74,7 +74,7 @@ final class ServiceObjects {
     }
 
     /** For each kind of migration the settings that a caller starts from. */
-    private static List<CimObject> migrations(CimClass type) {
+    private static List<CimObject> migrations(SchemaClass type) {
         List<CimObject> all = new ArrayList<>();
         for (long kind = MigrationRequest.VM_ONLY; kind <= MigrationRequest.STORAGE_DEEP_CHECK; kind++) {
             all.add(new CimObject(type)
@@ -84,7 +84,7 @@ final class ServiceObjects {
         return all;
     }
 
-    private static CimObject capabilities(CimClass type) {
+    private static CimObject capabilities(SchemaClass type) {
         return new CimObject(type)
                 .with("AsynchronousMethodsSupported", List.of(0L, 3L))
                 .with("DestinationHostFormatsSupported", List.of(2L, 3L, 4L))
@@ -95,7 +95,7 @@ final class ServiceObjects {
 
     // ---- memory and processors
 
-    private CimObject device(CimClass type, String id) {
+    private CimObject device(SchemaClass type, String id) {
         return new CimObject(type)
                 .with("CreationClassName", type.name())
                 .with("DeviceID", id)
@@ -107,7 +107,7 @@ final class ServiceObjects {
                 .with("SystemName", host.hostName());
     }
 
-    private List<CimObject> numaNodes(CimClass type) {
+    private List<CimObject> numaNodes(SchemaClass type) {
         List<CimObject> nodes = new ArrayList<>();
         int count = host.shape().numaNodes();
         for (int i = 0; i < count; i++) {
@@ -127,7 +127,7 @@ final class ServiceObjects {
         return "Microsoft:PhysicalNode\\" + node;
     }
 
-    private List<CimObject> memories(CimClass type) {
+    private List<CimObject> memories(SchemaClass type) {
         List<CimObject> memories = new ArrayList<>();
         for (int i = 0; i < host.shape().numaNodes(); i++) {
             memories.add(device(type, nodeId(i) + "\\Memory")
@@ -142,7 +142,7 @@ final class ServiceObjects {
         return memories;
     }
 
-    private List<CimObject> processors(CimClass type) {
+    private List<CimObject> processors(SchemaClass type) {
         List<CimObject> processors = new ArrayList<>();
         for (int i = 0; i < host.shape().logicalProcessors(); i++) {
             processors.add(device(type, "Microsoft:PhysicalProcessor\\" + i)
@@ -154,7 +154,7 @@ final class ServiceObjects {
 
     // ---- switches
 
-    private List<CimObject> switches(CimClass type) {
+    private List<CimObject> switches(SchemaClass type) {
         boolean isFailed = host.misbehaviours().has(Misbehaviour.SWITCHES_FAILED);
         return host.shape().switches().stream()
                 .map(name -> new CimObject(type)
@@ -174,7 +174,7 @@ final class ServiceObjects {
     }
 
     /** Each switch has a network adapter of its own. */
-    private List<CimObject> uplinks(CimClass type) {
+    private List<CimObject> uplinks(SchemaClass type) {
         return host.shape().switches().stream()
                 .map(name -> device(type, "Microsoft:" + Switches.uplink(host.hostName(), name))
                         .with("ElementName", Switches.adapter(name))
@@ -186,7 +186,7 @@ final class ServiceObjects {
     }
 
     /** The connections of switches with their network adapters. */
-    List<CimObject> switchPorts(CimClass type) {
+    List<CimObject> switchPorts(SchemaClass type) {
         List<Ref> uplinks =
                 host.objectsOf(host.schema().get(Schema.VIRTUALIZATION, "Msvm_ExternalEthernetPort")).stream()
                         .map(CimObject::ref)
@@ -197,7 +197,7 @@ final class ServiceObjects {
             ports.add(new CimObject(type)
                     .with("ElementName", name + "_External")
                     .with("EnabledState", 2L)
-                    .with("HostResource", List.of(ObjectPath.format(host.hostName(), uplinks.get(i))))
+                    .with("HostResource", List.of(WmiPath.format(host.hostName(), uplinks.get(i))))
                     .with(
                             "InstanceID",
                             "Microsoft:" + Switches.id(host.hostName(), name) + "\\"

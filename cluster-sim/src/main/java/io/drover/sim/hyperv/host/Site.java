@@ -20,7 +20,7 @@ public final class Site {
     private final Texts texts;
     private final Duration tickEvery;
     private final List<EmulatedHost> hosts = new ArrayList<>();
-    private MigrationNetwork network = new MigrationNetwork(1000, 100);
+    private MigrationLink network = new MigrationLink(1000, 100);
     private boolean isClosed;
 
     /**
@@ -94,13 +94,13 @@ public final class Site {
     }
 
     /** Changes the network over which VMs move, for what starts from now on. */
-    public void network(MigrationNetwork changed) {
+    public void network(MigrationLink changed) {
         synchronized (lock) {
             network = changed;
         }
     }
 
-    MigrationNetwork network() {
+    MigrationLink network() {
         return network;
     }
 

@@ -2,7 +2,7 @@ package io.drover.sim.hyperv.host;
 
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.sim.hyperv.repository.CimObject;
-import io.drover.sim.hyperv.schema.CimClass;
+import io.drover.sim.hyperv.schema.SchemaClass;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ final class SystemObjects {
     private static final long TICKS_PER_SECOND = 10_000_000;
 
     private final EmulatedHost host;
-    private final Map<String, Function<CimClass, List<CimObject>>> sources = new TreeMap<>();
+    private final Map<String, Function<SchemaClass, List<CimObject>>> sources = new TreeMap<>();
 
     SystemObjects(EmulatedHost host) {
         this.host = host;
@@ -36,11 +36,11 @@ final class SystemObjects {
     }
 
     @Nullable
-    Function<CimClass, List<CimObject>> source(String className) {
+    Function<SchemaClass, List<CimObject>> source(String className) {
         return sources.get(className);
     }
 
-    private List<CimObject> networkAdapters(CimClass type) {
+    private List<CimObject> networkAdapters(SchemaClass type) {
         boolean isDown = host.misbehaviours().has(Misbehaviour.UPLINKS_DOWN);
         return host.shape().switches().stream()
                 .map(name -> new CimObject(type)
@@ -58,7 +58,7 @@ final class SystemObjects {
                 .toList();
     }
 
-    private List<CimObject> computer(CimClass type) {
+    private List<CimObject> computer(SchemaClass type) {
         HostShape shape = host.shape();
         return List.of(new CimObject(type)
                 .with("AutomaticManagedPagefile", true)
@@ -82,7 +82,7 @@ final class SystemObjects {
                 .with("TotalPhysicalMemory", shape.memoryMib() << 20));
     }
 
-    private List<CimObject> operatingSystem(CimClass type) {
+    private List<CimObject> operatingSystem(SchemaClass type) {
         HostShape shape = host.shape();
         long freeMib = host.freeMemory() + HostShape.OWN_MEMORY_MIB / 2;
         return List.of(new CimObject(type)
@@ -112,7 +112,7 @@ final class SystemObjects {
                 .with("WindowsDirectory", "C:\\Windows"));
     }
 
-    private List<CimObject> processors(CimClass type) {
+    private List<CimObject> processors(SchemaClass type) {
         HostShape shape = host.shape();
         List<CimObject> all = new ArrayList<>();
         for (int i = 0; i < shape.numaNodes(); i++) {
@@ -147,7 +147,7 @@ final class SystemObjects {
         return host.objectsOf(host.schema().get("root/cimv2", className));
     }
 
-    private List<CimObject> processorsOfComputer(CimClass type) {
+    private List<CimObject> processorsOfComputer(SchemaClass type) {
         CimObject computer = all("Win32_ComputerSystem").get(0);
         return all("Win32_Processor").stream()
                 .map(each -> new CimObject(type)
@@ -156,7 +156,7 @@ final class SystemObjects {
                 .toList();
     }
 
-    private List<CimObject> product(CimClass type) {
+    private List<CimObject> product(SchemaClass type) {
         return List.of(new CimObject(type)
                 .with("Caption", "Computer System Product")
                 .with("Description", "Computer System Product")
@@ -168,7 +168,7 @@ final class SystemObjects {
     }
 
     /** As on a host on which nobody has switched anything of it on. */
-    private List<CimObject> deviceGuard(CimClass type) {
+    private List<CimObject> deviceGuard(SchemaClass type) {
         return List.of(new CimObject(type)
                 .with("AvailableSecurityProperties", List.of(1L, 2L, 3L))
                 .with("CodeIntegrityPolicyEnforcementStatus", 0L)
@@ -183,7 +183,7 @@ final class SystemObjects {
 
     // ---- counters
 
-    private CimObject counter(CimClass type, String name, long runTime) {
+    private CimObject counter(SchemaClass type, String name, long runTime) {
         long sinceBoot = hundredNanos(Duration.between(host.bootedAt(), host.now()));
         CimObject counter = new CimObject(type);
         type.properties().stream()
@@ -205,7 +205,7 @@ final class SystemObjects {
         return length.toMillis() * (TICKS_PER_SECOND / 1000);
     }
 
-    private List<CimObject> virtualProcessors(CimClass type) {
+    private List<CimObject> virtualProcessors(SchemaClass type) {
         List<CimObject> all = new ArrayList<>();
         for (Vm vm : host.vms()) {
             if (vm.isPlanned || !vm.state.isInMemory() || vm.guest.isEmpty()) {
@@ -219,7 +219,7 @@ final class SystemObjects {
         return all;
     }
 
-    private List<CimObject> logicalProcessors(CimClass type) {
+    private List<CimObject> logicalProcessors(SchemaClass type) {
         List<CimObject> all = new ArrayList<>();
         long up = hundredNanos(Duration.between(host.bootedAt(), host.now()));
         for (int i = 0; i < host.shape().logicalProcessors(); i++) {

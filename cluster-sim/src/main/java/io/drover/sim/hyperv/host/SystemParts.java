@@ -1,7 +1,7 @@
 package io.drover.sim.hyperv.host;
 
 import io.drover.sim.hyperv.repository.CimObject;
-import io.drover.sim.hyperv.schema.CimClass;
+import io.drover.sim.hyperv.schema.SchemaClass;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileStore;
@@ -20,7 +20,7 @@ final class SystemParts {
         this.host = host;
     }
 
-    void addTo(Map<String, Function<CimClass, List<CimObject>>> sources) {
+    void addTo(Map<String, Function<SchemaClass, List<CimObject>>> sources) {
         sources.put("Win32_Volume", this::volumes);
         sources.put("MSFT_Volume", this::storageVolumes);
         sources.put("Win32_LogicalDisk", this::disks);
@@ -42,7 +42,7 @@ final class SystemParts {
         }
     }
 
-    private List<CimObject> volumes(CimClass type) {
+    private List<CimObject> volumes(SchemaClass type) {
         CimObject volume = new CimObject(type)
                 .with("Caption", "C:\\")
                 .with("DeviceID", volumePath())
@@ -53,7 +53,7 @@ final class SystemParts {
         return List.of(withSpace(volume, "Capacity", "FreeSpace"));
     }
 
-    private List<CimObject> storageVolumes(CimClass type) {
+    private List<CimObject> storageVolumes(SchemaClass type) {
         CimObject volume = new CimObject(type)
                 .with("AllocationUnitSize", 4096L)
                 .with("DriveLetter", "C")
@@ -67,7 +67,7 @@ final class SystemParts {
         return List.of(withSpace(volume, "Size", "SizeRemaining"));
     }
 
-    private List<CimObject> disks(CimClass type) {
+    private List<CimObject> disks(SchemaClass type) {
         CimObject disk = new CimObject(type)
                 .with("Caption", "C:")
                 .with("CreationClassName", type.name())
@@ -81,7 +81,7 @@ final class SystemParts {
         return List.of(withSpace(disk, "Size", "FreeSpace"));
     }
 
-    private List<CimObject> services(CimClass type) {
+    private List<CimObject> services(SchemaClass type) {
         return List.of(
                 service(type, "vmms", "Hyper-V Virtual Machine Management", "C:\\Windows\\system32\\vmms.exe"),
                 service(
@@ -91,7 +91,7 @@ final class SystemParts {
                         "C:\\Windows\\System32\\svchost.exe -k NetworkService -p"));
     }
 
-    private CimObject service(CimClass type, String name, String displayName, String path) {
+    private CimObject service(SchemaClass type, String name, String displayName, String path) {
         return new CimObject(type)
                 .with("AcceptPause", false)
                 .with("AcceptStop", true)
@@ -110,7 +110,7 @@ final class SystemParts {
     }
 
     /** One: by its version a client knows which Hyper-V is here. */
-    private List<CimObject> files(CimClass type) {
+    private List<CimObject> files(SchemaClass type) {
         return List.of(new CimObject(type)
                 .with("Caption", "c:\\windows\\system32\\vmms.exe")
                 .with("CreationClassName", "CIM_LogicalFile")

@@ -1,8 +1,8 @@
 package io.drover.sim.hyperv.host;
 
 import io.drover.sim.hyperv.repository.CimObject;
-import io.drover.sim.hyperv.schema.CimClass;
 import io.drover.sim.hyperv.schema.Schema;
+import io.drover.sim.hyperv.schema.SchemaClass;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,10 +18,10 @@ public final class Vm {
     CimObject settings;
     final List<CimObject> resources = new ArrayList<>();
     boolean isPlanned;
-    VmState state = VmState.OFF;
+    EnabledState state = EnabledState.OFF;
     Instant stateSince = Instant.EPOCH;
     Instant configuredAt = Instant.EPOCH;
-    Optional<Guest> guest = Optional.empty();
+    Optional<GuestMemory> guest = Optional.empty();
     /** What keeps it busy, as a number behind the first one in OperationalStatus; 0 for nothing. */
     int operation;
     /** Another host has its files open: it can be removed and nothing else. */
@@ -52,7 +52,7 @@ public final class Vm {
     }
 
     /** What it does. */
-    public VmState state() {
+    public EnabledState state() {
         return state;
     }
 
@@ -62,7 +62,7 @@ public final class Vm {
     }
 
     /** The class of its object. */
-    CimClass type(Schema schema) {
+    SchemaClass type(Schema schema) {
         return schema.get(Schema.VIRTUALIZATION, isPlanned ? "Msvm_PlannedComputerSystem" : "Msvm_ComputerSystem");
     }
 
@@ -111,9 +111,9 @@ public final class Vm {
                 .sum();
     }
 
-    void become(VmState next, Instant now) {
+    void become(EnabledState next, Instant now) {
         state = next;
         stateSince = now;
-        settings.with("IsSaved", next == VmState.SAVED);
+        settings.with("IsSaved", next == EnabledState.SAVED);
     }
 }

@@ -1,7 +1,7 @@
 package io.drover.sim.hyperv.host;
 
 import io.drover.sim.hyperv.repository.CimObject;
-import io.drover.sim.hyperv.repository.ObjectPath;
+import io.drover.sim.hyperv.repository.WmiPath;
 import io.drover.sim.hyperv.schema.Schema;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,7 +26,7 @@ final class VmForms {
         this.host = host;
     }
 
-    Vm make(VmSpec spec, Texts texts, Instant now) {
+    Vm make(VmTemplate spec, Texts texts, Instant now) {
         Vm vm = new Vm(spec.id(), settings(spec, texts, now));
         vm.configuredAt = now;
         vm.stateSince = now;
@@ -49,7 +49,7 @@ final class VmForms {
         return new CimObject(schema.get(Schema.VIRTUALIZATION, className)).with("InstanceID", instanceId);
     }
 
-    private CimObject settings(VmSpec spec, Texts texts, Instant now) {
+    private CimObject settings(VmTemplate spec, Texts texts, Instant now) {
         return object("Msvm_VirtualSystemSettingData", UNIT + spec.id())
                 .with("AllowFullSCSICommandSet", false)
                 .with("AllowReducedFcRedundancy", false)
@@ -108,7 +108,7 @@ final class VmForms {
                 .with("Weight", 0L);
     }
 
-    private CimObject memory(VmSpec spec) {
+    private CimObject memory(VmTemplate spec) {
         return resource("Msvm_MemorySettingData", spec.id(), MEMORY, 4, "Microsoft:Hyper-V:Memory")
                 .with("AllocationUnits", "byte * 2^20")
                 .with("DynamicMemoryEnabled", false)
@@ -123,7 +123,7 @@ final class VmForms {
                 .with("Weight", 5000L);
     }
 
-    private CimObject processor(VmSpec spec) {
+    private CimObject processor(VmTemplate spec) {
         return resource("Msvm_ProcessorSettingData", spec.id(), PROCESSOR, 3, "Microsoft:Hyper-V:Processor")
                 .with("AllocationUnits", "percent / 1000")
                 .with("ExposeVirtualizationExtensions", false)
@@ -151,7 +151,7 @@ final class VmForms {
                 .with("DebuggerMode", false);
     }
 
-    private void addDisk(Vm vm, VmSpec spec) {
+    private void addDisk(Vm vm, VmTemplate spec) {
         CimObject controller = scsiController(vm.id());
         String part = partOf(controller);
         CimObject drive = resource(
@@ -195,14 +195,14 @@ final class VmForms {
                         33,
                         "Microsoft:Hyper-V:Ethernet Connection")
                 .with("EnabledState", 2L)
-                .with("HostResource", List.of(ObjectPath.format(host, Switches.ref(host, switchName))))
+                .with("HostResource", List.of(WmiPath.format(host, Switches.ref(host, switchName))))
                 .with("LastKnownSwitchName", switchName)
                 .with("Parent", path(adapter));
         vm.resources.addAll(List.of(adapter, connection));
     }
 
     String path(CimObject object) {
-        return ObjectPath.format(host, object.ref());
+        return WmiPath.format(host, object.ref());
     }
 
     /** What stands behind the identifier of the VM in that of a resource. */

@@ -2,8 +2,8 @@ package io.drover.sim.hyperv.host;
 
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.sim.hyperv.repository.CimObject;
-import io.drover.sim.hyperv.schema.CimClass;
 import io.drover.sim.hyperv.schema.Schema;
+import io.drover.sim.hyperv.schema.SchemaClass;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -69,10 +69,10 @@ final class VmObjects {
     }
 
     static long heartbeat(EmulatedHost host, Vm vm) {
-        if (vm.state == VmState.PAUSED) {
+        if (vm.state == EnabledState.PAUSED) {
             return HEARTBEAT_PAUSED;
         }
-        if (vm.state != VmState.RUNNING || vm.guest.isEmpty()) {
+        if (vm.state != EnabledState.RUNNING || vm.guest.isEmpty()) {
             return HEARTBEAT_NO_CONTACT;
         }
         if (host.misbehaviours().has(Misbehaviour.HEARTBEAT_LOST)) {
@@ -84,7 +84,7 @@ final class VmObjects {
 
     // ---- objects
 
-    List<CimObject> systems(CimClass type, boolean isPlanned) {
+    List<CimObject> systems(SchemaClass type, boolean isPlanned) {
         List<CimObject> all = new ArrayList<>();
         if (!isPlanned) {
             all.add(hostSystem(type));
@@ -93,7 +93,7 @@ final class VmObjects {
         return all;
     }
 
-    private CimObject hostSystem(CimClass type) {
+    private CimObject hostSystem(SchemaClass type) {
         Texts texts = host.site().texts();
         return new CimObject(type)
                 .with("Caption", texts.text("host"))
@@ -113,7 +113,7 @@ final class VmObjects {
                 .with("TimeOfLastStateChange", host.bootedAt());
     }
 
-    private CimObject system(CimClass type, Vm vm) {
+    private CimObject system(SchemaClass type, Vm vm) {
         CimObject system = new CimObject(type)
                 .with("AvailableRequestedStates", List.of(2L, 3L, 6L, 9L, 11L))
                 .with("Caption", host.site().texts().text("vm"))
@@ -172,7 +172,7 @@ final class VmObjects {
     }
 
     /** Resources of VMs, and the definitions that hosts have for each kind of them. */
-    List<CimObject> resources(CimClass type) {
+    List<CimObject> resources(SchemaClass type) {
         List<CimObject> all = new ArrayList<>();
         host.vms().forEach(vm -> vm.resources(type.name()).forEach(each -> all.add(each.copy())));
         all.addAll(ResourceDefinitions.of(type));
@@ -180,7 +180,7 @@ final class VmObjects {
     }
 
     /** Components of integration services, which are there while a VM executes. */
-    List<CimObject> components(CimClass type, String subType) {
+    List<CimObject> components(SchemaClass type, String subType) {
         return host.vms().stream()
                 .filter(each -> !each.isPlanned && each.state.isInMemory())
                 .map(each -> new CimObject(type)
@@ -198,11 +198,11 @@ final class VmObjects {
                 .toList();
     }
 
-    private long status(CimClass type, Vm vm) {
+    private long status(SchemaClass type, Vm vm) {
         return type.name().equals("Msvm_HeartbeatComponent") ? heartbeat(host, vm) : 2;
     }
 
-    CimClass virtualization(String name) {
+    SchemaClass virtualization(String name) {
         return host.schema().get(Schema.VIRTUALIZATION, name);
     }
 }

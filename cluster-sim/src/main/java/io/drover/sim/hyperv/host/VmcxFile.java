@@ -1,7 +1,7 @@
 package io.drover.sim.hyperv.host;
 
 import io.drover.sim.hyperv.repository.CimObject;
-import io.drover.sim.hyperv.repository.InstanceText;
+import io.drover.sim.hyperv.repository.CimXml;
 import io.drover.sim.hyperv.schema.Schema;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +19,7 @@ final class VmcxFile {
         StringBuilder text = new StringBuilder(HEAD).append('\n');
         text.append("guest ");
         text.append(
-                vm.state == VmState.SAVED
+                vm.state == EnabledState.SAVED
                         ? vm.guest
                                 .map(guest -> guest.boot + " " + guest.counter + " " + guest.bootedAt)
                                 .orElse("none")
@@ -30,7 +30,7 @@ final class VmcxFile {
     }
 
     private static String line(CimObject object) {
-        return InstanceText.format(object).replace("\r", "&#13;").replace("\n", "&#10;") + "\n";
+        return CimXml.format(object).replace("\r", "&#13;").replace("\n", "&#10;") + "\n";
     }
 
     /** Reads a file; empty if it is none. */
@@ -44,15 +44,15 @@ final class VmcxFile {
         lines.stream().skip(3).forEach(each -> vm.resources.add(object(schema, each)));
         String[] guest = lines.get(1).split(" ", -1);
         if (guest.length == 4) {
-            Guest saved = new Guest(Long.parseLong(guest[1]), java.time.Instant.parse(guest[3]));
+            GuestMemory saved = new GuestMemory(Long.parseLong(guest[1]), java.time.Instant.parse(guest[3]));
             saved.counter = Long.parseLong(guest[2]);
             vm.guest = Optional.of(saved);
-            vm.state = VmState.SAVED;
+            vm.state = EnabledState.SAVED;
         }
         return Optional.of(vm);
     }
 
     private static CimObject object(Schema schema, String line) {
-        return InstanceText.parse(schema, Schema.VIRTUALIZATION, "", line);
+        return CimXml.parse(schema, Schema.VIRTUALIZATION, "", line);
     }
 }

@@ -1,8 +1,8 @@
 package io.drover.sim.hyperv.repository;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.drover.sim.hyperv.schema.CimClass;
 import io.drover.sim.hyperv.schema.Property;
+import io.drover.sim.hyperv.schema.SchemaClass;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -19,16 +19,16 @@ import java.util.TreeMap;
  * <p>Not for many threads.
  */
 public final class CimObject {
-    private final CimClass type;
+    private final SchemaClass type;
     private final SortedMap<String, Object> values = new TreeMap<>();
 
     /** An object of which all properties are NULL. */
-    public CimObject(CimClass type) {
+    public CimObject(SchemaClass type) {
         this.type = type;
     }
 
     /** The class. */
-    public CimClass type() {
+    public SchemaClass type() {
         return type;
     }
 
@@ -73,7 +73,7 @@ public final class CimObject {
     /** A property as text, empty if it is NULL. */
     public String text(String property) {
         Object value = values.get(property);
-        return value == null ? "" : value instanceof Ref ref ? ObjectPath.relative(ref) : value.toString();
+        return value == null ? "" : value instanceof Ref ref ? WmiPath.relative(ref) : value.toString();
     }
 
     /** A property as a number, 0 if it is NULL. */

@@ -1,6 +1,6 @@
 package io.drover.sim.hyperv.repository;
 
-import io.drover.sim.hyperv.schema.CimClass;
+import io.drover.sim.hyperv.schema.SchemaClass;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
@@ -20,7 +20,7 @@ public record Ref(String namespace, String className, SortedMap<String, String> 
     }
 
     /** To an object of a class, by its keys. */
-    public static Ref to(CimClass type, Map<String, String> keys) {
+    public static Ref to(SchemaClass type, Map<String, String> keys) {
         return new Ref(type.namespace(), type.name(), new TreeMap<>(keys));
     }
 

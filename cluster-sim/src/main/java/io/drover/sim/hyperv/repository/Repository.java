@@ -1,7 +1,7 @@
 package io.drover.sim.hyperv.repository;
 
-import io.drover.sim.hyperv.schema.CimClass;
 import io.drover.sim.hyperv.schema.Schema;
+import io.drover.sim.hyperv.schema.SchemaClass;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,10 +15,10 @@ public interface Repository {
     String hostName();
 
     /** The objects of exactly this class; new ones at each call. */
-    List<CimObject> objectsOf(CimClass type);
+    List<CimObject> objectsOf(SchemaClass type);
 
     /** The objects of a class and of all that derive from it. */
-    default List<CimObject> familyOf(CimClass type) {
+    default List<CimObject> familyOf(SchemaClass type) {
         List<CimObject> all = new ArrayList<>();
         schema().familyOf(type).forEach(each -> all.addAll(objectsOf(each)));
         return all;

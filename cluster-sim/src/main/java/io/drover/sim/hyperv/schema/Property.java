@@ -7,4 +7,4 @@ package io.drover.sim.hyperv.schema;
  * @param type of one value
  * @param isArray whether it has many values
  */
-public record Property(String name, CimType type, boolean isArray) {}
+public record Property(String name, SchemaType type, boolean isArray) {}

@@ -14,10 +14,10 @@ public final class Schema {
     /** The namespace of the system. */
     public static final String CIMV2 = "root/cimv2";
 
-    private final Map<String, Map<String, CimClass>> namespaces = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Map<String, Map<String, SchemaClass>> namespaces = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
-    Schema(Collection<CimClass> classes) {
-        for (CimClass each : classes) {
+    Schema(Collection<SchemaClass> classes) {
+        for (SchemaClass each : classes) {
             namespaces
                     .computeIfAbsent(each.namespace(), unused -> new TreeMap<>())
                     .put(each.name(), each);
@@ -39,38 +39,38 @@ public final class Schema {
     }
 
     /** The class of this name, in this spelling; the namespace in any case. */
-    public Optional<CimClass> find(String namespace, String name) {
+    public Optional<SchemaClass> find(String namespace, String name) {
         return Optional.ofNullable(classes(namespace).get(name));
     }
 
     /** The class of this name in any case, as queries may spell it. */
-    public Optional<CimClass> findIgnoringCase(String namespace, String name) {
+    public Optional<SchemaClass> findIgnoringCase(String namespace, String name) {
         return classes(namespace).values().stream()
                 .filter(each -> each.name().equalsIgnoreCase(name))
                 .findFirst();
     }
 
     /** A class that is known to be there. */
-    public CimClass get(String namespace, String name) {
+    public SchemaClass get(String namespace, String name) {
         return find(namespace, name)
                 .orElseThrow(() -> new IllegalArgumentException("no class " + name + " in " + namespace));
     }
 
     /** The class and all that derive from it, by name. */
-    public List<CimClass> familyOf(CimClass ancestor) {
+    public List<SchemaClass> familyOf(SchemaClass ancestor) {
         return classes(ancestor.namespace()).values().stream()
                 .filter(each -> each.isA(ancestor.name()))
                 .toList();
     }
 
     /** All classes of a namespace whose objects join two others. */
-    public List<CimClass> associations(String namespace) {
+    public List<SchemaClass> associations(String namespace) {
         return classes(namespace).values().stream()
-                .filter(CimClass::isAssociation)
+                .filter(SchemaClass::isAssociation)
                 .toList();
     }
 
-    private Map<String, CimClass> classes(String namespace) {
+    private Map<String, SchemaClass> classes(String namespace) {
         return namespaces.getOrDefault(namespace, Map.of());
     }
 }

@@ -30,7 +30,7 @@ final class SchemaFiles {
     private final boolean withNewer;
     private final Map<String, SortedMap<String, Property>> listed = new TreeMap<>();
     private final Map<String, Draft> drafts = new LinkedHashMap<>();
-    private final Map<String, CimClass> made = new LinkedHashMap<>();
+    private final Map<String, SchemaClass> made = new LinkedHashMap<>();
     private String namespace = "";
     private Draft draft = new Draft("", "", "", List.of(), false);
 
@@ -108,22 +108,22 @@ final class SchemaFiles {
         boolean isOld = columns[4].equals("1");
         boolean isNewer = columns[5].equals("1");
         if (isOld || (withNewer && isNewer)) {
-            CimType type = typeOf(columns[2], columns.length > COLUMNS_MIN ? columns[6] : "");
+            SchemaType type = typeOf(columns[2], columns.length > COLUMNS_MIN ? columns[6] : "");
             listed.computeIfAbsent(columns[0], unused -> new TreeMap<>())
                     .put(columns[1], new Property(columns[1], type, columns[3].equals("1")));
         }
     }
 
     /** The type that the reference gives or, where it gives none, that of the class definitions of a live server. */
-    private static CimType typeOf(String documented, String generated) {
+    private static SchemaType typeOf(String documented, String generated) {
         String name = documented.equals("?") ? generated : documented;
         if (name.endsWith(" REF") || name.startsWith("CIM_")) {
-            return CimType.REFERENCE;
+            return SchemaType.REFERENCE;
         }
         return switch (name.toLowerCase(Locale.ROOT)) {
-            case "bool" -> CimType.BOOLEAN;
-            case "int32" -> CimType.SINT32;
-            default -> name.contains("_") ? CimType.UINT16 : CimType.valueOf(name.toUpperCase(Locale.ROOT));
+            case "bool" -> SchemaType.BOOLEAN;
+            case "int32" -> SchemaType.SINT32;
+            default -> name.contains("_") ? SchemaType.UINT16 : SchemaType.valueOf(name.toUpperCase(Locale.ROOT));
         };
     }
 
@@ -183,17 +183,17 @@ final class SchemaFiles {
         }
         boolean isArray = words[1].endsWith("[]");
         String name = isArray ? words[1].substring(0, words[1].length() - 2) : words[1];
-        return new Property(name, CimType.valueOf(words[0].toUpperCase(Locale.ROOT)), isArray);
+        return new Property(name, SchemaType.valueOf(words[0].toUpperCase(Locale.ROOT)), isArray);
     }
 
     /** Those that others derive from come first in the file. */
     private void make(Draft each) {
-        Optional<CimClass> base = each.base.isEmpty()
+        Optional<SchemaClass> base = each.base.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Objects.requireNonNull(made.get(each.basePath()), each.base));
         made.put(
                 each.path(),
-                new CimClass(
+                new SchemaClass(
                         each.namespace, each.name, base, each.keys, each.properties, each.methods, each.isSingleton));
     }
 

@@ -3,11 +3,11 @@ package io.drover.sim.hyperv.wire;
 import io.drover.sim.hyperv.repository.CimObject;
 import io.drover.sim.hyperv.repository.Ref;
 import io.drover.sim.hyperv.repository.Xml;
-import io.drover.sim.hyperv.schema.CimClass;
-import io.drover.sim.hyperv.schema.CimType;
 import io.drover.sim.hyperv.schema.Method;
 import io.drover.sim.hyperv.schema.Property;
 import io.drover.sim.hyperv.schema.Schema;
+import io.drover.sim.hyperv.schema.SchemaClass;
+import io.drover.sim.hyperv.schema.SchemaType;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -27,12 +27,12 @@ final class Parameters {
     }
 
     /** One client puts the outermost element, and nothing else, into the namespace of WS-Management; hosts take it. */
-    private static boolean isInput(CimClass type, Method method, Element input) {
+    private static boolean isInput(SchemaClass type, Method method, Element input) {
         String name = method.name() + "_INPUT";
-        return Xml.is(input, type.uri(), name) || Xml.is(input, Names.WSMAN, name);
+        return Xml.is(input, type.uri(), name) || Xml.is(input, WsmanUris.WSMAN, name);
     }
 
-    Map<String, Object> read(CimClass type, Method method, Element input) {
+    Map<String, Object> read(SchemaClass type, Method method, Element input) {
         if (!isInput(type, method, input)) {
             throw WsmanFault.schema("The body is '" + input.getTagName() + "' (expected: " + method.name()
                     + "_INPUT in the namespace " + type.uri() + ").");
@@ -62,21 +62,21 @@ final class Parameters {
     }
 
     private static boolean isNil(Element element) {
-        String nil = element.getAttributeNS(Names.XSI, "nil");
+        String nil = element.getAttributeNS(WsmanUris.XSI, "nil");
         return nil.equals("true") || nil.equals("1");
     }
 
     private List<Object> values(Property parameter, Element element) {
-        if (parameter.type() == CimType.REFERENCE) {
+        if (parameter.type() == SchemaType.REFERENCE) {
             return List.of(reference(parameter, element));
         }
-        boolean isTime = parameter.type() == CimType.DATETIME;
+        boolean isTime = parameter.type() == SchemaType.DATETIME;
         if (!isTime && !Xml.children(element).isEmpty()) {
             throw WsmanFault.schema("The parameter " + parameter.name() + " is of type "
                     + parameter.type().cimName() + " and holds elements.");
         }
         String word = Xml.text(element);
-        if (parameter.type() == CimType.UINT8 && parameter.isArray() && !word.matches("\\d{1,3}")) {
+        if (parameter.type() == SchemaType.UINT8 && parameter.isArray() && !word.matches("\\d{1,3}")) {
             return octets(parameter, word);
         }
         if (parameter.type().isNumber()) {
@@ -133,26 +133,27 @@ final class Parameters {
     }
 
     private Ref reference(Property parameter, Element element) {
-        if (Xml.child(element, Names.ADDRESSING, "EndpointReference").isPresent()) {
+        if (Xml.child(element, WsmanUris.ADDRESSING, "EndpointReference").isPresent()) {
             throw WsmanFault.schema("The reference " + parameter.name()
                     + " is wrapped in EndpointReference (expected: Address and ReferenceParameters).");
         }
-        Element parts = Xml.child(element, Names.ADDRESSING, "ReferenceParameters")
+        Element parts = Xml.child(element, WsmanUris.ADDRESSING, "ReferenceParameters")
                 .filter(unused ->
-                        Xml.child(element, Names.ADDRESSING, "Address").isPresent())
+                        Xml.child(element, WsmanUris.ADDRESSING, "Address").isPresent())
                 .orElseThrow(() -> WsmanFault.schema(
                         "The reference " + parameter.name() + " has no Address and ReferenceParameters."));
-        String uri = Xml.child(parts, Names.WSMAN, "ResourceURI")
+        String uri = Xml.child(parts, WsmanUris.WSMAN, "ResourceURI")
                 .map(Xml::text)
                 .orElseThrow(() -> WsmanFault.schema("The reference " + parameter.name() + " has no ResourceURI."));
-        CimClass type = Resources.classOf(schema, uri);
-        return new Ref(type.namespace(), type.name(), Request.selectors(Xml.child(parts, Names.WSMAN, "SelectorSet")));
+        SchemaClass type = Resources.classOf(schema, uri);
+        return new Ref(
+                type.namespace(), type.name(), SoapRequest.selectors(Xml.child(parts, WsmanUris.WSMAN, "SelectorSet")));
     }
 
     /** Octets are one element in base64: libvirt reads pictures of screens so. */
     private static List<?> elements(Method method, String name, Object value) {
         boolean isOctets = method.outputs().stream()
-                .anyMatch(each -> each.name().equals(name) && each.isArray() && each.type() == CimType.UINT8);
+                .anyMatch(each -> each.name().equals(name) && each.isArray() && each.type() == SchemaType.UINT8);
         if (!(value instanceof List<?> list)) {
             return List.of(value);
         }
@@ -166,15 +167,15 @@ final class Parameters {
         return List.of(Base64.getEncoder().encodeToString(octets));
     }
 
-    static String write(CimClass type, Method method, Map<String, Object> outputs) {
-        StringBuilder xml = new StringBuilder("<p:" + method.name() + "_OUTPUT xmlns:xsi=\"" + Names.XSI
-                + "\" xmlns:p=\"" + type.uri() + "\" xmlns:cim=\"" + Names.CIM + "\">");
+    static String write(SchemaClass type, Method method, Map<String, Object> outputs) {
+        StringBuilder xml = new StringBuilder("<p:" + method.name() + "_OUTPUT xmlns:xsi=\"" + WsmanUris.XSI
+                + "\" xmlns:p=\"" + type.uri() + "\" xmlns:cim=\"" + WsmanUris.CIM + "\">");
         new TreeMap<>(outputs).forEach((name, value) -> {
             for (Object each : elements(method, name, value)) {
                 if (each instanceof CimObject object) {
-                    xml.append(InstanceXml.embedded(name, object));
+                    xml.append(InstanceWriter.embedded(name, object));
                 } else {
-                    InstanceXml.value(xml, "p:" + name, each, "cim:");
+                    InstanceWriter.value(xml, "p:" + name, each, "cim:");
                 }
             }
         });

@@ -3,8 +3,8 @@ package io.drover.sim.hyperv.wire;
 import io.drover.sim.hyperv.repository.CimObject;
 import io.drover.sim.hyperv.repository.Ref;
 import io.drover.sim.hyperv.repository.Repository;
-import io.drover.sim.hyperv.schema.CimClass;
 import io.drover.sim.hyperv.schema.Schema;
+import io.drover.sim.hyperv.schema.SchemaClass;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -17,7 +17,7 @@ final class Resources {
     private Resources() {}
 
     /** The class behind a URI. */
-    static CimClass classOf(Schema schema, String uri) {
+    static SchemaClass classOf(Schema schema, String uri) {
         String namespace = namespaceOf(schema, uri);
         String name = lastOf(uri);
         return schema.find(namespace, name)
@@ -27,10 +27,10 @@ final class Resources {
     /** The namespace of a URI. */
     static String namespaceOf(Schema schema, String uri) {
         int end = uri.lastIndexOf('/');
-        if (!uri.startsWith(CimClass.URI_ROOT) || end < CimClass.URI_ROOT.length()) {
+        if (!uri.startsWith(SchemaClass.URI_ROOT) || end < SchemaClass.URI_ROOT.length()) {
             throw WsmanFault.noClass("The resource URI is '" + uri + "'.", false);
         }
-        String namespace = uri.substring(CimClass.URI_ROOT.length(), end);
+        String namespace = uri.substring(SchemaClass.URI_ROOT.length(), end);
         if (!schema.hasNamespace(namespace)) {
             throw WsmanFault.noClass("There is no namespace " + namespace + ".", false);
         }
@@ -43,7 +43,7 @@ final class Resources {
     }
 
     /** The object that selectors mean, none missing and none too many. */
-    static CimObject object(Repository repository, CimClass type, Map<String, String> selectors) {
+    static CimObject object(Repository repository, SchemaClass type, Map<String, String> selectors) {
         if (type.isSingleton()) {
             return singleton(repository, type, selectors);
         }
@@ -57,7 +57,7 @@ final class Resources {
     }
 
     /** One client sends the class of the system too, and hosts take it. */
-    private static CimObject singleton(Repository repository, CimClass type, Map<String, String> selectors) {
+    private static CimObject singleton(Repository repository, SchemaClass type, Map<String, String> selectors) {
         if (!selectors.getOrDefault("CreationClassName", "").equalsIgnoreCase(type.name())) {
             throw WsmanFault.methodParameters("Selector CreationClassName=" + type.name() + " is missing.");
         }

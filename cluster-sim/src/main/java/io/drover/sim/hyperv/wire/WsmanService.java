@@ -6,9 +6,9 @@ import io.drover.sim.hyperv.repository.CimObject;
 import io.drover.sim.hyperv.repository.Methods;
 import io.drover.sim.hyperv.repository.Repository;
 import io.drover.sim.hyperv.repository.Xml;
-import io.drover.sim.hyperv.schema.CimClass;
 import io.drover.sim.hyperv.schema.Method;
 import io.drover.sim.hyperv.schema.Schema;
+import io.drover.sim.hyperv.schema.SchemaClass;
 import io.drover.sim.hyperv.wql.Results;
 import io.drover.sim.hyperv.wql.Wql;
 import io.drover.sim.hyperv.wql.WqlException;
@@ -81,14 +81,14 @@ public final class WsmanService {
     /** Answers one request of a caller who has not said who it is: all that it learns is that a host is here. */
     public Optional<Answer> answerAnonymously(byte[] bytes) {
         boolean isIdentify = bytes.length <= REQUEST_MAX
-                && Xml.parse(bytes).map(Request::isIdentify).orElse(false);
-        return isIdentify ? Optional.of(now(Response.identity(NO_VERSION))) : Optional.empty();
+                && Xml.parse(bytes).map(SoapRequest::isIdentify).orElse(false);
+        return isIdentify ? Optional.of(now(SoapResponse.identity(NO_VERSION))) : Optional.empty();
     }
 
     /** Answers one request. */
     public Answer answer(byte[] bytes) {
         if (bytes.length > REQUEST_MAX) {
-            return now(Response.fault(
+            return now(SoapResponse.fault(
                     new WsmanFault(
                             "w:EncodingLimit",
                             true,
@@ -100,42 +100,42 @@ public final class WsmanService {
         }
         Optional<Element> envelope = Xml.parse(bytes);
         if (envelope.isEmpty()) {
-            return now(Response.fault(WsmanFault.schema("The request is no XML."), "", language));
+            return now(SoapResponse.fault(WsmanFault.schema("The request is no XML."), "", language));
         }
-        if (Request.isIdentify(envelope.get())) {
-            return now(Response.identity(version));
+        if (SoapRequest.isIdentify(envelope.get())) {
+            return now(SoapResponse.identity(version));
         }
         String messageId = messageId(envelope.get());
         try {
-            Request request = Request.read(envelope.get());
-            Response response = handle(request);
+            SoapRequest request = SoapRequest.read(envelope.get());
+            SoapResponse response = handle(request);
             if (misbehaviours.has(Misbehaviour.SLOW_PROVIDER)) {
-                Response late = Response.fault(WsmanFault.timedOut(), messageId, language);
+                SoapResponse late = SoapResponse.fault(WsmanFault.timedOut(), messageId, language);
                 return new Answer(late.status(), late.envelope(), request.timeout());
             }
             checkSize(request, response.envelope());
             return now(response);
         } catch (WsmanFault fault) {
-            return now(Response.fault(fault, messageId, language));
+            return now(SoapResponse.fault(fault, messageId, language));
         } catch (RuntimeException | StackOverflowError e) {
             LOG.log(Level.ERROR, "an emulated host failed to answer", e);
             WsmanFault fault = new WsmanFault("w:InternalError", false, 2150858819L, 0, "The emulation failed: " + e);
-            return now(Response.fault(fault, messageId, language));
+            return now(SoapResponse.fault(fault, messageId, language));
         }
     }
 
-    private static Answer now(Response response) {
+    private static Answer now(SoapResponse response) {
         return new Answer(response.status(), response.envelope(), Duration.ZERO);
     }
 
     private static String messageId(Element envelope) {
-        return Xml.child(envelope, Names.SOAP, "Header")
-                .flatMap(header -> Xml.child(header, Names.ADDRESSING, "MessageID"))
+        return Xml.child(envelope, WsmanUris.SOAP, "Header")
+                .flatMap(header -> Xml.child(header, WsmanUris.ADDRESSING, "MessageID"))
                 .map(Xml::text)
                 .orElse("");
     }
 
-    private void checkSize(Request request, String envelope) {
+    private void checkSize(SoapRequest request, String envelope) {
         boolean isTooLarge = misbehaviours.has(Misbehaviour.ENVELOPE_TOO_LARGE)
                 || envelope.getBytes(StandardCharsets.UTF_8).length > request.envelopeMax();
         if (isTooLarge) {
@@ -148,15 +148,15 @@ public final class WsmanService {
         }
     }
 
-    private Response handle(Request request) {
+    private SoapResponse handle(SoapRequest request) {
         if (misbehaviours.has(Misbehaviour.FAULTS_WITHOUT_WORDS)) {
             throw new WsmanFault("", false, 0, 0, "");
         }
         return switch (request.action()) {
-            case Names.TRANSFER + "/Get" -> get(request);
-            case Names.ENUMERATION + "/Enumerate" -> enumerate(request);
-            case Names.ENUMERATION + "/Pull" -> pull(request);
-            case Names.ENUMERATION + "/Release" -> release(request);
+            case WsmanUris.TRANSFER + "/Get" -> get(request);
+            case WsmanUris.ENUMERATION + "/Enumerate" -> enumerate(request);
+            case WsmanUris.ENUMERATION + "/Pull" -> pull(request);
+            case WsmanUris.ENUMERATION + "/Release" -> release(request);
             default -> invoke(request);
         };
     }
@@ -165,11 +165,11 @@ public final class WsmanService {
         return repository.schema();
     }
 
-    private Response get(Request request) {
-        CimClass type = Resources.classOf(schema(), request.resourceUri());
+    private SoapResponse get(SoapRequest request) {
+        SchemaClass type = Resources.classOf(schema(), request.resourceUri());
         CimObject object = Resources.object(repository, type, request.selectors());
         CimObject told = misbehaviours.has(Misbehaviour.NAMESAKE_ANSWERS) ? namesake(object) : object;
-        return Response.of(request, Names.TRANSFER + "/GetResponse", InstanceXml.object(told), language);
+        return SoapResponse.of(request, WsmanUris.TRANSFER + "/GetResponse", InstanceWriter.object(told), language);
     }
 
     private CimObject namesake(CimObject object) {
@@ -180,7 +180,7 @@ public final class WsmanService {
                 .orElse(object);
     }
 
-    private Response invoke(Request request) {
+    private SoapResponse invoke(SoapRequest request) {
         int end = request.action().lastIndexOf('/');
         if (end < 0 || !request.action().substring(0, end).equals(request.resourceUri())) {
             throw new WsmanFault(
@@ -190,7 +190,7 @@ public final class WsmanService {
                     0,
                     "The action " + request.action() + " is not one of " + request.resourceUri() + ".");
         }
-        CimClass type = Resources.classOf(schema(), request.resourceUri());
+        SchemaClass type = Resources.classOf(schema(), request.resourceUri());
         String name = Resources.lastOf(request.action());
         Method method = type.method(name)
                 .orElseThrow(() -> new WsmanFault(
@@ -203,23 +203,24 @@ public final class WsmanService {
         Element body = request.body().orElseThrow(() -> WsmanFault.schema("There is nothing in the body."));
         Parameters parameters = new Parameters(schema());
         Map<String, Object> outputs = methods.invoke(target, method, parameters.read(type, method, body));
-        return Response.of(request, request.action() + "Response", Parameters.write(type, method, outputs), language);
+        return SoapResponse.of(
+                request, request.action() + "Response", Parameters.write(type, method, outputs), language);
     }
 
     // ---- enumerations
 
-    private Response enumerate(Request request) {
+    private SoapResponse enumerate(SoapRequest request) {
         Element body = request.body()
-                .filter(each -> Xml.is(each, Names.ENUMERATION, "Enumerate"))
+                .filter(each -> Xml.is(each, WsmanUris.ENUMERATION, "Enumerate"))
                 .orElseThrow(() -> WsmanFault.schema("There is no Enumerate in the body."));
-        boolean wantsReferences = Xml.child(body, Names.WSMAN, "EnumerationMode")
+        boolean wantsReferences = Xml.child(body, WsmanUris.WSMAN, "EnumerationMode")
                 .map(Xml::text)
                 .map(WsmanService::isReferenceMode)
                 .orElse(false);
         Deque<String> items = new ArrayDeque<>(items(found(request, body), wantsReferences));
         StringBuilder xml = new StringBuilder("<n:EnumerateResponse>");
-        if (Xml.child(body, Names.WSMAN, "OptimizeEnumeration").isPresent()) {
-            String first = taken(items, elementsMax(body, Names.WSMAN), request.envelopeMax());
+        if (Xml.child(body, WsmanUris.WSMAN, "OptimizeEnumeration").isPresent()) {
+            String first = taken(items, elementsMax(body, WsmanUris.WSMAN), request.envelopeMax());
             String context = items.isEmpty() ? "" : enumerations.begin(List.copyOf(items));
             xml.append("<n:EnumerationContext>").append(context).append("</n:EnumerationContext><w:Items>");
             xml.append(first).append("</w:Items>").append(items.isEmpty() ? "<w:EndOfSequence/>" : "");
@@ -228,7 +229,7 @@ public final class WsmanService {
             xml.append("<n:EnumerationContext>").append(context).append("</n:EnumerationContext>");
         }
         xml.append("</n:EnumerateResponse>");
-        return Response.of(request, Names.ENUMERATION + "/EnumerateResponse", xml.toString(), language);
+        return SoapResponse.of(request, WsmanUris.ENUMERATION + "/EnumerateResponse", xml.toString(), language);
     }
 
     private static boolean isReferenceMode(String mode) {
@@ -239,22 +240,22 @@ public final class WsmanService {
         };
     }
 
-    private Results found(Request request, Element body) {
+    private Results found(SoapRequest request, Element body) {
         String namespace = Resources.namespaceOf(schema(), request.resourceUri());
         if (misbehaviours.has(Misbehaviour.LISTS_EMPTY) && namespace.equals(Schema.VIRTUALIZATION)) {
             return new Results(List.of(), List.of());
         }
         boolean isAll = Resources.lastOf(request.resourceUri()).equals(Resources.ALL);
-        Optional<Element> filter = Xml.child(body, Names.WSMAN, "Filter");
+        Optional<Element> filter = Xml.child(body, WsmanUris.WSMAN, "Filter");
         if (filter.isEmpty()) {
             if (isAll) {
                 throw WsmanFault.filter("There is no filter, and the resource URI names no class.", 0);
             }
-            CimClass type = Resources.classOf(schema(), request.resourceUri());
+            SchemaClass type = Resources.classOf(schema(), request.resourceUri());
             return new Results(repository.familyOf(type), List.of());
         }
         String dialect = filter.get().getAttribute("Dialect");
-        if (!dialect.equals(Names.WQL_DIALECT)) {
+        if (!dialect.equals(WsmanUris.WQL_DIALECT)) {
             throw new WsmanFault(
                     "w:FilterDialectRequestedUnavailable", true, 2150858757L, 0, "The dialect '" + dialect + "'.");
         }
@@ -271,23 +272,23 @@ public final class WsmanService {
     private static List<String> items(Results results, boolean wantsReferences) {
         return results.objects().stream()
                 .map(each -> wantsReferences
-                        ? "<a:EndpointReference>" + InstanceXml.reference(each.ref()) + "</a:EndpointReference>"
+                        ? "<a:EndpointReference>" + InstanceWriter.reference(each.ref()) + "</a:EndpointReference>"
                         : results.projection().isEmpty()
-                                ? InstanceXml.object(each)
-                                : InstanceXml.fragment(each, results.projection()))
+                                ? InstanceWriter.object(each)
+                                : InstanceWriter.fragment(each, results.projection()))
                 .toList();
     }
 
-    private Response pull(Request request) {
+    private SoapResponse pull(SoapRequest request) {
         Element body = request.body()
-                .filter(each -> Xml.is(each, Names.ENUMERATION, "Pull"))
+                .filter(each -> Xml.is(each, WsmanUris.ENUMERATION, "Pull"))
                 .orElseThrow(() -> WsmanFault.schema("There is no Pull in the body."));
         String context = context(body);
         if (misbehaviours.has(Misbehaviour.ENUMERATION_EXPIRES)) {
             enumerations.end(context);
         }
         Deque<String> items = enumerations.find(context).orElseThrow(WsmanService::unknownContext);
-        String taken = taken(items, elementsMax(body, Names.ENUMERATION), request.envelopeMax());
+        String taken = taken(items, elementsMax(body, WsmanUris.ENUMERATION), request.envelopeMax());
         boolean isEnd = items.isEmpty();
         if (isEnd) {
             enumerations.end(context);
@@ -295,15 +296,15 @@ public final class WsmanService {
         String xml = "<n:PullResponse>"
                 + (isEnd ? "" : "<n:EnumerationContext>" + context + "</n:EnumerationContext>")
                 + "<n:Items>" + taken + "</n:Items>" + (isEnd ? "<n:EndOfSequence/>" : "") + "</n:PullResponse>";
-        return Response.of(request, Names.ENUMERATION + "/PullResponse", xml, language);
+        return SoapResponse.of(request, WsmanUris.ENUMERATION + "/PullResponse", xml, language);
     }
 
-    private Response release(Request request) {
+    private SoapResponse release(SoapRequest request) {
         Element body = request.body()
-                .filter(each -> Xml.is(each, Names.ENUMERATION, "Release"))
+                .filter(each -> Xml.is(each, WsmanUris.ENUMERATION, "Release"))
                 .orElseThrow(() -> WsmanFault.schema("There is no Release in the body."));
         enumerations.end(context(body));
-        return Response.of(request, Names.ENUMERATION + "/ReleaseResponse", "", language);
+        return SoapResponse.of(request, WsmanUris.ENUMERATION + "/ReleaseResponse", "", language);
     }
 
     private static WsmanFault unknownContext() {
@@ -312,7 +313,7 @@ public final class WsmanService {
     }
 
     private static String context(Element body) {
-        return Xml.child(body, Names.ENUMERATION, "EnumerationContext")
+        return Xml.child(body, WsmanUris.ENUMERATION, "EnumerationContext")
                 .map(Xml::text)
                 .orElseThrow(() -> WsmanFault.schema("There is no EnumerationContext."));
     }

@@ -2,12 +2,12 @@ package io.drover.sim.hyperv.wql;
 
 import io.drover.sim.hyperv.repository.CimObject;
 import io.drover.sim.hyperv.repository.DmtfTime;
-import io.drover.sim.hyperv.repository.ObjectPath;
 import io.drover.sim.hyperv.repository.Ref;
 import io.drover.sim.hyperv.repository.Repository;
-import io.drover.sim.hyperv.schema.CimClass;
-import io.drover.sim.hyperv.schema.CimType;
+import io.drover.sim.hyperv.repository.WmiPath;
 import io.drover.sim.hyperv.schema.Property;
+import io.drover.sim.hyperv.schema.SchemaClass;
+import io.drover.sim.hyperv.schema.SchemaType;
 import io.drover.sim.hyperv.wql.Condition.Operand;
 import io.drover.sim.hyperv.wql.Condition.Operator;
 import io.drover.sim.hyperv.wql.Lexer.Kind;
@@ -105,12 +105,12 @@ final class Matching {
     /** Paths are equal when they mean the same object, in whatever order and case they name it. */
     private boolean comparesPath(Condition.Compare compare, CimObject object) {
         Operand other = isPath(compare.left()) ? compare.right() : compare.left();
-        Optional<Ref> wanted = ObjectPath.parse(other.text(), object.type().namespace());
+        Optional<Ref> wanted = WmiPath.parse(other.text(), object.type().namespace());
         boolean isSame = wanted.map(ref -> ref.matches(object.ref())).orElse(false);
         return switch (compare.operator()) {
             case EQUAL -> isSame;
             case UNEQUAL -> !isSame;
-            case LIKE -> new LikePattern(other.text()).matches(ObjectPath.format(repository.hostName(), object.ref()));
+            case LIKE -> new LikePattern(other.text()).matches(WmiPath.format(repository.hostName(), object.ref()));
             case LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL -> throw WqlException.invalid("paths have no order");
         };
     }
@@ -125,17 +125,17 @@ final class Matching {
     }
 
     private @Nullable Object value(String name, CimObject object) {
-        CimClass type = object.type();
+        SchemaClass type = object.type();
         return switch (name.toUpperCase(Locale.ROOT)) {
             case "__SERVER" -> repository.hostName();
             case "__CLASS" -> type.name();
             case "__DYNASTY" -> type.root().name();
             case "__GENUS" -> INSTANCE;
             case "__PROPERTY_COUNT" -> (long) type.properties().size();
-            case "__SUPERCLASS" -> type.base().map(CimClass::name).orElse(null);
+            case "__SUPERCLASS" -> type.base().map(SchemaClass::name).orElse(null);
             case "__NAMESPACE" -> type.namespace().replace('/', '\\');
-            case "__PATH" -> ObjectPath.format(repository.hostName(), object.ref());
-            case "__RELPATH" -> ObjectPath.relative(object.ref());
+            case "__PATH" -> WmiPath.format(repository.hostName(), object.ref());
+            case "__RELPATH" -> WmiPath.relative(object.ref());
             case "TRUE" -> true;
             case "FALSE" -> false;
             default -> property(name, object);
@@ -157,10 +157,10 @@ final class Matching {
             throw WqlException.invalid("'" + name + "' is an array and cannot be compared");
         }
         Object value = object.value(property.name()).orElse(null);
-        if (value != null && property.type() == CimType.DATETIME) {
+        if (value != null && property.type() == SchemaType.DATETIME) {
             return DmtfTime.format(value);
         }
-        return value instanceof Ref ref ? ObjectPath.format(repository.hostName(), ref) : value;
+        return value instanceof Ref ref ? WmiPath.format(repository.hostName(), ref) : value;
     }
 
     private static int order(Object left, Object right) {

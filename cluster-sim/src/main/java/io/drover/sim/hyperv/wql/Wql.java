@@ -1,12 +1,12 @@
 package io.drover.sim.hyperv.wql;
 
 import io.drover.sim.hyperv.repository.CimObject;
-import io.drover.sim.hyperv.repository.ObjectPath;
 import io.drover.sim.hyperv.repository.Ref;
 import io.drover.sim.hyperv.repository.Repository;
-import io.drover.sim.hyperv.schema.CimClass;
-import io.drover.sim.hyperv.schema.CimType;
+import io.drover.sim.hyperv.repository.WmiPath;
 import io.drover.sim.hyperv.schema.Property;
+import io.drover.sim.hyperv.schema.SchemaClass;
+import io.drover.sim.hyperv.schema.SchemaType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -45,18 +45,18 @@ public final class Wql {
      * @throws WqlException if the host would refuse it
      */
     public Results run(String namespace, String text) {
-        Query query = WqlParser.parse(text);
-        if (query instanceof Query.Select select) {
+        WqlQuery query = WqlParser.parse(text);
+        if (query instanceof WqlQuery.Select select) {
             return select(namespace, select);
         }
-        if (query instanceof Query.Related related) {
+        if (query instanceof WqlQuery.Related related) {
             return new Results(related(namespace, related), List.of());
         }
         throw new AssertionError("unhandled query: " + query);
     }
 
-    private Results select(String namespace, Query.Select select) {
-        CimClass type = known(namespace, select.className());
+    private Results select(String namespace, WqlQuery.Select select) {
+        SchemaClass type = known(namespace, select.className());
         List<String> projection = new ArrayList<>();
         for (String name : select.properties()) {
             if (!isSystemProperty(name)) {
@@ -79,17 +79,17 @@ public final class Wql {
         return SYSTEM_PROPERTIES.contains(name.toUpperCase(Locale.ROOT));
     }
 
-    private CimClass known(String namespace, String name) {
+    private SchemaClass known(String namespace, String name) {
         return repository
                 .schema()
                 .findIgnoringCase(namespace, name)
                 .orElseThrow(() -> WqlException.noClass("no class '" + name + "' in " + namespace));
     }
 
-    private List<CimObject> related(String namespace, Query.Related query) {
-        Ref start = ObjectPath.parse(query.path(), namespace)
+    private List<CimObject> related(String namespace, WqlQuery.Related query) {
+        Ref start = WmiPath.parse(query.path(), namespace)
                 .orElseThrow(() -> WqlException.invalid("'" + query.path() + "' (expected: a path)"));
-        CimClass startClass = known(namespace, start.className());
+        SchemaClass startClass = known(namespace, start.className());
         if (query.isSchemaOnly()) {
             throw WqlException.invalid("SchemaOnly and ClassDefsOnly are not emulated");
         }
@@ -101,7 +101,7 @@ public final class Wql {
         Ref keyed = withKeys(startClass, start);
         Ref object = repository.find(keyed).map(CimObject::ref).orElse(keyed);
         List<CimObject> found = new ArrayList<>();
-        for (CimClass association : repository.schema().associations(namespace)) {
+        for (SchemaClass association : repository.schema().associations(namespace)) {
             boolean isWanted = query.assocClass().isEmpty() || association.isA(query.assocClass());
             if (isWanted) {
                 repository.objectsOf(association).forEach(each -> collect(query, object, each, found));
@@ -111,10 +111,10 @@ public final class Wql {
     }
 
     /** A path has all keys of its class; of one that has one key, the path need not name it. */
-    private static Ref withKeys(CimClass type, Ref path) {
-        boolean isUnnamed = path.keys().keySet().equals(Set.of(ObjectPath.ONLY_KEY));
+    private static Ref withKeys(SchemaClass type, Ref path) {
+        boolean isUnnamed = path.keys().keySet().equals(Set.of(WmiPath.ONLY_KEY));
         if (isUnnamed && type.keys().size() == 1) {
-            return Ref.to(type, Map.of(type.keys().get(0), path.key(ObjectPath.ONLY_KEY)));
+            return Ref.to(type, Map.of(type.keys().get(0), path.key(WmiPath.ONLY_KEY)));
         }
         Set<String> expected = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         expected.addAll(type.keys());
@@ -125,9 +125,9 @@ public final class Wql {
         return path;
     }
 
-    private void collect(Query.Related query, Ref object, CimObject association, List<CimObject> found) {
+    private void collect(WqlQuery.Related query, Ref object, CimObject association, List<CimObject> found) {
         List<Property> ends = association.type().properties().stream()
-                .filter(each -> each.type() == CimType.REFERENCE)
+                .filter(each -> each.type() == SchemaType.REFERENCE)
                 .toList();
         for (Property near : ends) {
             boolean isHere = association.value(near.name()).orElse("") instanceof Ref ref && ref.matches(object);

@@ -23,16 +23,16 @@ final class WqlParser {
         this.tokens = tokens;
     }
 
-    static Query parse(String query) {
+    static WqlQuery parse(String query) {
         WqlParser parser = new WqlParser(Lexer.tokens(query));
-        Query parsed = parser.query();
+        WqlQuery parsed = parser.query();
         if (parser.at < parser.tokens.size()) {
             throw WqlException.invalid("'" + parser.peek().text() + "' is one word too many");
         }
         return parsed;
     }
 
-    private Query query() {
+    private WqlQuery query() {
         if (accept("SELECT")) {
             return select();
         }
@@ -44,7 +44,7 @@ final class WqlParser {
         throw WqlException.invalid("'" + peek().text() + "' (expected: SELECT, ASSOCIATORS OF or REFERENCES OF)");
     }
 
-    private Query select() {
+    private WqlQuery select() {
         List<String> properties = new ArrayList<>();
         if (!accept("*")) {
             do {
@@ -54,10 +54,10 @@ final class WqlParser {
         expect("FROM");
         String className = word();
         Optional<Condition> condition = accept("WHERE") ? Optional.of(or()) : Optional.empty();
-        return new Query.Select(List.copyOf(properties), className, condition);
+        return new WqlQuery.Select(List.copyOf(properties), className, condition);
     }
 
-    private Query related(boolean wantsAssociations) {
+    private WqlQuery related(boolean wantsAssociations) {
         String path = take(Kind.PATH, "the path of an object in braces").text();
         Map<String, String> wanted = new TreeMap<>();
         boolean isSchemaOnly = false;
@@ -83,7 +83,7 @@ final class WqlParser {
         if (wantsAssociations && (wanted.containsKey("assocclass") || wanted.containsKey("resultrole"))) {
             throw WqlException.invalid("REFERENCES OF with AssocClass or ResultRole");
         }
-        return new Query.Related(
+        return new WqlQuery.Related(
                 path,
                 wantsAssociations,
                 wanted.getOrDefault("assocclass", ""),

@@ -1,0 +1,127 @@
+package io.drover.sim.fuzz;
+
+import io.drover.coordination.RecordKey;
+import io.drover.coordination.RecordKind;
+import io.drover.engine.coordinator.status.VmStates;
+import io.drover.model.DesiredState;
+import io.drover.model.FencingState;
+import io.drover.model.LeaseState;
+import io.drover.model.NodeId;
+import io.drover.model.NodeRecord;
+import io.drover.model.Operation;
+import io.drover.model.Phase;
+import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
+import io.drover.model.VmState;
+import io.drover.model.VoterSet;
+import io.drover.sim.shell.ClusterPlan;
+import io.drover.sim.shell.SimAgent;
+import io.drover.sim.shell.SimCluster;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Whether a cluster in which nothing is broken is well: it is led, every node takes part, every VM is as it should be. */
+final class LivenessCheck {
+    private LivenessCheck() {}
+
+    /** The first thing that is not as it should be; empty if all is well. */
+    static Optional<String> objection(SimCluster cluster) {
+        if (hasLostItsVoters(cluster)) {
+            return Optional.empty();
+        }
+        if (cluster.coordinator().isEmpty()) {
+            return Optional.of("nobody coordinates");
+        }
+        for (SimAgent agent : cluster.agents()) {
+            Optional<String> node = node(cluster, agent);
+            if (node.isPresent()) {
+                return node;
+            }
+        }
+        if (cluster.agents().size() < cluster.plan().nodes().size()) {
+            return Optional.of("an agent does not run");
+        }
+        for (VmRecord vm : cluster.world().ensemble().truth(RecordKind.VMS)) {
+            Optional<String> objection = vm(cluster, vm);
+            if (objection.isPresent()) {
+                return objection;
+            }
+        }
+        List<VmSpec> missing = missing(cluster);
+        if (!missing.isEmpty()) {
+            return Optional.of(missing.get(0).id() + " cannot be put into the cluster");
+        }
+        return cluster.world().ensemble().truth(RecordKind.OPERATIONS).stream()
+                .filter(operation -> !operation.state().isFinal())
+                .findFirst()
+                .map(LivenessCheck::text);
+    }
+
+    /** VMs that were in the cluster at the beginning and are not now. */
+    static List<VmSpec> missing(SimCluster cluster) {
+        return cluster.plan().vms().stream()
+                .map(ClusterPlan.Vm::spec)
+                .filter(vm ->
+                        cluster.world().ensemble().truth(RecordKey.of(vm.id())).isEmpty())
+                .toList();
+    }
+
+    /**
+     * Whether most voters have lost what they knew: no lease is renewed then, ever. Their disks are gone, or their names have
+     * passed to second agents that are gone.
+     */
+    private static boolean hasLostItsVoters(SimCluster cluster) {
+        Optional<VoterSet> voters = cluster.world().ensemble().truth(RecordKey.VOTERS);
+        List<NodeId> replaced = cluster.namesakes().ended();
+        return voters.filter(set -> set.members().stream()
+                                .filter(voter -> !replaced.contains(voter))
+                                .filter(voter -> !cluster.machine(voter).disk().hasForgottenVoters())
+                                .count()
+                        < set.majority())
+                .isPresent();
+    }
+
+    private static String text(Operation operation) {
+        return "operation " + operation.id() + " has not ended: " + operation.kind() + " " + operation.steps();
+    }
+
+    private static Optional<String> node(SimCluster cluster, SimAgent agent) {
+        NodeId id = agent.machine().id();
+        Optional<NodeRecord> record = cluster.world().ensemble().truth(RecordKey.of(id));
+        boolean isMember = agent.incarnation() > 0
+                && record.filter(stored ->
+                                stored.incarnation() == agent.incarnation() && stored.fencing() == FencingState.CLEAR)
+                        .isPresent();
+        if (!isMember || agent.leaseState() != LeaseState.HELD) {
+            return Optional.of(cluster.console().describe(id));
+        }
+        return Optional.empty();
+    }
+
+    /** Whether the status says that a VM runs which is to be off: then it is for a person to decide. */
+    private static boolean isTold(SimCluster cluster, VmRecord vm) {
+        return cluster.coordinator()
+                .flatMap(agent -> agent.node().seat().view())
+                .filter(view -> VmStates.of(vm, view).state() == VmState.RUNNING)
+                .isPresent();
+    }
+
+    private static Optional<String> vm(SimCluster cluster, VmRecord vm) {
+        Set<NodeId> hosts = cluster.ledger().account(vm.id()).hosts();
+        if (vm.phase() instanceof Phase.Stopped) {
+            boolean runs = vm.desired() == DesiredState.RUNNING && !vm.failed();
+            return runs
+                    ? Optional.of(vm.id() + " should run and is " + vm.phase() + ", failures " + vm.failures())
+                    : hosts.isEmpty() || isTold(cluster, vm)
+                            ? Optional.empty()
+                            : Optional.of(vm.id() + " is off and executes on " + hosts);
+        }
+        boolean isThere = vm.phase() instanceof Phase.Placed placed && hosts.equals(Set.of(placed.owner()));
+        if (isThere && vm.desired() == DesiredState.RUNNING && vm.stopRequest().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(vm.id() + " is " + vm.phase() + ", wanted " + vm.desired() + ", executes on " + hosts
+                + vm.stopRequest().map(request -> ", is to stop").orElse(""));
+    }
+}

@@ -1,0 +1,91 @@
+package io.drover.sim.fuzz;
+
+import static io.drover.sim.fuzz.Chance.MILLI;
+import static io.drover.sim.fuzz.Chance.SECOND;
+import static io.drover.sim.fuzz.Chance.at;
+
+import io.drover.model.NodeId;
+import io.drover.model.VmSpec;
+import io.drover.sim.kernel.Dice;
+import io.drover.sim.scenario.Act;
+import io.drover.sim.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Who belongs to the cluster changes: VMs are taken out and put in again, and hosts come and go under the names of nodes. */
+final class MembershipChanges {
+    private final Chance chance;
+    private final Commands commands;
+    private final Dice dice;
+
+    MembershipChanges(Chance chance, Commands commands) {
+        this.chance = chance;
+        this.commands = commands;
+        this.dice = chance.dice();
+    }
+
+    /** Some are put in again before every node has heard that they were out; who is refused asks again. */
+    List<Scenario.Moment> takeOut(NodeId node, long at) {
+        VmSpec vm = chance.spec();
+        List<Scenario.Moment> all = new ArrayList<>();
+        all.add(at(at, new Act.Remove(vm.id())));
+        if (dice.chance(0.6)) {
+            all.addAll(cutOff(node, at + dice.between(-5 * SECOND, 5 * SECOND)));
+        }
+        if (dice.chance(0.2)) {
+            all.add(at(at + dice.between(0, 5 * SECOND), new Act.GuestCrash(vm.id())));
+        }
+        Optional<NodeId> wanted = dice.chance(0.3) ? Optional.of(node) : Optional.empty();
+        boolean isRunning = dice.chance(0.8);
+        long back = at + (dice.chance(0.4) ? dice.between(100 * MILLI, 2 * SECOND) : chance.length());
+        for (int i = 0; i < 3; i++) {
+            all.add(at(back, new Act.Add(vm, wanted, isRunning)));
+            back += dice.between(6 * SECOND, 30 * SECOND);
+        }
+        return all;
+    }
+
+    /** Often at a moment at which the first one cannot say that it lives. */
+    List<Scenario.Moment> namesake(NodeId node, long at) {
+        List<Scenario.Moment> all = new ArrayList<>();
+        if (dice.chance(0.6)) {
+            all.addAll(cutOff(node, at - dice.between(0, 5 * SECOND)));
+        }
+        all.add(at(at, new Act.Namesake(node, chance.other(node))));
+        return all;
+    }
+
+    /** Whoever votes has to be taken out and put in again as a voter, for its memory is lost; not everybody does that. */
+    List<Scenario.Moment> reinstall(NodeId node, long at) {
+        List<Scenario.Moment> all = new ArrayList<>();
+        all.add(at(at, new Act.Reinstall(node)));
+        if (dice.chance(0.5)) {
+            long later = at + dice.between(5 * SECOND, 30 * SECOND);
+            all.add(at(later, commands.vote(node, false)));
+            all.add(at(later + dice.between(5 * SECOND, 15 * SECOND), commands.vote(node, true)));
+        }
+        return all;
+    }
+
+    /** It is removed once it is gone and nothing is left that needs it: whoever is refused asks again. */
+    List<Scenario.Moment> removeNode(NodeId node, long at) {
+        List<Scenario.Moment> all = new ArrayList<>();
+        all.add(at(at, dice.chance(0.5) ? new Act.Power(node, false) : new Act.Shutdown(node)));
+        all.add(at(at + dice.between(0, 5 * SECOND), commands.vote(node, false)));
+        long removed = at + dice.between(6 * SECOND, 15 * SECOND);
+        for (int i = 0; i < 3; i++) {
+            all.add(at(removed, new Act.RemoveNode(node)));
+            removed += dice.between(3 * SECOND, 10 * SECOND);
+        }
+        all.add(at(removed, new Act.Power(node, true)));
+        return all;
+    }
+
+    /** From everybody, or only from the records. */
+    private List<Scenario.Moment> cutOff(NodeId node, long at) {
+        return dice.chance(0.5)
+                ? chance.pair(at, new Act.Network(node, false), new Act.Network(node, true))
+                : chance.pair(at, new Act.StoreLink(node, false), new Act.StoreLink(node, true));
+    }
+}

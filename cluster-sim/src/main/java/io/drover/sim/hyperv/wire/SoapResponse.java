@@ -1,0 +1,54 @@
+package io.drover.sim.hyperv.wire;
+
+import io.drover.sim.hyperv.repository.Xml;
+import java.util.UUID;
+
+/**
+ * An answer.
+ *
+ * @param status of HTTP
+ * @param envelope the text
+ */
+record SoapResponse(int status, String envelope) {
+    private static final String PREFIXES = " xmlns:s=\"" + WsmanUris.SOAP + "\" xmlns:a=\"" + WsmanUris.ADDRESSING
+            + "\" xmlns:n=\"" + WsmanUris.ENUMERATION + "\" xmlns:w=\"" + WsmanUris.WSMAN + "\"";
+
+    static SoapResponse of(SoapRequest request, String action, String body, String language) {
+        return new SoapResponse(200, envelope(action, request.messageId(), body, language));
+    }
+
+    static SoapResponse identity(String version) {
+        return new SoapResponse(
+                200,
+                "<s:Envelope xml:lang=\"en-US\" xmlns:s=\"" + WsmanUris.SOAP
+                        + "\"><s:Header/><s:Body><wsmid:IdentifyResponse"
+                        + " xmlns:wsmid=\"" + WsmanUris.IDENTITY + "\"><wsmid:ProtocolVersion>" + WsmanUris.WSMAN
+                        + "</wsmid:ProtocolVersion><wsmid:ProductVendor>Microsoft Corporation</wsmid:ProductVendor>"
+                        + "<wsmid:ProductVersion>OS: " + version + " SP: 0.0 Stack: 3.0</wsmid:ProductVersion>"
+                        + "</wsmid:IdentifyResponse></s:Body></s:Envelope>");
+    }
+
+    static SoapResponse fault(WsmanFault fault, String relatesTo, String language) {
+        String detail = "<f:WSManFault xmlns:f=\"" + WsmanUris.FAULT + "\" Code=\"" + fault.code()
+                + "\" Machine=\"emulated\"><f:Message>" + Xml.escape(fault.reason())
+                + "</f:Message></f:WSManFault>";
+        if (fault.wmiError() != 0) {
+            detail += "<p:MSFT_WmiError xmlns:p=\"" + WsmanUris.WMI_ERROR + "\" xmlns:xsi=\"" + WsmanUris.XSI
+                    + "\" xsi:type=\"p:MSFT_WmiError_Type\"><p:error_Category>0</p:error_Category><p:error_Code>"
+                    + fault.wmiError() + "</p:error_Code><p:error_Type>HRESULT</p:error_Type></p:MSFT_WmiError>";
+        }
+        String body = "<s:Fault><s:Code><s:Value>s:" + (fault.isSenders() ? "Sender" : "Receiver") + "</s:Value>"
+                + "<s:Subcode><s:Value>" + fault.subcode()
+                + "</s:Value></s:Subcode></s:Code><s:Reason><s:Text xml:lang=\""
+                + language + "\">" + Xml.escape(fault.reason()) + "</s:Text></s:Reason><s:Detail>" + detail
+                + "</s:Detail></s:Fault>";
+        return new SoapResponse(500, envelope(WsmanUris.FAULT_ACTION, relatesTo, body, language));
+    }
+
+    private static String envelope(String action, String relatesTo, String body, String language) {
+        return "<s:Envelope xml:lang=\"" + language + "\"" + PREFIXES + "><s:Header><a:Action>" + Xml.escape(action)
+                + "</a:Action><a:MessageID>uuid:" + UUID.randomUUID() + "</a:MessageID><a:To>" + WsmanUris.ANONYMOUS
+                + "</a:To>" + (relatesTo.isEmpty() ? "" : "<a:RelatesTo>" + Xml.escape(relatesTo) + "</a:RelatesTo>")
+                + "</s:Header><s:Body>" + body + "</s:Body></s:Envelope>";
+    }
+}

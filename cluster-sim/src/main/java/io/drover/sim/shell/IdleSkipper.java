@@ -1,0 +1,266 @@
+package io.drover.sim.shell;
+
+import io.drover.coordination.RecordKind;
+import io.drover.engine.coordinator.failover.FencingDuties;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.lease.LeaseVoter;
+import io.drover.model.DesiredState;
+import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
+import io.drover.model.LeaseState;
+import io.drover.model.LeaseTerms;
+import io.drover.model.NodeId;
+import io.drover.model.NodeReport;
+import io.drover.model.Phase;
+import io.drover.model.RenewalSeen;
+import io.drover.model.VmRecord;
+import io.drover.model.VoterSet;
+import io.drover.node.lease.LeaseKeeper;
+import io.drover.sim.kernel.Kernel;
+import io.drover.sim.world.Machine;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Passes over quiet stretches: nothing is on its way, nobody is about to notice anything, every VM is as it should be, the
+ * coordinator would decide nothing now nor at the end of the stretch. What would have happened in it, renewals and reports
+ * that say the same, is done once at its end.
+ */
+final class IdleSkipper {
+    private static final long MILLI = 1_000_000L;
+    private static final long LOOK_EVERY = 500 * MILLI;
+    private static final long SHORTEST = 2_000 * MILLI;
+    private static final long LONGEST = 600_000 * MILLI;
+    private static final long FIRST = 16_000 * MILLI;
+
+    private final SimCluster cluster;
+    private final Kernel kernel;
+    private long lookAt = 5_000 * MILLI;
+    private long stride = FIRST;
+    private long leaps;
+    private long leapt;
+
+    IdleSkipper(SimCluster cluster) {
+        this.cluster = cluster;
+        this.kernel = cluster.world().kernel();
+    }
+
+    /** Passes over what can be passed over now; the present is at most {@code end} afterwards. */
+    void tryLeap(long end) {
+        if (kernel.now() < lookAt || !kernel.isQuiet()) {
+            return;
+        }
+        long latest = Math.min(end, kernel.nextPlanned()) - MILLI;
+        if (latest - kernel.now() < SHORTEST) {
+            return;
+        }
+        lookAt = kernel.now() + LOOK_EVERY;
+        if (!isQuiet()) {
+            stride = FIRST;
+            return;
+        }
+        long length = quietLength(Math.min(stride, latest - kernel.now()));
+        if (length >= SHORTEST) {
+            leap(kernel.now() + length);
+            // What is periodic happens at least once before the next one.
+            lookAt = kernel.now() + LOOK_EVERY;
+            stride = Math.min(LONGEST, stride * 2);
+        } else {
+            stride = FIRST;
+        }
+    }
+
+    long leaps() {
+        return leaps;
+    }
+
+    /** Virtual time passed over. */
+    long leapt() {
+        return leapt;
+    }
+
+    // ---- whether it is quiet
+
+    private boolean isQuiet() {
+        return cluster.world().ensemble().isSettled()
+                && cluster.agents().stream()
+                                .filter(agent -> agent.node().seat().epoch().isPresent())
+                                .count()
+                        <= 1
+                && cluster.world().machines().stream().allMatch(this::isQuiet)
+                && cluster.world().ensemble().truth(RecordKind.VMS).stream().allMatch(this::isAsItShouldBe);
+    }
+
+    private boolean isQuiet(Machine machine) {
+        Optional<SimAgent> found = cluster.agent(machine.id());
+        if (found.isEmpty() || machine.agent().isFrozen()) {
+            return !hasGuestsInMemory(machine);
+        }
+        SimAgent agent = found.get();
+        if (agent.incarnation() == 0) {
+            return !agent.store().canConnect() && !hasGuestsInMemory(machine);
+        }
+        boolean isHeld = agent.leaseState() == LeaseState.HELD && isSafe(agent) && isRenewedByAll(agent);
+        boolean isCutOff = agent.leaseState() != LeaseState.HELD
+                && agent.leaseState() != LeaseState.ENDING
+                && !isAboutToBeGranted(agent)
+                && !hasGuestsInMemory(machine);
+        return agent.isAtRest() && (isHeld || isCutOff);
+    }
+
+    /** Whether its lease has a while to go. */
+    private boolean isSafe(SimAgent agent) {
+        LeaseTerms terms = cluster.terms();
+        Duration least = terms.pauseBefore().plus(terms.renewEvery());
+        return agent.lease()
+                .keeper()
+                .left()
+                .filter(left -> left.compareTo(least) > 0)
+                .isPresent();
+    }
+
+    /** A node without a lease gets one at its next request, or learns whom to ask. */
+    private boolean isAboutToBeGranted(SimAgent agent) {
+        LeaseKeeper keeper = agent.lease().keeper();
+        boolean canAsk = keeper.voters().version() > 0 && !keeper.isRevoked(agent.incarnation());
+        return canAsk ? isRenewedByAll(agent) : agent.store().canConnect();
+    }
+
+    /** Every voter is either asked in vain, for good, or grants. */
+    private boolean isRenewedByAll(SimAgent agent) {
+        VoterSet voters = agent.lease().keeper().voters();
+        return voters.members().stream().filter(voter -> grants(agent, voter)).count() >= voters.majority();
+    }
+
+    /** Asks a voter as the node itself does all the time: one may be reached and have nothing to grant. */
+    private boolean grants(SimAgent agent, NodeId voter) {
+        Optional<SimAgent> other = cluster.agent(voter)
+                .filter(found -> found.machine().agent().isResponsive())
+                .filter(found -> cluster.world()
+                        .network()
+                        .links(agent.machine().number(), found.machine().number()));
+        long version = agent.lease().keeper().voters().version();
+        return other.map(found -> found.lease()
+                        .desk()
+                        .renew(agent.machine().id(), agent.incarnation(), version, Duration.ZERO)
+                        .answer())
+                .filter(answer -> answer instanceof LeaseVoter.Answer.Granted)
+                .isPresent();
+    }
+
+    private static boolean hasGuestsInMemory(Machine machine) {
+        for (GuestStatus guest : machine.hypervisor().guests()) {
+            if (guest.state() != GuestState.OFF && guest.state() != GuestState.SAVED) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isAsItShouldBe(VmRecord vm) {
+        var hosts = cluster.ledger().account(vm.id()).hosts();
+        if (vm.phase() instanceof Phase.Stopped) {
+            return hosts.isEmpty();
+        }
+        if (!(vm.phase() instanceof Phase.Placed placed)) {
+            return false;
+        }
+        Optional<SimAgent> owner = cluster.agent(placed.owner());
+        boolean isHeld =
+                owner.filter(agent -> agent.leaseState() == LeaseState.HELD).isPresent();
+        if (!isHeld) {
+            return hosts.isEmpty();
+        }
+        return vm.desired() == DesiredState.RUNNING
+                && vm.stopRequest().isEmpty()
+                && owner.orElseThrow().incarnation() == placed.incarnation()
+                && hosts.contains(placed.owner());
+    }
+
+    /** How long nobody would decide anything; at most so long. */
+    private long quietLength(long most) {
+        Optional<SimAgent> coordinator = cluster.coordinator();
+        if (coordinator.isEmpty()) {
+            boolean isNobodyToCome = cluster.world().ensemble().leader() < 0;
+            return isNobodyToCome ? most : 0;
+        }
+        SimAgent leader = coordinator.get();
+        boolean isResponsive = leader.machine().agent().isResponsive();
+        if (!leader.node().seat().isIdle() || !isResponsive || !isNothingDue(leader, 0)) {
+            return 0;
+        }
+        long length = most;
+        while (length >= SHORTEST && !isNothingDue(leader, length)) {
+            length /= 2;
+        }
+        return length;
+    }
+
+    private boolean isNothingDue(SimAgent leader, long ahead) {
+        Optional<ClusterView> view = viewThen(leader, Duration.ofNanos(ahead));
+        return view.isPresent()
+                && cluster.decide(view.get()).isEmpty()
+                && FencingDuties.of(view.get()).isEmpty();
+    }
+
+    /** What a coordinator will know after a while in which everybody goes on as now: who is silent has been so for longer. */
+    private Optional<ClusterView> viewThen(SimAgent leader, Duration ahead) {
+        Optional<ClusterView> now = leader.node().seat().view();
+        if (now.isEmpty() || ahead.isZero()) {
+            return now;
+        }
+        TreeMap<NodeId, NodeView.Heard> then = new TreeMap<>();
+        now.get().nodes().forEach((id, node) -> node.heard().ifPresent(heard -> then.put(id, heard)));
+        for (SimAgent other : reporting(leader)) {
+            then.computeIfPresent(
+                    other.machine().id(),
+                    (id, last) -> new NodeView.Heard(
+                            last.report().with(renewalsThen(last.report(), ahead)),
+                            last.at().plus(ahead)));
+        }
+        return leader.node().seat().view(now.get().now().plus(ahead), then);
+    }
+
+    private List<RenewalSeen> renewalsThen(NodeReport last, Duration ahead) {
+        return last.renewals().stream()
+                .map(seen -> cluster.isRenewing(seen.node())
+                        ? seen
+                        : new RenewalSeen(
+                                seen.node(), seen.incarnation(), seen.age().plus(ahead)))
+                .toList();
+    }
+
+    // ---- the leap
+
+    private void leap(long to) {
+        long from = kernel.now();
+        leaps++;
+        leapt += to - from;
+        List<SimAgent> renewing = cluster.agents().stream()
+                .filter(agent -> cluster.isRenewing(agent.machine().id()))
+                .toList();
+        kernel.leap(to);
+        cluster.world().ensemble().leapt(to - from);
+        cluster.world().machines().forEach(Machine::leapt);
+        cluster.network().isInstant(true);
+        renewing.forEach(SimAgent::renewNow);
+        cluster.coordinator().ifPresent(coordinator -> reporting(coordinator).forEach(SimAgent::reportNow));
+        cluster.network().isInstant(false);
+    }
+
+    /** The agents whose reports come to a coordinator. */
+    private List<SimAgent> reporting(SimAgent coordinator) {
+        NodeId leader = coordinator.machine().id();
+        return cluster.agents().stream()
+                .filter(agent -> agent.machine().agent().isResponsive())
+                .filter(agent -> cluster.world()
+                        .network()
+                        .links(agent.machine().number(), coordinator.machine().number()))
+                .filter(agent -> agent == coordinator
+                        || agent.node().neighbours().coordinator().equals(Optional.of(leader)))
+                .toList();
+    }
+}

@@ -1,0 +1,167 @@
+package io.drover.sim.shell;
+
+import io.drover.model.HealthLevel;
+import io.drover.model.LeaseState;
+import io.drover.model.NodeId;
+import io.drover.model.ProbeStatus;
+import io.drover.node.Identity;
+import io.drover.node.LeaseParts;
+import io.drover.node.Node;
+import io.drover.node.NodePorts;
+import io.drover.node.guard.GuardCheck;
+import io.drover.node.lease.LeaseKeeper;
+import io.drover.node.lease.LocalVoter;
+import io.drover.node.lease.VoterAccess;
+import io.drover.node.port.Disk;
+import io.drover.node.port.Log;
+import io.drover.node.port.Loop;
+import io.drover.node.port.NodeObserver;
+import io.drover.sim.kernel.Program;
+import io.drover.sim.world.JournalLog;
+import io.drover.sim.world.Machine;
+import io.drover.sim.world.StoreClient;
+import io.drover.sim.world.VirtualLoop;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
+
+/** One life of an agent's process: production's node, and the ports that it stands on here. */
+public final class SimAgent {
+    private static final NodeObserver NOBODY = new NodeObserver() {};
+
+    private final Machine machine;
+    private final AgentStore store;
+    private final LeaseParts lease;
+    private final VirtualLoop loop;
+    private final Node node;
+
+    SimAgent(SimCluster cluster, Machine machine) {
+        this.machine = machine;
+        NodeId self = machine.id();
+        Program program = machine.agent();
+        Log log = new JournalLog(cluster.world().journal(), self.value());
+        AgentGuests guests = new AgentGuests(cluster, machine);
+        AgentCalls calls = new AgentCalls(cluster, self, program);
+        this.store = new AgentStore(cluster, machine, guests);
+        this.loop = new VirtualLoop(program);
+        this.lease = lease(cluster, calls, log);
+        TreeSet<NodeId> fenceable = new TreeSet<>(cluster.fenceable());
+        fenceable.remove(self);
+        this.node = new Node(
+                new Identity(
+                        self,
+                        cluster.isWitness(self),
+                        cluster.votes(self),
+                        AgentCalls.addressOf(self),
+                        self + ":7480",
+                        "sim",
+                        0,
+                        cluster.folder(self).with(lease.keeper())),
+                new NodePorts(
+                        loop,
+                        store,
+                        guests,
+                        guests,
+                        new AgentStreams(cluster, machine, guests),
+                        calls,
+                        new AgentPower(cluster, program, fenceable),
+                        log,
+                        NOBODY),
+                lease,
+                cluster::decide,
+                this::probes,
+                why -> cluster.failed(self, why));
+        if (!cluster.isWitness(self) && !cluster.defects().has(Defect.NO_GUARD)) {
+            GuardCheck check = new GuardCheck(machine.page(), "sim", loop::nanos);
+            node.closedFor(check::trouble);
+            if (!cluster.defects().has(Defect.GUARD_LEFT_ALONE)) {
+                new GuardCare(machine, check).begin(program);
+            }
+        }
+        node.start();
+    }
+
+    private LeaseParts lease(SimCluster cluster, AgentCalls calls, Log log) {
+        Defects defects = cluster.defects();
+        if (defects.has(Defect.HOLD_MARK_FORGOTTEN)) {
+            machine.page().setHeld(false);
+        }
+        Loop loop = new VirtualLoop(machine.agent());
+        AgentDisk disk = new AgentDisk(machine.disk(), defects);
+        Disk.LeaseRecord kept = machine.disk().leaseAtStart();
+        // A voter that forgets to wait takes itself to have been started long ago.
+        long early = defects.has(Defect.NO_WAIT_AFTER_VOTER_RESTART)
+                ? cluster.terms().duration().toNanos()
+                : 0;
+        boolean[] isStarted = new boolean[1];
+        LongSupplier clock = () -> loop.nanos() - (isStarted[0] ? 0 : early);
+        LocalVoter desk =
+                new LocalVoter(machine.id(), kept.terms(), new Misreadings(cluster).voter(disk.voter()), disk, clock);
+        isStarted[0] = true;
+        var unused = desk.open();
+        VoterAccess access = new VoterAccess(machine.id(), desk, calls, kept.addresses());
+        LeaseKeeper keeper =
+                new LeaseKeeper(loop, desk, access, machine.page(), disk, kept, log, NOBODY, machine.dice()::share);
+        keeper.start();
+        return new LeaseParts(desk, access, keeper, disk);
+    }
+
+    private List<ProbeStatus> probes() {
+        return machine.reachesStorage()
+                ? List.of()
+                : List.of(new ProbeStatus(
+                        "storage",
+                        HealthLevel.CRITICAL,
+                        "the shared storage is not reached",
+                        machine.clock().instant()));
+    }
+
+    /** Its host. */
+    public Machine machine() {
+        return machine;
+    }
+
+    /** Its node. */
+    public Node node() {
+        return node;
+    }
+
+    /** Its connection to the coordination service. */
+    public StoreClient store() {
+        return store.client();
+    }
+
+    LeaseParts lease() {
+        return lease;
+    }
+
+    /** As which it joined; 0 before it has. */
+    public long incarnation() {
+        return node.incarnation();
+    }
+
+    /** How it stands to its lease. */
+    public LeaseState leaseState() {
+        return lease.keeper().state(node.incarnation());
+    }
+
+    /** Whether nothing is under way in it. */
+    boolean isAtRest() {
+        return node.isAtRest() && lease.desk().isIdle();
+    }
+
+    /** Renews its lease now; the node looks at it again once all answers have been counted. */
+    void renewNow() {
+        loop.execute(lease.keeper()::renew);
+    }
+
+    /** Reports now. */
+    void reportNow() {
+        loop.execute(node::report);
+    }
+
+    /** Its process ends, in good order or not. */
+    void end() {
+        store.client().drop();
+    }
+}

@@ -1,0 +1,399 @@
+package io.drover.sim.shell;
+
+import io.drover.coordination.Epoch;
+import io.drover.coordination.RecordKey;
+import io.drover.engine.coordinator.Coordinator;
+import io.drover.engine.coordinator.round.Proposal;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.GuestState;
+import io.drover.model.LeaseState;
+import io.drover.model.LeaseTerms;
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.node.Folder;
+import io.drover.sim.kernel.Kernel;
+import io.drover.sim.world.Machine;
+import io.drover.sim.world.World;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+
+/** A whole cluster in its world: hosts, agents, records, and what operators ask. */
+public final class SimCluster {
+    private static final long SECOND = 1_000_000_000L;
+    private static final long WALL_OFFSET = 2 * SECOND;
+    private static final long RESTART = 2 * SECOND;
+
+    private final ClusterPlan plan;
+    private final Defects defects;
+    private final World world;
+    private final Ledger ledger;
+    private final Set<NodeId> stopping = new HashSet<>();
+    private final Map<NodeId, SimAgent> agents = new TreeMap<>();
+    private final TreeSet<NodeId> fenceable = new TreeSet<>();
+    private final TreeSet<NodeId> voters = new TreeSet<>();
+    private final TreeSet<NodeId> witnesses = new TreeSet<>();
+    /** How often the data folder of a node was empty since the beginning. */
+    private final Map<NodeId, Integer> emptied = new HashMap<>();
+
+    private final Map<NodeId, Long> announced = new TreeMap<>();
+
+    private final IdleSkipper leaper;
+    private final AgentNetwork network = new AgentNetwork(this);
+    private final Namesakes namesakes = new Namesakes(this);
+    private final OperatorConsole console = new OperatorConsole(this);
+    private final Sabotage sabotage;
+    private boolean isLeaping = true;
+
+    private Runnable onDecision = () -> {};
+
+    /**
+     * A cluster at its beginning: its nodes have just been started, its VMs run.
+     *
+     * @param seed of all chance
+     * @param journalKept lines that the world's journal keeps
+     */
+    public SimCluster(ClusterPlan plan, long seed, Defects defects, int journalKept) {
+        this.plan = plan;
+        this.defects = defects;
+        this.sabotage = new Sabotage(defects);
+        Map<NodeId, Machine.Size> sizes = new LinkedHashMap<>();
+        plan.nodes().forEach(node -> sizes.put(node.id(), new Machine.Size(node.memory(), node.cpus())));
+        this.ledger = new Ledger();
+        this.world = new World(
+                seed, sizes, plan.servers(), new World.Clocks(plan.driftPpm(), WALL_OFFSET), journalKept, ledger);
+        ledger.of(world);
+        if (plan.hasRegistrations()) {
+            world.registers();
+        }
+        this.leaper = new IdleSkipper(this);
+        plan.nodes().forEach(this::prepare);
+        new InitialState(this, world).seed(voters);
+        world.machines().stream().filter(Machine::isUp).forEach(this::startAgent);
+    }
+
+    private void prepare(ClusterPlan.Node node) {
+        if (node.hasFencing()) {
+            fenceable.add(node.id());
+        }
+        if (node.isWitness()) {
+            witnesses.add(node.id());
+        }
+        network.add(node.id());
+        if (voters.size() < plan.servers()) {
+            voters.add(node.id());
+        }
+        Machine machine = machine(node.id());
+        machine.listen(new Machine.Listener() {
+            @Override
+            public void booted() {
+                startAgent(machine);
+                if (defects.has(Defect.STARTED_BY_ITSELF_AFTER_BOOT)) {
+                    startWhatRan(machine);
+                }
+            }
+
+            @Override
+            public void lost() {
+                agentLost(machine.id());
+            }
+        });
+        if (!node.isPowered()) {
+            machine.powerOff("it is off at the beginning");
+        }
+    }
+
+    /** What a hypervisor does by itself that is set to start after a boot what ran before. */
+    private void startWhatRan(Machine machine) {
+        ledger.accounts().forEach((vm, account) -> {
+            if (account.last().filter(machine.id()::equals).isPresent()) {
+                world.ensemble()
+                        .truth(RecordKey.of(vm))
+                        .ifPresent(record -> machine.hypervisor()
+                                .start(
+                                        machine.agent(),
+                                        record.spec(),
+                                        world.kernel().now(),
+                                        failed -> {}));
+            }
+        });
+    }
+
+    private void startAgent(Machine machine) {
+        machine.agent().start();
+        if (!defects.has(Defect.NO_GUARD) && !isWitness(machine.id())) {
+            machine.guard();
+        }
+        stopping.remove(machine.id());
+        world.ensemble().run(machine, true);
+        agents.put(machine.id(), new SimAgent(this, machine));
+    }
+
+    /** An agent ends since it cannot go on; its host's service manager starts it again. */
+    void failed(NodeId node, String why) {
+        world.journal().note("[" + node + "] ends: " + why);
+        int life = machine(node).agent().life();
+        world.kernel()
+                .after(
+                        RESTART,
+                        () -> machine(node).whenAwake(() -> {
+                            if (machine(node).agent().life() == life) {
+                                restart(node);
+                            }
+                        }));
+        kill(node);
+    }
+
+    private void agentLost(NodeId node) {
+        namesakes.lostOn(node);
+        SimAgent agent = agents.remove(node);
+        if (agent != null) {
+            agent.end();
+        }
+    }
+
+    // ---- its parts
+
+    /** What it stands in. */
+    public World world() {
+        return world;
+    }
+
+    /** What became of its VMs, in truth. */
+    public Ledger ledger() {
+        return ledger;
+    }
+
+    /** How it began. */
+    public ClusterPlan plan() {
+        return plan;
+    }
+
+    /** Where operators give their commands. */
+    public OperatorConsole console() {
+        return console;
+    }
+
+    /** Second agents under the names of its nodes. */
+    public Namesakes namesakes() {
+        return namesakes;
+    }
+
+    AgentNetwork network() {
+        return network;
+    }
+
+    Defects defects() {
+        return defects;
+    }
+
+    /** By which leases are held. */
+    public LeaseTerms terms() {
+        return plan.settings().lease();
+    }
+
+    boolean votes(NodeId node) {
+        return voters.contains(node);
+    }
+
+    boolean isWitness(NodeId node) {
+        return witnesses.contains(node);
+    }
+
+    /** What a node's data folder and its host say of its agent. */
+    Folder folder(NodeId node) {
+        String id = node + " " + emptied.getOrDefault(node, 0);
+        return new Folder(id, cards(node), false, 0, Optional.empty(), "identity", Optional.empty());
+    }
+
+    static SortedSet<String> cards(NodeId host) {
+        return new TreeSet<>(List.of("card of " + host));
+    }
+
+    Collection<NodeId> fenceable() {
+        return Collections.unmodifiableSet(fenceable);
+    }
+
+    /** A host. */
+    public Machine machine(NodeId id) {
+        return world.machine(id);
+    }
+
+    /** The agent that runs on a node, frozen or not. */
+    public Optional<SimAgent> agent(NodeId node) {
+        return Optional.ofNullable(agents.get(node));
+    }
+
+    /** All agents that run, frozen or not. */
+    public Collection<SimAgent> agents() {
+        return Collections.unmodifiableCollection(agents.values());
+    }
+
+    /** The node that coordinates: of several that believe so, the one with the newest epoch. */
+    public Optional<SimAgent> coordinator() {
+        return agents.values().stream()
+                .filter(agent -> agent.node().seat().isSeated())
+                .max(Comparator.comparingLong(SimCluster::epochOf));
+    }
+
+    private static long epochOf(SimAgent agent) {
+        return agent.node().seat().epoch().map(Epoch::number).orElse(0L);
+    }
+
+    List<Proposal> decide(ClusterView view) {
+        ClusterView seen = sabotage.view(view);
+        List<Proposal> decisions = sabotage.decisions(seen, Coordinator.decide(seen));
+        onDecision.run();
+        return decisions;
+    }
+
+    /** Calls back after each decision of a coordinator. Replaces the one before. */
+    public void onDecision(Runnable listener) {
+        onDecision = listener;
+    }
+
+    /** Lets time pass. */
+    public void runUntil(long end) {
+        runUntil(end, () -> false);
+    }
+
+    /** Lets time pass up to a moment, or until something is so; that is asked after every happening. */
+    public void runUntil(long end, BooleanSupplier isOver) {
+        Kernel kernel = world.kernel();
+        while (kernel.nextAt() <= end) {
+            if (isOver.getAsBoolean()) {
+                return;
+            }
+            kernel.step();
+            if (isLeaping && world.isFair()) {
+                leaper.tryLeap(end);
+            }
+        }
+        kernel.runUntil(end);
+    }
+
+    /** Whether quiet stretches are passed over; so at first. */
+    public void leaps(boolean isLeaping) {
+        this.isLeaping = isLeaping;
+    }
+
+    /** Virtual time that has been passed over, nanoseconds. */
+    public long leapt() {
+        return leaper.leapt();
+    }
+
+    /** Whether a node goes on renewing its lease as things are. */
+    boolean isRenewing(NodeId node) {
+        return agent(node)
+                .filter(agent -> agent.leaseState() == LeaseState.HELD
+                        && agent.machine().agent().isResponsive())
+                .isPresent();
+    }
+
+    // ---- faults of processes
+
+    /** Ends an agent's process. */
+    public void kill(NodeId node) {
+        world.journal().note("the agent of " + node + " is killed");
+        machine(node).agent().kill();
+        agentLost(node);
+    }
+
+    /** Stops an agent in order, as before an upgrade; its guests go on. */
+    public void stop(NodeId node) {
+        Machine machine = machine(node);
+        agent(node)
+                .filter(running -> machine.isAwake() && machine.agent().isResponsive())
+                .ifPresent(running -> {
+                    world.journal().note("the agent of " + node + " is stopped in order");
+                    stopping.add(node);
+                    OrderlyStop.begin(this, machine, running.node(), how -> {
+                        world.journal().note("the agent of " + node + " ends: " + how);
+                        world.ensemble().run(machine, false);
+                        machine.agent().kill();
+                        agentLost(node);
+                    });
+                });
+    }
+
+    /** Whether an agent runs and is not about to end. */
+    public boolean isServing(NodeId node) {
+        return agents.containsKey(node) && !stopping.contains(node);
+    }
+
+    /** Holds an agent's process. */
+    public void freeze(NodeId node) {
+        world.journal().note("the agent of " + node + " is frozen");
+        machine(node).agent().freeze();
+    }
+
+    /** Lets an agent's process go on. */
+    public void thaw(NodeId node) {
+        world.journal().note("the agent of " + node + " goes on");
+        machine(node).agent().thaw();
+    }
+
+    /** Starts an agent anew, ending the one that runs. */
+    public void restart(NodeId node) {
+        if (machine(node).isAwake()) {
+            kill(node);
+            startAgent(machine(node));
+        }
+    }
+
+    /** Replaces a host's own disk by an empty one, while it has no agent. */
+    public void wipeDisk(NodeId node) {
+        Machine machine = machine(node);
+        // A guard that is started on an empty disk knows of no deadlines.
+        boolean isGuardToCome = machine.isGuardLost() && machine.hypervisor().isExecutingAny();
+        if (!machine.agent().isRunning() && !isGuardToCome) {
+            machine.disk().wipe();
+            emptied.merge(node, 1, Integer::sum);
+        }
+    }
+
+    /** Somebody lets a guest go on, wherever it is paused. */
+    public void resumeByHand(VmId vm) {
+        for (Machine machine : world.machines()) {
+            if (machine.hypervisor().state(vm).equals(Optional.of(GuestState.PAUSED))) {
+                machine.hypervisor().resume(machine.agent(), vm, world.kernel().now(), failed -> {});
+            }
+        }
+    }
+
+    /** Installs a host anew: nothing that was on its disk is there when it boots. */
+    public void reinstall(NodeId node) {
+        machine(node).powerOff("it is installed anew");
+        wipeDisk(node);
+        machine(node).powerOn();
+    }
+
+    /** A voter has said to a coordinator that it has a set of voters, and what goes with it, on its disk. */
+    void announced(NodeId voter, long version) {
+        announced.merge(voter, version, Math::max);
+    }
+
+    /** Whether a voter has told a coordinator that it has a set of voters on its disk. */
+    public boolean isAnnounced(NodeId voter, long version) {
+        return announced.getOrDefault(voter, 0L) >= version;
+    }
+
+    /** Shuts a host down in good order. */
+    public void shutDown(NodeId node, boolean boots) {
+        Machine machine = machine(node);
+        if (machine.isAwake()) {
+            new HostShutdown(this, machine, boots).begin();
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package io.drover.sim.world;
+
+import io.drover.coordination.WriteEvidence;
+import io.drover.coordination.WriteEvidence.Fate;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the records tell about writes whose answer was lost, with the port's real adapter's reasoning: it knows no more
+ * than can be read back.
+ */
+final class LostWriteCheck {
+    private LostWriteCheck() {}
+
+    /** Finds it out, from the records as they are after everything that was sent before. */
+    static Fate of(List<Write> writes, long writeId, boolean isSameSession, Function<Write, @Nullable Stamp> present) {
+        List<WriteEvidence> evidence = writes.stream()
+                .map(write -> evidence(write, writeId, present.apply(write)))
+                .toList();
+        return WriteEvidence.judge(evidence, isSameSession);
+    }
+
+    private static WriteEvidence evidence(Write write, long writeId, @Nullable Stamp present) {
+        if (present != null && present.writeId() == writeId) {
+            return WriteEvidence.OURS;
+        }
+        return switch (write.act()) {
+            case CREATE -> present == null ? WriteEvidence.UNCHANGED : WriteEvidence.ofVersion(present.version(), 0);
+            case UPDATE ->
+                present == null
+                        ? WriteEvidence.SILENT
+                        : WriteEvidence.ofVersion(present.version(), write.version() + 1);
+            case DELETE -> {
+                if (present == null) {
+                    yield WriteEvidence.GONE;
+                }
+                yield present.version() == write.version() ? WriteEvidence.UNCHANGED : WriteEvidence.SOMEONE_ELSES;
+            }
+            case CHECK, FOLLOW -> WriteEvidence.SILENT;
+        };
+    }
+}

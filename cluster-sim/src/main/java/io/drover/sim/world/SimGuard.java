@@ -1,0 +1,103 @@
+package io.drover.sim.world;
+
+import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
+import io.drover.model.VmId;
+import io.drover.node.guard.Grip;
+import io.drover.node.guard.Guard;
+import io.drover.node.guard.Watchdog;
+import io.drover.sim.kernel.Journal;
+import io.drover.sim.kernel.Program;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** The guard's process on a host: production's guard, with a grip on the guests that takes as long as they do. */
+final class SimGuard implements Grip {
+    /** Less often than on a host, where a look costs nothing that anybody counts. */
+    private static final Duration LOOK_EVERY = Duration.ofMillis(100);
+
+    /** That of all programs here. */
+    private static final String VERSION = "sim";
+
+    private final Machine machine;
+    private final Program program;
+    private final Journal journal;
+
+    SimGuard(Machine machine, Program program, Journal journal) {
+        this.machine = machine;
+        this.program = program;
+        this.journal = journal;
+    }
+
+    /** Begins, if there is none: it outlives the agents that start it. */
+    void start() {
+        if (program.isRunning()) {
+            return;
+        }
+        program.start();
+        JournalLog log = new JournalLog(journal, "guard of " + machine.id());
+        new Guard(new VirtualLoop(program), machine.page(), this, Watchdog.NONE, Duration.ZERO, VERSION, log)
+                .start(LOOK_EVERY);
+    }
+
+    void end() {
+        program.kill();
+    }
+
+    /** Whether it looks at the deadlines, if its host is awake. */
+    boolean isWell() {
+        return program.isResponsive();
+    }
+
+    /** It says that it has just looked. */
+    void beat() {
+        machine.page().setBeat(program.clock().read(), VERSION);
+    }
+
+    void hang() {
+        program.freeze();
+    }
+
+    void suspend() {
+        program.suspend();
+    }
+
+    void wake() {
+        program.wake();
+    }
+
+    @Override
+    public CompletionStage<Map<VmId, CompletionStage<Boolean>>> guests() {
+        Optional<SortedSet<VmId>> clustered = machine.disk().clustered();
+        Map<VmId, CompletionStage<Boolean>> found = new TreeMap<>();
+        for (GuestStatus guest : machine.hypervisor().guests()) {
+            boolean isClustered =
+                    clustered.map(names -> names.contains(guest.vm())).orElse(true);
+            if (isClustered && guest.state() != GuestState.OFF && guest.state() != GuestState.SAVED) {
+                found.put(guest.vm(), CompletableFuture.completedStage(guest.state() == GuestState.RUNNING));
+            }
+        }
+        return CompletableFuture.completedStage(found);
+    }
+
+    @Override
+    public CompletionStage<Void> hold(VmId vm) {
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        machine.hypervisor()
+                .holdForGuard(
+                        vm, failed -> failed.ifPresentOrElse(ended::completeExceptionally, () -> ended.complete(null)));
+        return ended;
+    }
+
+    @Override
+    public CompletionStage<Void> kill(VmId vm) {
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        machine.hypervisor().killForGuard(vm, () -> ended.complete(null));
+        return ended;
+    }
+}

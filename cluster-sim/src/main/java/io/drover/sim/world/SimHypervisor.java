@@ -1,0 +1,395 @@
+package io.drover.sim.world;
+
+import io.drover.hypervisor.HypervisorException;
+import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.model.VmSpec;
+import io.drover.sim.kernel.Dice;
+import io.drover.sim.kernel.Kernel;
+import io.drover.sim.kernel.Program;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A host's hypervisor, of the kind that hands a guest over explicitly. Its guests go on whatever becomes of the agent, and
+ * a call that has been made is carried out whether its caller lives or not.
+ */
+public final class SimHypervisor {
+    private static final long MILLI = 1_000_000L;
+    private static final long SHUT_DOWN_FASTEST = 1_000 * MILLI;
+    private static final long SHUT_DOWN_SLOWEST = 4_000 * MILLI;
+
+    /** Why a guest executes that its host's sleep had stopped. */
+    public static final String WAKES_UP = "wakes up";
+
+    final Kernel kernel;
+    final Dice dice;
+    final Machine machine;
+    final World world;
+    final NodeId self;
+    final TreeMap<VmId, Guest> guests = new TreeMap<>();
+
+    private final HypervisorCalls calls = new HypervisorCalls(this);
+    private final GuestTransfers transfers = new GuestTransfers(this, calls);
+    private final SavedGuests saved = new SavedGuests(this, calls);
+    private final GuestListings listings = new GuestListings(this, calls);
+
+    SimHypervisor(Kernel kernel, Dice dice, Machine machine, World world) {
+        this.kernel = kernel;
+        this.dice = dice;
+        this.machine = machine;
+        this.world = world;
+        this.self = machine.id();
+    }
+
+    /** How a call ended: empty if well. Told to the caller, if it still lives. */
+    public interface Done extends Consumer<Optional<HypervisorException>> {}
+
+    /** The timing of its calls. */
+    public HypervisorCalls calls() {
+        return calls;
+    }
+
+    /** Its migrations. */
+    public GuestTransfers transfers() {
+        return transfers;
+    }
+
+    /** Its answers to a request for all guests. */
+    public GuestListings listings() {
+        return listings;
+    }
+
+    /** Its saved guests. */
+    public SavedGuests saved() {
+        return saved;
+    }
+
+    // ---- looking
+
+    /** Every guest, in the order of names, as an outsider sees it who misses nothing. */
+    public List<GuestStatus> guests() {
+        List<GuestStatus> all = new ArrayList<>(guests.size());
+        boolean isKnown = world.hasRegistrations(); // Such hypervisors have identifiers and definitions.
+        guests.forEach((vm, guest) -> all.add(new GuestStatus(
+                vm,
+                guest.state,
+                guest.hasMemory() ? guest.spec.memory() : 0,
+                guest.sending != null,
+                "",
+                isKnown ? "id of " + vm : "",
+                isKnown && guest.hasMemory() ? "definition of " + vm : "",
+                guest.isShutDown)));
+        return all;
+    }
+
+    /** What state a guest is in; empty if there is none. */
+    public Optional<GuestState> state(VmId vm) {
+        return Optional.ofNullable(guests.get(vm)).map(guest -> guest.state);
+    }
+
+    /** Whether a guest executes instructions here. */
+    public boolean isExecuting(VmId vm) {
+        Guest guest = guests.get(vm);
+        return guest != null && guest.state.isExecuting();
+    }
+
+    /** Whether any guest executes instructions here. */
+    public boolean isExecutingAny() {
+        return guests.values().stream().anyMatch(guest -> guest.state.isExecuting());
+    }
+
+    /** Bytes that guests hold. */
+    public long memoryTaken() {
+        long taken = 0;
+        for (Guest guest : guests.values()) {
+            taken += guest.hasMemory() ? guest.spec.memory() : 0;
+        }
+        return taken;
+    }
+
+    /** Bytes that new guests could have. */
+    public long memoryFree() {
+        return Math.max(0, machine.memory() - memoryTaken());
+    }
+
+    // ---- acting
+
+    /**
+     * Starts a guest from its disks; does nothing if it executes already.
+     *
+     * @param decidedAt virtual time at which the caller saw that it may
+     */
+    public void start(Program caller, VmSpec vm, long decidedAt, Done done) {
+        calls.call(caller, calls.startTime(), done, () -> startNow(vm, calls.isLate(decidedAt)));
+    }
+
+    private Optional<HypervisorException> startNow(VmSpec vm, boolean isLate) {
+        Guest now = guests.get(vm.id());
+        if (now != null && now.state == GuestState.RUNNING) {
+            return Optional.empty();
+        }
+        if (now != null && now.state == GuestState.SAVED && world.hasRegistrations()) {
+            // It came between the caller's look and this call.
+            return failure(Kind.STORAGE_LOCKED, "VM '" + vm.id() + "' has just come to " + self + ", and is saved");
+        }
+        if (now != null && now.state != GuestState.OFF) {
+            return failure(Kind.REFUSED, "cannot start VM '" + vm.id() + "': it is " + now.state);
+        }
+        if (world.faults().isDue(vm.id(), GuestFaults.Act.START, self)) {
+            return failure(Kind.FAILED, "VM '" + vm.id() + "' does not start");
+        }
+        if (memoryFree() < vm.memory()) {
+            return failure(Kind.OUT_OF_MEMORY, "no room for VM '" + vm.id() + "' on " + self);
+        }
+        Optional<NodeId> registered = transfers.registeredElsewhere(vm.id());
+        if (registered.isPresent()) {
+            return failure(Kind.STORAGE_LOCKED, "VM '" + vm.id() + "' is registered on " + registered.get());
+        }
+        return execute(vm, null, "starts", isLate);
+    }
+
+    /** The one way in which a guest begins to execute here: with its disks open. */
+    Optional<HypervisorException> execute(VmSpec vm, @Nullable Guest now, String what, boolean isLate) {
+        if (!machine.reachesStorage()) {
+            return failure(Kind.STORAGE_UNREACHABLE, self + " does not reach the disks of VM '" + vm.id() + "'");
+        }
+        boolean isOpen = isExcused(isLate)
+                ? world.storage().intrude(vm.id(), self)
+                : world.storage().open(vm.id(), self);
+        if (!isOpen) {
+            NodeId holder = world.storage().holder(vm.id()).orElseThrow();
+            world.truth().refusedByLock(vm.id(), self, holder, what, isExcused(isLate));
+            return failure(Kind.STORAGE_LOCKED, "the disks of VM '" + vm.id() + "' are open on " + holder);
+        }
+        Guest guest = now == null ? new Guest(vm, GuestState.RUNNING) : now;
+        guests.put(vm.id(), guest);
+        become(guest, GuestState.RUNNING, what, isLate);
+        return Optional.empty();
+    }
+
+    /** Holds a guest, its memory in place. */
+    public void pause(Program caller, VmId vm, Done done) {
+        calls.callOn(vm, caller, calls.pausingTime(), done, () -> pauseNow(vm, "is paused"));
+    }
+
+    /** The same by the guard's own way, on which no call fails or hangs. */
+    void holdForGuard(VmId vm, Done done) {
+        Guest meant = guests.get(vm);
+        calls.after(
+                calls.pausingTime(),
+                () -> done.accept(guests.get(vm) == meant ? pauseNow(vm, "is paused by the guard") : calls.gone(vm)));
+    }
+
+    /** Ends a guest in the hardest way, by the guard's own way too. */
+    void killForGuard(VmId vm, Runnable done) {
+        Guest meant = guests.get(vm);
+        // The lease may live again before it is done.
+        String why = machine.isLeaseOver() ? "is ended with its lease" : "is ended by the guard";
+        calls.after(calls.turningOffTime(), () -> {
+            if (guests.get(vm) == meant) {
+                kill(vm, why);
+            }
+            done.run();
+        });
+    }
+
+    private Optional<HypervisorException> pauseNow(VmId vm, String why) {
+        Guest guest = guests.get(vm);
+        if (guest == null || !guest.hasMemory()) {
+            return failure(Kind.NO_SUCH_GUEST, "cannot pause VM '" + vm + "': it does not run on " + self);
+        }
+        if (guest.sending != null) {
+            guest.sending.hold();
+        }
+        if (guest.state == GuestState.RUNNING) {
+            become(guest, GuestState.PAUSED, why);
+        }
+        guest.isAwaited = false;
+        return Optional.empty();
+    }
+
+    /**
+     * Lets a held guest go on.
+     *
+     * @param decidedAt virtual time at which the caller saw that it may
+     */
+    public void resume(Program caller, VmId vm, long decidedAt, Done done) {
+        calls.callOn(vm, caller, calls.quickTime(), done, () -> resumeNow(vm, decidedAt));
+    }
+
+    Optional<HypervisorException> resumeNow(VmId vm, long decidedAt) {
+        Guest guest = guests.get(vm);
+        if (guest == null || !guest.hasMemory()) {
+            return failure(Kind.NO_SUCH_GUEST, "cannot resume VM '" + vm + "': it does not run on " + self);
+        }
+        if (guest.sending != null && guest.state == GuestState.PAUSED) {
+            return failure(Kind.REFUSED, "cannot resume VM '" + vm + "': it is being sent");
+        }
+        return switch (guest.state) {
+            case RUNNING -> Optional.empty();
+            case PAUSED, DEPARTED, ARRIVED -> execute(guest.spec, guest, "resumes", calls.isLate(decidedAt));
+            case INCOMING, OFF, SAVED -> failure(Kind.REFUSED, "cannot resume VM '" + vm + "': it is " + guest.state);
+        };
+    }
+
+    /** Asks a guest to shut down, and turns it off when it has not in time and that is still wanted. */
+    public void stop(Program caller, VmId vm, long graceNanos, BooleanSupplier isWanted, Done done) {
+        long time = graceNanos == 0
+                ? calls.turningOffTime()
+                : Math.min(graceNanos, dice.between(SHUT_DOWN_FASTEST, SHUT_DOWN_SLOWEST));
+        Guest meant = guests.get(vm);
+        long decidedAt = kernel.now();
+        boolean wasWanted = isWanted.getAsBoolean();
+        calls.call(caller, time, done, () -> {
+            Guest guest = guests.get(vm);
+            if (guest == null || guest != meant || !guest.hasMemory()) {
+                return Optional.empty();
+            }
+            if (world.faults().isDue(vm, GuestFaults.Act.STOP, self)) {
+                return failure(Kind.FAILED, "VM '" + vm + "' does not stop");
+            }
+            boolean shutsDown = wasWanted && time < graceNanos;
+            if (!shutsDown && !isWanted.getAsBoolean()) {
+                return Optional.empty();
+            }
+            boolean isForced = graceNanos == 0;
+            become(
+                    guest,
+                    GuestState.OFF,
+                    isForced ? "is turned off" : "shuts down",
+                    isForced ? calls.isSlow(decidedAt) : calls.isLate(decidedAt));
+            return Optional.empty();
+        });
+    }
+
+    /** The hardest way of ending a guest, as by the death of its process; no fault stands against it. */
+    public void kill(VmId vm, String why) {
+        Guest guest = guests.get(vm);
+        if (guest != null && guest.hasMemory()) {
+            become(guest, GuestState.OFF, why);
+        }
+    }
+
+    /** A guest ends by itself: it crashes, or somebody shuts it down from inside. */
+    public void crash(VmId vm) {
+        if (isExecuting(vm)) {
+            kill(vm, "crashes");
+        }
+    }
+
+    /** Somebody shuts a guest down from inside. */
+    public void shutDownInside(VmId vm) {
+        Guest guest = guests.get(vm);
+        if (guest != null && isExecuting(vm)) {
+            kill(vm, "is shut down by its user");
+            guest.isShutDown = true;
+        }
+    }
+
+    /** Destroys what is left here of a guest that does not execute here. */
+    public void forget(Program caller, VmId vm, Done done) {
+        calls.callOn(vm, caller, calls.quickTime(), done, () -> {
+            Guest guest = guests.get(vm);
+            if (guest != null && guest.holdsDisks()) {
+                return failure(Kind.REFUSED, "cannot forget VM '" + vm + "': it is " + guest.state);
+            }
+            if (guest != null) {
+                remove(guest, "is forgotten");
+            }
+            return Optional.empty();
+        });
+    }
+
+    void remove(Guest guest, String what) {
+        become(guest, GuestState.OFF, what);
+        guests.remove(guest.spec.id());
+    }
+
+    // ---- inside
+
+    @Nullable
+    Guest guest(VmId vm) {
+        return guests.get(vm);
+    }
+
+    /** Puts a guest there as if it had always run here. */
+    public void place(VmSpec vm) {
+        if (execute(vm, null, "runs", false).isPresent()) {
+            throw new IllegalStateException("VM '" + vm.id() + "' cannot run on " + self);
+        }
+    }
+
+    /** All guests end at once; what was saved is still there after a boot. */
+    void powerLost() {
+        for (Guest guest : List.copyOf(guests.values())) {
+            if (guest.state != GuestState.SAVED) {
+                remove(guest, "loses its host");
+            }
+        }
+    }
+
+    /** Its host is suspended: nothing executes, and the storage gives up its locks. */
+    void standStill() {
+        guests.forEach((vm, guest) -> {
+            world.storage().close(vm, self);
+            if (guest.state.isExecuting()) {
+                world.truth().executes(vm, self, false, "is suspended with its host", false);
+            }
+        });
+    }
+
+    /** Its host has woken up: its guests go on, whoever has their disks open by now. */
+    void goOn() {
+        for (Guest guest : List.copyOf(guests.values())) {
+            VmId vm = guest.spec.id();
+            if (guest.holdsDisks()) {
+                world.storage().intrude(vm, self);
+            }
+            if (guest.state.isExecuting()) {
+                world.truth().executes(vm, self, true, WAKES_UP, isExcused(false));
+            }
+        }
+    }
+
+    void become(Guest guest, GuestState next, String why) {
+        become(guest, next, why, false);
+    }
+
+    void become(Guest guest, GuestState next, String why, boolean isLate) {
+        boolean executed = guest.state.isExecuting() && guest.changes > 0;
+        guest.state = next;
+        guest.isShutDown = false;
+        if (guest.sending != null && !guest.hasMemory()) {
+            guest.sending.lostGuest();
+        }
+        guest.changes++;
+        VmId vm = guest.spec.id();
+        if (!guest.holdsDisks()) {
+            world.storage().close(vm, self);
+        }
+        if (executed != next.isExecuting()) {
+            world.truth().executes(vm, self, next.isExecuting(), why, isExcused(isLate));
+        }
+        world.guestIs(self, next);
+        if (world.journal().isKept()) {
+            world.journal().note(vm + " on " + self + " " + why + ": " + next);
+        }
+    }
+
+    private boolean isExcused(boolean isLate) {
+        return isLate || machine.sleep().isWakingLate();
+    }
+
+    static Optional<HypervisorException> failure(Kind kind, String text) {
+        return Optional.of(new HypervisorException(kind, text, "see the simulated world"));
+    }
+}

@@ -1,0 +1,181 @@
+package io.drover.coordination.ensemble;
+
+import io.drover.config.ZooKeeperConfig.EmbeddedServer;
+import io.drover.config.ZooKeeperConfig.ServerAddress;
+import io.drover.coordination.EnsembleMembers;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Watcher.Event.KeeperState;
+import org.apache.zookeeper.admin.ZooKeeperAdmin;
+import org.apache.zookeeper.client.FourLetterWordMain;
+import org.apache.zookeeper.common.X509Exception.SSLContextException;
+import org.apache.zookeeper.data.Stat;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Has this process's server leave its ensemble before it ends in order, if {@link EnsembleMembers#beforeEndOf} says so, and come back
+ * when it runs again. Asks its own server, which trusts it by a secret that nobody else is told.
+ */
+final class ServerMembership {
+    private static final Logger LOG = LoggerFactory.getLogger(ServerMembership.class);
+
+    private static final String SERVER = "server.";
+    private static final Duration SESSION = Duration.ofSeconds(5);
+    private static final Duration AGAIN = Duration.ofSeconds(1);
+    private static final Duration ASK_AGAIN = Duration.ofMillis(100);
+    private static final Duration LEAVING_LIMIT = Duration.ofSeconds(4);
+    private static final int ANSWER_MILLIS = 500;
+
+    private final EmbeddedServer server;
+    private final String address;
+    private final String secret;
+    private final CountDownLatch stopped = new CountDownLatch(1);
+
+    /** Makes up the secret: to be called before the server is made. */
+    ServerMembership(EmbeddedServer server) {
+        byte[] random = new byte[16];
+        new SecureRandom().nextBytes(random);
+        this.server = server;
+        this.address = ServerProperties.client(
+                Optional.ofNullable(server.servers().get(server.id())).orElseThrow());
+        this.secret = "super:" + HexFormat.of().formatHex(random);
+        // ZooKeeper's own class for this reads the property when it is loaded.
+        System.setProperty("zookeeper.DigestAuthenticationProvider.superDigest", "super:" + digest(secret));
+    }
+
+    private static String digest(String secret) {
+        try {
+            byte[] digest = MessageDigest.getInstance("SHA-1").digest(secret.getBytes(StandardCharsets.US_ASCII));
+            return Base64.getEncoder().encodeToString(digest);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-1", e);
+        }
+    }
+
+    /** Sees to it that the server is a member; ends once it is. */
+    void join() {
+        boolean isMember = false;
+        while (!isMember && !isStoppedWithin(AGAIN)) {
+            isMember = isDone(this::joinNow);
+        }
+    }
+
+    private boolean joinNow(ZooKeeperAdmin own) throws KeeperException, InterruptedException {
+        if (!members(own).servers().contains(server.id())) {
+            String line = SERVER + server.id() + "="
+                    + ServerProperties.servers(server).getProperty(SERVER + server.id());
+            own.reconfigure(List.of(line), null, null, -1, new Stat());
+            LOG.info("server {} is a member of the ensemble again", server.id());
+        }
+        return true;
+    }
+
+    /** Leaves, if the others would be no majority otherwise; ends once that is done, or cannot be. */
+    void leave() {
+        stopped.countDown();
+        long end = System.nanoTime() + LEAVING_LIMIT.toNanos();
+        while (!isDone(this::leaveNow) && System.nanoTime() - end < 0) {
+            LockSupport.parkNanos(ASK_AGAIN.toNanos());
+        }
+    }
+
+    private boolean leaveNow(ZooKeeperAdmin own) throws KeeperException, InterruptedException {
+        EnsembleMembers members = members(own);
+        SortedSet<Integer> leaving = new TreeSet<>(members.servers());
+        leaving.removeAll(members.beforeEndOf(server.id(), serving()).servers());
+        if (!leaving.isEmpty()) {
+            LOG.info("servers {} leave the ensemble: those that stay go on by themselves", leaving);
+            own.reconfigure(null, leaving.stream().map(String::valueOf).toList(), null, -1, new Stat());
+        }
+        return true;
+    }
+
+    private interface Question {
+        boolean ask(ZooKeeperAdmin own) throws KeeperException, InterruptedException;
+    }
+
+    /** Whether the own server has answered a question, and has done what it asked for. */
+    private boolean isDone(Question question) {
+        CountDownLatch connected = new CountDownLatch(1);
+        try {
+            ZooKeeperAdmin own = new ZooKeeperAdmin(address, (int) SESSION.toMillis(), event -> {
+                if (event.getState() == KeeperState.SyncConnected) {
+                    connected.countDown();
+                }
+            });
+            try {
+                own.addAuthInfo("digest", secret.getBytes(StandardCharsets.US_ASCII));
+                return connected.await(AGAIN.toMillis(), TimeUnit.MILLISECONDS) && question.ask(own);
+            } finally {
+                own.close();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return true;
+        } catch (IOException | KeeperException e) {
+            LOG.warn("the ensemble is not changed yet: {}", e.toString());
+            return false;
+        }
+    }
+
+    private static EnsembleMembers members(ZooKeeperAdmin own) throws KeeperException, InterruptedException {
+        Properties lines = new Properties();
+        try {
+            lines.load(new StringReader(new String(own.getConfig(false, new Stat()), StandardCharsets.UTF_8)));
+        } catch (IOException e) {
+            throw new AssertionError("a text in memory", e);
+        }
+        return new EnsembleMembers(lines.stringPropertyNames().stream()
+                .filter(name -> name.startsWith(SERVER))
+                .map(name -> Integer.valueOf(name.substring(SERVER.length())))
+                .collect(Collectors.toCollection(TreeSet::new)));
+    }
+
+    /** The servers that follow or lead. */
+    private SortedSet<Integer> serving() {
+        SortedSet<Integer> serving = new TreeSet<>();
+        server.servers().forEach((id, address) -> {
+            if (id != server.id() && isServing(address)) {
+                serving.add(id);
+            }
+        });
+        return serving;
+    }
+
+    private static boolean isServing(ServerAddress address) {
+        try {
+            return FourLetterWordMain.send4LetterWord(
+                            address.host(), address.clientPort(), "srvr", false, ANSWER_MILLIS)
+                    .contains("Mode: ");
+        } catch (IOException | SSLContextException e) {
+            return false;
+        }
+    }
+
+    private boolean isStoppedWithin(Duration time) {
+        try {
+            return stopped.await(time.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return true;
+        }
+    }
+}

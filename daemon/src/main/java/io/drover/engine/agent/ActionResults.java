@@ -1,0 +1,266 @@
+package io.drover.engine.agent;
+
+import io.drover.model.BackOff;
+import io.drover.model.GuestState;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
+import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Takes how deeds have gone. */
+final class ActionResults {
+    /** What failed is not tried again before. */
+    private static final Duration BACK_OFF = Duration.ofSeconds(2);
+
+    /** While another host holds the VM's storage: the first wait, doubled with each try, and the longest. */
+    private static final BackOff LOCKED = new BackOff(Duration.ofMillis(500), Duration.ofSeconds(8));
+
+    /** About 40 s. */
+    private static final int LOCKED_PATIENCE = 8;
+
+    /** At the end of a lease time is short. */
+    private static final Duration PAUSE_AGAIN = Duration.ofMillis(200);
+
+    private static final Duration TURN_OFF_AGAIN = Duration.ofMillis(500);
+
+    /** No call of a hypervisor is known to have taken effect later than this after it was given up. */
+    static final Duration LATE_START = Duration.ofMinutes(10);
+
+    private static final String NO_ANSWER = "the hypervisor has not answered in time";
+
+    private final CoreState core;
+    private final RecordReads reads;
+    private final GuestPolls polls;
+    private final Actions actions;
+
+    ActionResults(CoreState core, RecordReads reads, GuestPolls polls, Actions actions) {
+        this.core = core;
+        this.reads = reads;
+        this.polls = polls;
+        this.actions = actions;
+    }
+
+    // ---- calls of the hypervisor
+
+    void done(TrackedVm vm, long id) {
+        PendingAction action = ended(vm, id);
+        if (action == null) {
+            return;
+        }
+        becomes(vm, action);
+        String before = vm.trouble;
+        vm.trouble = "";
+        vm.lockedTries = 0;
+        if (action.kind() == PendingAction.Kind.HAND_OVER) {
+            vm.handedOver(core.now);
+            tellIfStale(vm, before);
+        }
+        if (!action.what().isEmpty()) {
+            Severity severity = action.isByLease() ? Severity.WARNING : Severity.INFO;
+            core.tell(severity, Topic.VM, vm.id, action.what() + " on " + core.self);
+        }
+    }
+
+    /** Nothing is removed by Drover: the files that the registration names may be those of the VM that runs. */
+    private void tellIfStale(TrackedVm vm, String before) {
+        if (vm.isStale()) {
+            vm.trouble =
+                    "it is registered here as well, and stale: see \"A registration that is left\" in docs/hyperv.md";
+            if (!before.equals(vm.trouble)) {
+                core.tell(Severity.WARNING, Topic.VM, vm.id, vm.trouble + " (" + core.self + ")");
+            }
+        }
+    }
+
+    /** It is wanted to run again before it has shut down. */
+    void callOff(TrackedVm vm) {
+        long id = Objects.requireNonNull(vm.call).id();
+        core.decide(new NodeDecision.CallOff(id));
+        core.tell(Severity.INFO, Topic.VM, vm.id, "is not stopped on " + core.self + " after all");
+        vm.mayShutDownUntil = core.in(core.settings.shutdownTimeout());
+        ended(vm, id);
+    }
+
+    /** The call that an answer belongs to; null if it was given up. In either case the guest is not as it was. */
+    private @Nullable PendingAction ended(TrackedVm vm, long id) {
+        PendingAction action = null;
+        if (vm.call != null && vm.call.id() == id) {
+            action = vm.call;
+            vm.call = null;
+        } else if (vm.cut != null && vm.cut.id() == id) {
+            action = vm.cut;
+            vm.cut = null;
+        }
+        core.touch(vm);
+        core.changed(vm);
+        polls.look();
+        if (action != null && action.isOfRecovery()) {
+            reads.read(vm);
+        }
+        return action;
+    }
+
+    private static void becomes(TrackedVm vm, PendingAction action) {
+        switch (action.kind()) {
+            case START, RESTORE -> {
+                vm.becomes(GuestState.RUNNING);
+                vm.memory = vm.memory.withStartable(false);
+            }
+            case RESUME, RECOVERY_RESUME -> vm.becomes(GuestState.RUNNING);
+            case PAUSE -> vm.becomes(GuestState.PAUSED);
+            case SAVE, SET_ASIDE -> vm.becomes(GuestState.SAVED);
+            case STOP, TURN_OFF -> {
+                vm.becomes(GuestState.OFF);
+                // That it is off is no failure of the VM: it may be wanted to run again.
+                vm.memory = vm.memory.withStartable(true);
+            }
+            case FORGET -> vm.seen = null;
+            case RECOVERY_DESTROY -> {
+                vm.seen = null;
+                vm.attempt = vm.attempt == null ? null : vm.attempt.destroyed();
+            }
+            case HAND_OVER, RECOVERY_ABANDON, STORE, RECOVERY_WRITE -> {
+                /* A look will tell. */
+            }
+        }
+    }
+
+    void failed(TrackedVm vm, long id, FailureKind kind, String text, String remedy) {
+        PendingAction action = ended(vm, id);
+        if (action == null || kind == FailureKind.NO_LEASE) {
+            return;
+        }
+        if (kind == FailureKind.STORAGE_LOCKED && action.isStart()) {
+            locked(vm, text);
+            return;
+        }
+        boolean isHandOver = action.kind() == PendingAction.Kind.HAND_OVER;
+        String what = action.isOfRecovery() ? "recovery" : isHandOver ? "handing its registration over" : action.what();
+        boolean isNews = !(action.isByLease() || isHandOver) || !vm.trouble.equals(text);
+        vm.trouble = text;
+        if (isNews) {
+            core.tell(
+                    action.isByLease() ? Severity.ERROR : Severity.WARNING,
+                    Topic.VM,
+                    vm.id,
+                    (what.isEmpty() ? "a deed" : what) + " failed on " + core.self + ": " + text
+                            + (remedy.isEmpty() ? "" : "; " + remedy));
+        }
+        if (action.isByLease()) {
+            letGoAgain(vm, action);
+            return;
+        }
+        if (isHandOver) {
+            vm.triedHandOver(core.now);
+            return;
+        }
+        vm.memory = vm.memory.withNotBefore(core.in(BACK_OFF));
+        if (action.isStart()) {
+            vm.memory = vm.memory.withLateStart(core.in(LATE_START));
+            count(vm, text);
+        } else if (action.kind() == PendingAction.Kind.SAVE) {
+            runsOn(vm, text);
+        }
+    }
+
+    /** No fault of the VM: the host that ran it last has not let go of its storage yet. */
+    private void locked(TrackedVm vm, String text) {
+        if (vm.lockedTries == 0) {
+            core.tell(Severity.WARNING, Topic.VM, vm.id, "waits for its storage on " + core.self + ": " + text);
+        }
+        vm.trouble = "waiting: its storage is still held by another host (" + text + ")";
+        vm.lockedTries++;
+        vm.memory = vm.memory.withNotBefore(core.in(LOCKED.after(vm.lockedTries)));
+        if (vm.lockedTries > LOCKED_PATIENCE && (vm.is(GuestState.OFF) || vm.is(GuestState.SAVED))) {
+            // The registration here is stale, and keeps the other host from handing its own over: it runs elsewhere or
+            // never.
+            count(vm, text);
+        }
+    }
+
+    private void letGoAgain(TrackedVm vm, PendingAction action) {
+        boolean isPause = action.kind() == PendingAction.Kind.PAUSE;
+        vm.isPauseFailed |= isPause;
+        if (isPause) {
+            // The hypervisor may still pause the guest long after the call was given up.
+            core.lease.keepMark(core.in(NodeCore.CALL_PATIENCE));
+        }
+        if (isPause && core.lease.hasEnded(core.now)) {
+            vm.letGoAgainAt = core.now;
+        } else {
+            vm.letGoAgainAt = core.in(isPause ? PAUSE_AGAIN : TURN_OFF_AGAIN);
+        }
+    }
+
+    private void count(TrackedVm vm, String text) {
+        SeenVm latest = vm.record;
+        if (latest != null && vm.write == null && core.isPlacedHere(latest) && core.lease.mayBegin()) {
+            actions.store(vm, latest, core.duties.failed(latest.record(), text, core.settings, core.now), "");
+        }
+    }
+
+    /** It could not be saved: whoever asked for that does not want it shut down instead. */
+    private void runsOn(TrackedVm vm, String text) {
+        SeenVm latest = vm.record;
+        if (latest != null && vm.write == null && core.isPlacedHere(latest) && Duties.isToBeSaved(latest.record())) {
+            Duty.Store store = new Duty.Store(latest.record().withoutStopRequest(), "is not saved: " + text);
+            actions.store(vm, latest, store, "");
+        }
+    }
+
+    // ---- writes
+
+    void committed(TrackedVm vm, long id, SeenVm written) {
+        PendingAction action = vm.write;
+        if (action == null || action.id() != id) {
+            reads.read(vm);
+            return;
+        }
+        vm.write = null;
+        reads.keep(vm, written, id);
+        core.changed(vm);
+        if (action.recovery().isPresent()) {
+            actions.recovered(vm, action);
+        } else {
+            stored(vm, action, action.seen().orElseThrow(), action.store().orElseThrow());
+        }
+    }
+
+    private void stored(TrackedVm vm, PendingAction action, SeenVm before, Duty.Store store) {
+        boolean isCounted = Actions.isCounted(before, store);
+        if (isCounted) {
+            vm.memory = vm.memory.withStartable(true);
+        }
+        if (!action.what().isEmpty() || store.next().failed()) {
+            core.tell(isCounted ? Severity.WARNING : Severity.INFO, Topic.VM, vm.id, store.why());
+        }
+    }
+
+    void notCommitted(TrackedVm vm, long id) {
+        if (vm.write != null && vm.write.id() == id) {
+            vm.write = null;
+        }
+        reads.read(vm);
+    }
+
+    /** Gives up what has not been answered. */
+    void tick(TrackedVm vm) {
+        PendingAction call = vm.call;
+        if (call != null && isGivenUp(call)) {
+            failed(vm, call.id(), FailureKind.OTHER, NO_ANSWER, "");
+        }
+        PendingAction cut = vm.cut;
+        if (cut != null && isGivenUp(cut)) {
+            failed(vm, cut.id(), FailureKind.OTHER, NO_ANSWER, "");
+        }
+        PendingAction write = vm.write;
+        if (write != null && isGivenUp(write)) {
+            notCommitted(vm, write.id());
+        }
+    }
+
+    private boolean isGivenUp(PendingAction action) {
+        return !core.now.isBefore(action.givenUpAt());
+    }
+}

@@ -1,0 +1,112 @@
+package io.drover.engine.coordinator.failover;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.FencingEvidence;
+import io.drover.engine.coordinator.view.Suspicion;
+import io.drover.engine.lease.ReleaseProof;
+import io.drover.model.FencingState;
+import io.drover.model.LeaseTerms;
+import io.drover.model.NodeId;
+import io.drover.model.NodeRecord;
+import io.drover.model.PowerState;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Takes nodes that may be dead to the proof that they are: a suspected node's incarnation is first put on record as being
+ * fenced, and only what is found out after that may prove anything ({@link EvidenceCollector}). There are two proofs: the word of
+ * the node's fencing device that it has no power, and the end of the last promise of a majority of the voters. The third
+ * way, an operator's word, is a request.
+ */
+public final class Fencing {
+    private Fencing() {}
+
+    /** One round. */
+    public static void advance(Round round) {
+        ClusterView view = round.view();
+        for (FencingEvidence evidence : view.takeovers().values()) {
+            Optional<NodeRecord> record = round.node(evidence.node()).filter(node -> isOf(evidence, node));
+            record.ifPresent(node -> proof(evidence, view).ifPresent(proof -> prove(round, node, proof)));
+        }
+        List<Suspicion> suspected = Suspicion.all(view);
+        if (suspected.isEmpty() || Suspicion.hindrance(view).isPresent()) {
+            return;
+        }
+        for (Suspicion suspicion : suspected) {
+            round.node(suspicion.node())
+                    .filter(node -> node.fencing() == FencingState.CLEAR)
+                    .ifPresent(node -> round.put(
+                            node.withFencing(FencingState.FENCING, ""),
+                            Reason.of(
+                                    Severity.WARNING,
+                                    Topic.FENCING,
+                                    node.id(),
+                                    "is suspected and being fenced: " + suspicion.why())));
+        }
+    }
+
+    private static boolean isOf(FencingEvidence evidence, NodeRecord node) {
+        return node.fencing() == FencingState.FENCING && node.incarnation() == evidence.incarnation();
+    }
+
+    /** By what it is proved now that the incarnation executes nothing, in words; empty if it is not. */
+    public static Optional<String> proof(FencingEvidence evidence, ClusterView view) {
+        Optional<String> power = evidence.power()
+                .filter(said -> said.state() == PowerState.OFF && !said.at().isBefore(evidence.since()))
+                .map(said -> "its fencing device, asked at " + time(said.at()) + ", says that it has no power");
+        return power.or(() -> release(evidence, view));
+    }
+
+    private static Optional<String> release(FencingEvidence evidence, ClusterView view) {
+        LeaseTerms lease = view.settings().longestLease();
+        if (evidence.votersVersion() != view.voters().version()) {
+            return Optional.empty();
+        }
+        return ReleaseProof.at(view.voters(), evidence.promiseEnds(), lease)
+                .filter(at -> !view.now().isBefore(at))
+                .map(at -> words(evidence, view, at));
+    }
+
+    private static String words(FencingEvidence evidence, ClusterView view, Instant at) {
+        LeaseTerms lease = view.settings().longestLease();
+        List<NodeId> voters = evidence.promiseEnds().entrySet().stream()
+                .filter(entry -> view.voters().members().contains(entry.getKey()))
+                .sorted(Comparator.comparing(entry -> entry.getValue()))
+                .map(entry -> entry.getKey())
+                .limit(view.voters().majority())
+                .sorted()
+                .toList();
+        return voters.size() + " of " + view.voters().members().size() + " voters ("
+                + voters.stream().map(NodeId::value).collect(Collectors.joining(", "))
+                + ") promise nothing more to incarnation " + evidence.incarnation()
+                + ", and the last of their promises ended so long ago, " + Suspicion.seconds(lease.killTime())
+                + " for the hardest kill and the margin of the clocks included, that it has let go since " + time(at);
+    }
+
+    private static void prove(Round round, NodeRecord node, String proof) {
+        round.put(
+                fenced(node, proof, round.view().now()),
+                Reason.of(
+                        Severity.WARNING,
+                        Topic.FENCING,
+                        node.id(),
+                        "is fenced: incarnation " + node.incarnation() + " executes nothing: " + proof));
+    }
+
+    /** A node whose incarnation is proved gone. */
+    public static NodeRecord fenced(NodeRecord node, String proof, Instant now) {
+        return node.withFencing(FencingState.FENCED, proof).departed(now);
+    }
+
+    private static String time(Instant at) {
+        return at.truncatedTo(ChronoUnit.MILLIS).toString();
+    }
+}

@@ -1,0 +1,56 @@
+package io.drover.engine.coordinator.failover;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.lease.Drift;
+import io.drover.model.ClusterSettings;
+import io.drover.model.LeaseTerms;
+import io.drover.model.NodeReport;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * From when on terms of leases may count that are shorter than those before: once every node that is not gone has said that
+ * it goes by them, and what was promised until then has ended.
+ */
+public final class LeaseChanges {
+    private LeaseChanges() {}
+
+    /** Whether every node that is not gone goes by the present terms, by its own word. */
+    static boolean isKnown(ClusterView view) {
+        return view.nodes().values().stream()
+                .filter(node -> !NodeStates.isGone(node.record()))
+                .allMatch(node -> NodeStates.isHeard(node, view.now())
+                        && node.report()
+                                .flatMap(NodeReport::terms)
+                                .equals(Optional.of(view.settings().lease())));
+    }
+
+    public static void advance(Round round) {
+        ClusterSettings settings = round.view().settings();
+        LeaseTerms longest = settings.longestLease();
+        boolean isArming = !settings.failover().armed() && round.isArmed();
+        if (longest.equals(settings.lease()) || isArming) {
+            return;
+        }
+        Duration rest =
+                new Drift(longest.driftPpm()).longest(longest.duration()).plus(longest.granularity());
+        Instant now = round.view().now();
+        round.view()
+                .findings()
+                .leaseKnownSince()
+                .filter(since -> Duration.between(since, now).compareTo(rest) >= 0)
+                .ifPresent(since -> round.put(
+                        settings.leaseKnown(),
+                        Reason.of(
+                                Severity.INFO,
+                                Topic.OPERATION,
+                                Reason.CLUSTER,
+                                "all nodes go by the present leases; nobody waits for longer ones any more")));
+    }
+}

@@ -1,0 +1,89 @@
+package io.drover.engine.coordinator.failover;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.FailoverPolicy;
+import io.drover.model.FencingState;
+import io.drover.model.NodeRecord;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Keeps nodes from owning VMs for a while that were lost again and again. Imposed when such a node is back, never on more
+ * than a quarter of the nodes at once, so on none in a cluster of less than four; ended by time or by an operator, and the
+ * departures that led to it count no more then.
+ */
+public final class Quarantine {
+    private Quarantine() {}
+
+    /** One round. */
+    public static void advance(Round round) {
+        ClusterView view = round.view();
+        Instant now = view.now();
+        for (NodeView node : view.nodes().values()) {
+            NodeRecord record = node.record();
+            boolean isOver = record.quarantinedUntil()
+                    .filter(until -> !now.isBefore(until))
+                    .isPresent();
+            if (isOver) {
+                round.put(
+                        record.withQuarantine(List.of(), Optional.empty()),
+                        Reason.of(Severity.INFO, Topic.NODE, node.id(), "is out of quarantine: its time is over"));
+            } else if (isDue(node, view) && hasRoom(round)) {
+                impose(round, record);
+            }
+        }
+    }
+
+    private static boolean isDue(NodeView node, ClusterView view) {
+        NodeRecord record = node.record();
+        FailoverPolicy policy = view.settings().failover();
+        return record.fencing() == FencingState.CLEAR
+                && !record.witness()
+                && record.quarantinedUntil().isEmpty()
+                && policy.quarantineAfter() > 0
+                && recent(record, view) >= policy.quarantineAfter()
+                && policy.isArmed(view.now())
+                && NodeStates.isHeard(node, view.now());
+    }
+
+    private static long recent(NodeRecord record, ClusterView view) {
+        Instant oldest = view.now().minus(view.settings().failover().quarantineWindow());
+        return record.departures().stream().filter(at -> at.isAfter(oldest)).count();
+    }
+
+    private static boolean hasRoom(Round round) {
+        Instant now = round.view().now();
+        List<NodeRecord> nodes = round.view().nodes().keySet().stream()
+                .flatMap(node -> round.node(node).stream())
+                .filter(node -> !node.witness())
+                .toList();
+        long inside = nodes.stream()
+                .filter(node -> NodeStates.isQuarantined(node, now))
+                .count();
+        return inside + 1 <= nodes.size() / 4;
+    }
+
+    private static void impose(Round round, NodeRecord record) {
+        ClusterView view = round.view();
+        FailoverPolicy policy = view.settings().failover();
+        Instant until = view.now().plus(policy.quarantineDuration());
+        round.put(
+                record.withQuarantine(record.departures(), Optional.of(until)),
+                Reason.of(
+                        Severity.WARNING,
+                        Topic.NODE,
+                        record.id(),
+                        "is quarantined for " + policy.quarantineDuration().toMinutes() + " minutes: it was lost "
+                                + recent(record, view) + " times within "
+                                + policy.quarantineWindow().toMinutes()
+                                + " minutes (limit: " + policy.quarantineAfter()
+                                + "); 'drover node clear-quarantine " + record.id() + "' ends it"));
+    }
+}

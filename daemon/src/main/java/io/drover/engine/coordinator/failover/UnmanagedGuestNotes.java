@@ -1,0 +1,86 @@
+package io.drover.engine.coordinator.failover;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.SignsOfLife;
+import io.drover.model.FencingState;
+import io.drover.model.GuestState;
+import io.drover.model.NodeId;
+import io.drover.model.NodeRecord;
+import io.drover.model.NodeReport;
+import io.drover.model.Phase;
+import io.drover.model.PowerState;
+import io.drover.model.UnmanagedGuests;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/** Keeps on record which guests the nodes execute, or may start, that are nobody's, for the time when they cannot be asked. */
+public final class UnmanagedGuestNotes {
+    private UnmanagedGuestNotes() {}
+
+    /** One round. */
+    public static void advance(Round round) {
+        for (NodeView node : round.view().nodes().values()) {
+            round.node(node.id()).filter(record -> !record.witness()).ifPresent(record -> {
+                UnmanagedGuests next = next(round, node, record);
+                if (!next.equals(record.strangers())) {
+                    round.put(record.withStrangers(next));
+                }
+            });
+        }
+    }
+
+    private static UnmanagedGuests next(Round round, NodeView node, NodeRecord record) {
+        if (isWithoutPower(round.view(), node)) {
+            return new UnmanagedGuests(record.incarnation(), new TreeSet<>());
+        }
+        if (record.fencing() != FencingState.CLEAR
+                || !NodeStates.isHeard(node, round.view().now())) {
+            return record.strangers();
+        }
+        NodeReport report = node.report().orElseThrow();
+        TreeSet<VmId> found = new TreeSet<>();
+        for (VmId vm : round.vms().node(node.id()).unplaced()) {
+            GuestState state = node.guest(vm).orElseThrow().state();
+            if ((state == GuestState.RUNNING || state == GuestState.PAUSED) && isNobodys(round, vm, node.id())) {
+                found.add(vm);
+            }
+        }
+        for (VmId vm : report.mayStart()) {
+            if (hasNoRecord(round, vm)) {
+                found.add(vm);
+            }
+        }
+        return new UnmanagedGuests(record.incarnation(), found);
+    }
+
+    /**
+     * Whether its fencing device said, since the node was last heard, that it has no power: then it executes nothing, whatever
+     * is known of its lease.
+     */
+    private static boolean isWithoutPower(ClusterView view, NodeView node) {
+        return Optional.ofNullable(view.findings().powers().get(node.id()))
+                .filter(power ->
+                        power.state() == PowerState.OFF && power.at().isAfter(SignsOfLife.lastOrKnown(node, view)))
+                .isPresent();
+    }
+
+    private static boolean hasNoRecord(Round round, VmId vm) {
+        return round.vm(vm).isEmpty() && !round.view().isUnreadable(vm);
+    }
+
+    private static boolean isNobodys(Round round, VmId vm, NodeId node) {
+        Optional<VmRecord> record = round.vm(vm);
+        if (record.isEmpty()) {
+            return hasNoRecord(round, vm);
+        }
+        Phase phase = record.get().phase();
+        // Who has just stopped it may not have reported that yet.
+        return phase instanceof Phase.Assigned
+                || (phase instanceof Phase.Stopped && !phase.node().equals(Optional.of(node)));
+    }
+}

@@ -1,0 +1,91 @@
+package io.drover.engine.coordinator.requests;
+
+import io.drover.engine.coordinator.failover.SafeMode;
+import io.drover.engine.coordinator.round.Proposal;
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.Plan;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.ClusterSettings;
+import io.drover.model.FailoverPolicy;
+import io.drover.model.Operation;
+import io.drover.model.Problem;
+import io.drover.model.ProblemKind;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+
+/** Whether the cluster acts by itself: switched off for planned work, and on again when asked or when the time has come. */
+public final class Arming {
+
+    private Arming() {}
+
+    /** Writes down that the time of being disarmed is over. */
+    public static void advance(Round round) {
+        FailoverPolicy policy = round.view().settings().failover();
+        if (!policy.armed() && policy.isArmed(round.view().now())) {
+            round.put(
+                    round.view().settings().withFailover(policy.rearmed()),
+                    Reason.of(
+                                    Severity.INFO,
+                                    Topic.OPERATION,
+                                    Reason.CLUSTER,
+                                    "is armed again: the time for which it was disarmed is over")
+                            .by(Operation.SELF));
+        }
+    }
+
+    static Verdict disarm(ClusterView view, Request.Disarm request) {
+        Optional<Duration> length = request.length();
+        if (length.filter(wait -> wait.isNegative() || wait.isZero()).isPresent()) {
+            return new Verdict.Refused(Problem.of(
+                    ProblemKind.USAGE,
+                    "the cluster is not disarmed",
+                    "for: " + length.orElseThrow() + " (expected: > PT0S)"));
+        }
+        Optional<Instant> until = length.map(view.now()::plus);
+        FailoverPolicy next =
+                view.settings().failover().disarmed(until, request.context().reason());
+        String reason = request.context().reason();
+        return changed(
+                view,
+                request.context(),
+                next,
+                Severity.WARNING,
+                "is disarmed" + until.map(Arming::until).orElse("")
+                        + ": it fences nobody, and starts and moves nothing unasked"
+                        + (reason.isEmpty() ? "" : " (" + reason + ")"));
+    }
+
+    private static String until(Instant at) {
+        return " until " + at.truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    static Verdict arm(ClusterView view, Request.Arm request) {
+        if (view.settings().failover().armed()) {
+            return Verdicts.refused("the cluster is not armed", "it is armed already", "drover status");
+        }
+        FailoverPolicy next = view.settings().failover().rearmed().accepting(SafeMode.accepted(view));
+        return changed(view, request.context(), next, Severity.INFO, "is armed again");
+    }
+
+    private static Verdict changed(
+            ClusterView view, Request.Context context, FailoverPolicy next, Severity severity, String text) {
+        if (context.dryRun()) {
+            return new Verdict.Planned(Plan.EMPTY);
+        }
+        ClusterSettings settings = view.settings().withFailover(next);
+        return new Verdict.Accepted(
+                new Proposal(
+                        Optional.empty(),
+                        List.of(new Proposal.Put.Settings(settings)),
+                        List.of(Reason.of(severity, Topic.OPERATION, Reason.CLUSTER, text)
+                                .by(context.actor()))),
+                Optional.empty(),
+                Plan.EMPTY);
+    }
+}

@@ -1,0 +1,56 @@
+package io.drover.engine.coordinator.requests;
+
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.Whereabouts;
+import io.drover.model.NodeId;
+import io.drover.model.Phase;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** Requests that would be refused now for the want of a host's word, and need not be, for it is about to come. */
+public final class AwaitedReports {
+    private AwaitedReports() {}
+
+    /** Whether a request is better decided upon a moment later. */
+    public static boolean isAwaited(ClusterView view, Request request) {
+        return whereabouts(view, request).filter(Whereabouts::isPassing).isPresent()
+                || (request instanceof Request.RemoveVm remove
+                        && view.vm(remove.vm())
+                                .flatMap(record -> VmRequests.unsettled(view, record))
+                                .isPresent());
+    }
+
+    /** The guests of a node that such requests are about, and that the node is to write down as the cluster's. */
+    public static SortedSet<VmId> listings(ClusterView view, Collection<Request> waiting, NodeId node) {
+        TreeSet<VmId> vms = new TreeSet<>();
+        for (Request request : waiting) {
+            whereabouts(view, request)
+                    .filter(found -> found instanceof Whereabouts.RunsUnheld runs
+                            && runs.isPassing()
+                            && runs.node().equals(node))
+                    .flatMap(found -> vm(request))
+                    .ifPresent(vms::add);
+        }
+        return vms;
+    }
+
+    /** What is known of the VM that a request puts into the cluster, or starts; empty if it does something else. */
+    private static Optional<Whereabouts> whereabouts(ClusterView view, Request request) {
+        Optional<VmId> vm = vm(request).filter(id -> !view.isUnreadable(id));
+        Optional<Phase> phase = vm.flatMap(id -> view.vm(id)).map(VmRecord::phase);
+        boolean isNobodys = phase.map(now -> now instanceof Phase.Stopped && request instanceof Request.StartVm)
+                .orElse(request instanceof Request.AddVm);
+        return vm.filter(id -> isNobodys).map(id -> Whereabouts.of(view, id, phase.flatMap(Phase::node)));
+    }
+
+    private static Optional<VmId> vm(Request request) {
+        if (request instanceof Request.AddVm add) {
+            return Optional.of(add.spec().id());
+        }
+        return request instanceof Request.StartVm start ? Optional.of(start.vm()) : Optional.empty();
+    }
+}

@@ -1,0 +1,82 @@
+package io.drover.engine.coordinator.requests;
+
+import io.drover.engine.coordinator.round.Proposal;
+import io.drover.engine.coordinator.scheduling.Plan;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.Operation;
+import java.util.List;
+import java.util.Optional;
+
+/** Answers operators: checks a request against everything known, and says what it becomes or why it may not be. */
+public final class Intake {
+    private Intake() {}
+
+    /**
+     * Answers one request.
+     *
+     * @param view everything known
+     * @param request what is asked
+     */
+    public static Verdict answer(ClusterView view, Request request) {
+        Optional<Operation> same = repeated(view, request);
+        if (same.isPresent()) {
+            return new Verdict.Accepted(
+                    new Proposal(Optional.empty(), List.of(), List.of()), same.map(Operation::id), Plan.EMPTY);
+        }
+        if (request instanceof Request.Drain drain) {
+            return NodeRequests.drain(view, drain);
+        } else if (request instanceof Request.Resume resume) {
+            return NodeRequests.resume(view, resume);
+        } else if (request instanceof Request.Evacuate evacuate) {
+            return NodeRequests.evacuate(view, evacuate);
+        } else if (request instanceof Request.AddVm add) {
+            return VmAdditions.add(view, add);
+        } else if (request instanceof Request.RemoveVm remove) {
+            return VmRequests.remove(view, remove);
+        } else if (request instanceof Request.StartVm start) {
+            return VmRequests.start(view, start);
+        } else if (request instanceof Request.StopVm stop) {
+            return VmRequests.stop(view, stop);
+        } else if (request instanceof Request.MigrateVm migrate) {
+            return MigrateRequests.migrate(view, migrate);
+        } else if (request instanceof Request.SetVm set) {
+            return VmSettings.set(view, set);
+        } else if (request instanceof Request.Configure configure) {
+            return SettingRequests.configure(view, configure);
+        } else if (request instanceof Request.Arm arm) {
+            return Arming.arm(view, arm);
+        } else if (request instanceof Request.Disarm disarm) {
+            return Arming.disarm(view, disarm);
+        } else if (request instanceof Request.CancelVm cancel) {
+            return CancelRequests.vm(view, cancel);
+        } else if (request instanceof Request.CancelOperation cancel) {
+            return CancelRequests.operation(view, cancel);
+        }
+        return membership(view, request);
+    }
+
+    private static Verdict membership(ClusterView view, Request request) {
+        if (request instanceof Request.Fence fence) {
+            return FencingRequests.fence(view, fence);
+        } else if (request instanceof Request.ConfirmDead confirm) {
+            return FencingRequests.confirmDead(view, confirm);
+        } else if (request instanceof Request.ClearQuarantine clear) {
+            return FencingRequests.clearQuarantine(view, clear);
+        } else if (request instanceof Request.RemoveNode remove) {
+            return MembershipRequests.remove(view, remove);
+        } else if (request instanceof Request.AddVoter add) {
+            return MembershipRequests.addVoter(view, add);
+        } else if (request instanceof Request.RemoveVoter remove) {
+            return MembershipRequests.removeVoter(view, remove);
+        }
+        throw new AssertionError("unhandled request: " + request);
+    }
+
+    /** The operation that an earlier copy of the same request became: its answer may have been lost. */
+    private static Optional<Operation> repeated(ClusterView view, Request request) {
+        String id = request.context().requestId();
+        return view.operations().values().stream()
+                .filter(operation -> !id.isEmpty() && operation.requestId().equals(id))
+                .findFirst();
+    }
+}

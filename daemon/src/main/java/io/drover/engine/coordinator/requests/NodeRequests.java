@@ -1,0 +1,254 @@
+package io.drover.engine.coordinator.requests;
+
+import io.drover.engine.coordinator.round.OperationHistory;
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.Evacuations;
+import io.drover.engine.coordinator.scheduling.MovePlanner;
+import io.drover.engine.coordinator.scheduling.Plan;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.DrainStatus;
+import io.drover.model.FailbackMode;
+import io.drover.model.NodeId;
+import io.drover.model.NodeMode;
+import io.drover.model.NodeRecord;
+import io.drover.model.NodeState;
+import io.drover.model.Operation;
+import io.drover.model.OperationKind;
+import io.drover.model.OperationStep;
+import io.drover.model.Problem;
+import io.drover.model.ProblemKind;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Requests about nodes: drain, resume, evacuate. */
+final class NodeRequests {
+    private NodeRequests() {}
+
+    static Verdict drain(ClusterView view, Request.Drain request) {
+        Optional<NodeView> found = view.node(request.node());
+        if (found.isEmpty()) {
+            return Verdicts.unknownNode(view, request.node());
+        }
+        String what = "node '" + request.node() + "' is not drained";
+        Optional<Verdict> refusal = refusal(view, request, found.get(), what);
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        Round round = new Round(view);
+        Operation operation = operation(
+                view,
+                OperationKind.DRAIN,
+                request.node(),
+                request.context(),
+                request.deadline(),
+                request.force(),
+                request.target(),
+                FailbackMode.NONE);
+        NodeRecord paused = found.get()
+                .record()
+                .withMode(
+                        NodeMode.PAUSED,
+                        DrainStatus.IN_PROGRESS,
+                        Optional.of(operation.id()),
+                        request.context().reason(),
+                        request.context().actor());
+        round.put(paused);
+        Plan plan = MovePlanner.preview(round, operation);
+        if (request.context().dryRun()) {
+            return new Verdict.Planned(plan);
+        }
+        int count = plan.moves().size() + plan.blocked().size();
+        round.put(
+                operation,
+                reason(
+                        Topic.DRAIN,
+                        operation,
+                        "is paused and drained of " + count + " VMs" + because(request.context())));
+        return Verdicts.accepted(round, operation, plan);
+    }
+
+    private static Optional<Verdict> refusal(ClusterView view, Request.Drain request, NodeView node, String what) {
+        Optional<Duration> deadline = request.deadline();
+        if (deadline.filter(wait -> wait.isNegative() || wait.isZero()).isPresent()) {
+            return Optional.of(new Verdict.Refused(
+                    Problem.of(ProblemKind.USAGE, what, "drain deadline: " + deadline.get() + " (expected: > PT0S)")));
+        }
+        if (request.target().isPresent()) {
+            NodeId target = request.target().get();
+            if (!view.nodes().containsKey(target)) {
+                return Optional.of(Verdicts.unknownNode(view, target));
+            }
+            if (target.equals(request.node())) {
+                return Optional.of(
+                        Verdicts.refused(what, "its VMs cannot be sent to the node itself", "leave out --to"));
+            }
+        }
+        if (node.record().witness()) {
+            return Optional.of(ofWitness(what, node.id()));
+        }
+        NodeState state = NodeStates.of(node, view);
+        if (state == NodeState.ISOLATED || state == NodeState.DOWN) {
+            return Optional.of(Verdicts.refused(
+                    what,
+                    state == NodeState.DOWN ? "it is down" : "it is out of contact, so its VMs cannot be moved live",
+                    "drover node show " + request.node()));
+        }
+        Optional<Operation> running = drainOf(view, request.node());
+        if (running.isPresent()) {
+            return Optional.of(Verdicts.refused(
+                    what,
+                    "operation " + running.get().id() + " drains it already",
+                    "drover op watch " + running.get().id()));
+        }
+        boolean alone = view.nodes().values().stream()
+                .noneMatch(other -> !other.id().equals(request.node())
+                        && NodeStates.closed(other, view).isEmpty());
+        if (alone && !isAnotherJoining(view, request.node())) {
+            return Optional.of(Verdicts.refused(
+                    what,
+                    "it is the last node that is up: nothing could take its VMs",
+                    "resume or repair another node first",
+                    "stop its VMs with 'drover vm stop'"));
+        }
+        return Optional.empty();
+    }
+
+    private static Verdict ofWitness(String what, NodeId node) {
+        return Verdicts.refused(
+                what,
+                "it is a witness: it runs no VMs, and is given none",
+                "stop it before work on its machine: leases are held as long as a majority of the voters lives",
+                "drover node show " + node);
+    }
+
+    private static boolean isAnotherJoining(ClusterView view, NodeId node) {
+        return view.nodes().values().stream()
+                .anyMatch(other -> !other.id().equals(node)
+                        && !other.record().witness()
+                        && NodeStates.of(other, view) == NodeState.JOINING);
+    }
+
+    private static Optional<Operation> drainOf(ClusterView view, NodeId node) {
+        return view.operations().values().stream()
+                .filter(operation -> operation.kind() == OperationKind.DRAIN
+                        && !operation.state().isFinal()
+                        && operation.node().equals(Optional.of(node)))
+                .findFirst();
+    }
+
+    static Verdict resume(ClusterView view, Request.Resume request) {
+        Optional<NodeView> found = view.node(request.node());
+        if (found.isEmpty()) {
+            return Verdicts.unknownNode(view, request.node());
+        }
+        NodeRecord node = found.get().record();
+        if (node.mode() == NodeMode.ACTIVE) {
+            return Verdicts.refused(
+                    "node '" + node.id() + "' is not resumed", "it is not paused", "drover node show " + node.id());
+        }
+        Round round = new Round(view);
+        drainOf(view, node.id()).ifPresent(drain -> round.put(drain.cancelling()));
+        round.put(node.withMode(
+                NodeMode.ACTIVE,
+                DrainStatus.NOT_INITIATED,
+                Optional.empty(),
+                request.context().reason(),
+                request.context().actor()));
+        List<OperationStep> steps = MovePlanner.returning(round, node.id(), request.failback());
+        Operation operation = operation(
+                        view,
+                        OperationKind.RESUME,
+                        node.id(),
+                        request.context(),
+                        Optional.empty(),
+                        false,
+                        Optional.empty(),
+                        request.failback())
+                .withSteps(steps);
+        Plan plan = MovePlanner.preview(round, operation);
+        if (request.context().dryRun()) {
+            return new Verdict.Planned(plan);
+        }
+        round.put(
+                operation,
+                reason(
+                        Topic.DRAIN,
+                        operation,
+                        "is taken back into service, " + steps.size() + " VMs return" + because(request.context())));
+        return Verdicts.accepted(round, operation, plan);
+    }
+
+    static Verdict evacuate(ClusterView view, Request.Evacuate request) {
+        Optional<NodeView> found = view.node(request.node());
+        if (found.isEmpty()) {
+            return Verdicts.unknownNode(view, request.node());
+        }
+        String what = "node '" + request.node() + "' is not evacuated";
+        if (found.get().record().witness()) {
+            return ofWitness(what, request.node());
+        }
+        NodeState state = NodeStates.of(found.get(), view);
+        if (state == NodeState.ISOLATED || state == NodeState.DOWN) {
+            return Verdicts.refused(what, "it is out of contact", "drover node show " + request.node());
+        }
+        boolean already = view.operations().values().stream()
+                .anyMatch(operation -> !operation.state().isFinal()
+                        && operation.node().equals(Optional.of(request.node()))
+                        && operation.kind() != OperationKind.RESUME);
+        if (already) {
+            return Verdicts.refused(what, "it is being emptied already", "drover op list");
+        }
+        Round round = new Round(view);
+
+        Operation operation = Evacuations.operation(
+                view,
+                OperationHistory.nextOperation(view),
+                request.node(),
+                request.context().actor(),
+                request.context().reason(),
+                request.context().requestId());
+        Plan plan = MovePlanner.preview(round, operation);
+        if (request.context().dryRun()) {
+            return new Verdict.Planned(plan);
+        }
+        round.put(operation, reason(Topic.EVACUATION, operation, "is emptied as asked" + because(request.context())));
+        return Verdicts.accepted(round, operation, plan);
+    }
+
+    private static Operation operation(
+            ClusterView view,
+            OperationKind kind,
+            NodeId node,
+            Request.Context context,
+            Optional<Duration> deadline,
+            boolean force,
+            Optional<NodeId> target,
+            FailbackMode failback) {
+        return Operation.begun(OperationHistory.nextOperation(view), kind, view.now())
+                .node(node)
+                .actor(context.actor())
+                .reason(context.reason())
+                .deadline(deadline.map(view.now()::plus))
+                .force(force)
+                .target(target)
+                .failback(failback)
+                .requestId(context.requestId())
+                .build();
+    }
+
+    private static Reason reason(Topic topic, Operation operation, String text) {
+        return Reason.of(Severity.INFO, topic, operation.node().orElseThrow(), text)
+                .in(operation.id())
+                .by(operation.actor());
+    }
+
+    private static String because(Request.Context context) {
+        return context.reason().isEmpty() ? "" : " (" + context.reason() + ")";
+    }
+}

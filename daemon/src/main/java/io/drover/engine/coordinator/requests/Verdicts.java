@@ -1,0 +1,80 @@
+package io.drover.engine.coordinator.requests;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.Plan;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.NodeId;
+import io.drover.model.NodeRecord;
+import io.drover.model.Operation;
+import io.drover.model.OperationId;
+import io.drover.model.Problem;
+import io.drover.model.ProblemKind;
+import io.drover.model.Reason;
+import io.drover.model.VmId;
+import java.util.List;
+import java.util.Optional;
+
+/** Builds the answers that several kinds of request share. */
+final class Verdicts {
+    private Verdicts() {}
+
+    static Verdict refused(String what, String why, String... remedies) {
+        return new Verdict.Refused(new Problem(ProblemKind.REFUSED, what, why, List.of(remedies)));
+    }
+
+    static Verdict unknownNode(ClusterView view, NodeId node) {
+        if (view.isUnreadable(node)) {
+            return unreadable("node '" + node + "'");
+        }
+        return new Verdict.Refused(Problem.of(
+                ProblemKind.USAGE,
+                "there is no node '" + node + "'",
+                "the cluster's nodes are " + view.nodes().keySet(),
+                "drover node list"));
+    }
+
+    /** What cannot be read is left alone. */
+    static Verdict unreadable(String what) {
+        return refused(
+                "nothing is done with " + what, ClusterView.TOO_OLD, "update Drover on all nodes", "drover status");
+    }
+
+    static Verdict unknownVm(ClusterView view, VmId vm) {
+        if (view.isUnreadable(vm)) {
+            return unreadable("VM '" + vm + "'");
+        }
+        return new Verdict.Refused(Problem.of(
+                ProblemKind.USAGE,
+                "there is no VM '" + vm + "'",
+                view.vms().isEmpty()
+                        ? "the cluster has no VMs"
+                        : "none of the cluster's " + view.vms().size() + " VMs has that name",
+                "drover vm list"));
+    }
+
+    static Verdict unknownOperation(OperationId operation) {
+        return new Verdict.Refused(Problem.of(
+                ProblemKind.USAGE,
+                "there is no operation '" + operation + "'",
+                "it never was, or it ended too long ago",
+                "drover op list"));
+    }
+
+    static Verdict accepted(Round round, Operation operation, Plan plan) {
+        return new Verdict.Accepted(round.together(Optional.of(operation.id())), Optional.of(operation.id()), plan);
+    }
+
+    /** What a request about one node's record becomes. */
+    static Verdict put(ClusterView view, Request.Context context, NodeRecord next, Reason reason) {
+        if (context.dryRun()) {
+            return new Verdict.Planned(Plan.EMPTY);
+        }
+        Round round = new Round(view);
+        round.put(next, reason.by(context.actor()));
+        return new Verdict.Accepted(round.together(Optional.empty()), Optional.empty(), Plan.EMPTY);
+    }
+
+    static String because(Request.Context context) {
+        return context.reason().isBlank() ? "" : ": " + context.reason();
+    }
+}

@@ -1,0 +1,147 @@
+package io.drover.engine.coordinator.requests;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.Destinations;
+import io.drover.engine.coordinator.scheduling.Plan;
+import io.drover.engine.coordinator.scheduling.Starts;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Whereabouts;
+import io.drover.engine.placement.Choice;
+import io.drover.model.DesiredState;
+import io.drover.model.Limits;
+import io.drover.model.NodeId;
+import io.drover.model.Problem;
+import io.drover.model.ProblemKind;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.VmRecordBuilder;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Requests to put a VM into the cluster. One that runs already belongs to the node that runs it from its first record on. One
+ * that may run on a node that cannot be asked is refused, unless somebody has made sure that it does not.
+ */
+final class VmAdditions {
+    /** More than an epoch has milliseconds: it would have to last for 31 years. */
+    private static final long GENERATIONS_PER_EPOCH = 1_000_000_000_000L;
+
+    private VmAdditions() {}
+
+    static Verdict add(ClusterView view, Request.AddVm request) {
+        VmId id = request.spec().id();
+        String what = "VM '" + id + "' is not added";
+        if (view.vm(id).isPresent()) {
+            return Verdicts.refused(what, "the cluster has a VM of that name", "drover vm show " + id);
+        }
+        if (view.isUnreadable(id)) {
+            return Verdicts.unreadable("VM '" + id + "'");
+        }
+        if (view.vms().size() >= Limits.VMS) {
+            return Verdicts.refused(
+                    what,
+                    "the cluster has reached its limit of " + Limits.VMS + " VMs",
+                    "remove a VM, or add this one to another cluster");
+        }
+        if (request.node().isPresent()
+                && !view.nodes().containsKey(request.node().get())) {
+            return Verdicts.unknownNode(view, request.node().get());
+        }
+        Whereabouts found = Whereabouts.of(view, id, Optional.empty());
+        if (found instanceof Whereabouts.Runs runs) {
+            return request.desired() == DesiredState.OFF
+                    ? Verdicts.refused(
+                            what,
+                            "it is to be off, and runs on " + runs.node(),
+                            "shut it down there first",
+                            "or add it without --state off, and stop it with 'drover vm stop " + id + "'")
+                    : accepted(
+                            new Round(view),
+                            Starts.ownedBy(first(view, request), runs),
+                            Set.of(runs.node()),
+                            request,
+                            "is added and given to " + runs.node() + " (it runs there already)");
+        }
+        boolean isConfirmed = found instanceof Whereabouts.Unsure && request.isConfirmedOff();
+        if (isConfirmed && request.context().reason().isBlank()) {
+            return new Verdict.Refused(Problem.of(
+                    ProblemKind.USAGE,
+                    what,
+                    "no reason is given (expected: how you made sure that no host runs it)",
+                    "drover vm add " + id + " --confirmed-off --reason TEXT"));
+        } else if (found.isUnsure() && !isConfirmed) {
+            return Verdicts.refused(
+                    what,
+                    found.text(),
+                    "try again once that node answers",
+                    "if you have made sure that no host runs it: add --confirmed-off --reason TEXT");
+        }
+        return addOff(view, request, what, isConfirmed);
+    }
+
+    /** Adds a VM that no host executes. */
+    private static Verdict addOff(ClusterView view, Request.AddVm request, String what, boolean isConfirmed) {
+        Round round = new Round(view);
+        VmRecord vm = first(view, request);
+        String word = "";
+        if (isConfirmed) {
+            forgetStranger(round, vm.id());
+            word = "; " + request.context().actor() + " has made sure that no host runs it: "
+                    + request.context().reason();
+        }
+        if (request.desired() == DesiredState.OFF) {
+            return accepted(round, vm, Set.of(), request, "is added, off" + word);
+        }
+        Choice choice = Destinations.toStart(round, vm, Set.of(), request.node());
+        if (choice instanceof Choice.Nowhere nowhere) {
+            return Verdicts.refused(
+                    what,
+                    "no node can take it: " + nowhere.text(),
+                    "free memory on a node, or add it with --state off");
+        }
+        Choice.Chosen chosen = (Choice.Chosen) choice;
+        return accepted(
+                round,
+                vm.assignedTo(chosen.target()),
+                Set.of(),
+                request,
+                "is added and given to " + chosen.target() + " (" + chosen.why() + ")" + word);
+    }
+
+    /**
+     * Its first record. A VM of that name may have been in the cluster before, and nodes may remember it: its generations
+     * begin above all that it can have had then, for no owner changes within a millisecond.
+     */
+    private static VmRecord first(ClusterView view, Request.AddVm request) {
+        long sinceElection = Duration.between(view.since(), view.now()).toMillis();
+        return VmRecordBuilder.builder(VmRecord.added(request.spec(), request.desired()))
+                .generation(view.epoch() * GENERATIONS_PER_EPOCH + sinceElection)
+                .build();
+    }
+
+    /** Whoever ran it when last heard does not any more, as somebody says. */
+    private static void forgetStranger(Round round, VmId vm) {
+        round.view().nodes().values().stream()
+                .map(NodeView::record)
+                .filter(node -> node.strangers().vms().contains(vm))
+                .forEach(node -> round.put(node.withStrangers(node.strangers().without(vm))));
+    }
+
+    private static Verdict accepted(
+            Round round, VmRecord vm, Set<NodeId> standsOn, Request.AddVm request, String text) {
+        if (request.context().dryRun()) {
+            return new Verdict.Planned(Plan.EMPTY);
+        }
+        round.put(
+                vm,
+                standsOn,
+                Reason.of(Severity.INFO, Topic.VM, vm.id(), text)
+                        .by(request.context().actor()));
+        return new Verdict.Accepted(round.together(Optional.empty()), Optional.empty(), Plan.EMPTY);
+    }
+}

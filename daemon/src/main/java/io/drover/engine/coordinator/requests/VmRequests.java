@@ -1,0 +1,249 @@
+package io.drover.engine.coordinator.requests;
+
+import io.drover.engine.coordinator.round.OperationHistory;
+import io.drover.engine.coordinator.round.Proposal;
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.Destinations;
+import io.drover.engine.coordinator.scheduling.Plan;
+import io.drover.engine.coordinator.scheduling.RuleRepair;
+import io.drover.engine.coordinator.scheduling.Starts;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Reports;
+import io.drover.engine.coordinator.view.Whereabouts;
+import io.drover.engine.placement.Choice;
+import io.drover.model.DesiredState;
+import io.drover.model.GuestState;
+import io.drover.model.LeaseState;
+import io.drover.model.MoveKind;
+import io.drover.model.NodeId;
+import io.drover.model.NodeRecord;
+import io.drover.model.Operation;
+import io.drover.model.OperationKind;
+import io.drover.model.OperationStep;
+import io.drover.model.Phase;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.StopRequest;
+import io.drover.model.Topic;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Requests about VMs of the cluster: remove, start, stop. */
+final class VmRequests {
+    private VmRequests() {}
+
+    static Verdict remove(ClusterView view, Request.RemoveVm request) {
+        Optional<VmRecord> found = view.vm(request.vm());
+        if (found.isEmpty()) {
+            return Verdicts.unknownVm(view, request.vm());
+        }
+        Optional<Operation> busy = new Round(view).operationOn(request.vm());
+        if (busy.isPresent() || found.get().phase() instanceof Phase.Migrating) {
+            return Verdicts.refused(
+                    "VM '" + request.vm() + "' is not removed",
+                    busy.map(operation -> "operation " + operation.id() + " has it in hand")
+                            .orElse("it is on its way to another node"),
+                    "wait for its end, or cancel it with 'drover vm cancel " + request.vm() + "'");
+        }
+        Optional<String> hindrance =
+                unsettled(view, found.get()).flatMap(owner -> hindrance(view, owner, request.vm()));
+        if (hindrance.isPresent()) {
+            return Verdicts.refused(
+                    "VM '" + request.vm() + "' is not removed",
+                    hindrance.get(),
+                    "try again in a few seconds",
+                    "if it does not start: stop it with 'drover vm stop " + request.vm() + "' first");
+        }
+        if (request.context().dryRun()) {
+            return new Verdict.Planned(Plan.EMPTY);
+        }
+        List<Proposal.Put> puts = new ArrayList<>(List.of(new Proposal.Put.ForgetVm(request.vm())));
+        runsOnAsStranger(view, found.get()).ifPresent(node -> puts.add(new Proposal.Put.Node(node)));
+        return new Verdict.Accepted(
+                new Proposal(
+                        Optional.empty(),
+                        puts,
+                        List.of(Reason.of(
+                                        Severity.INFO,
+                                        Topic.VM,
+                                        request.vm(),
+                                        "is removed from the cluster; its guest is left as it is")
+                                .by(request.context().actor()))),
+                Optional.empty(),
+                Plan.EMPTY);
+    }
+
+    /**
+     * The node that has a VM and does not say that it runs: it may be starting it, or hold it for the end of its lease. Without
+     * a record nobody would know of that. The VM could be put in again and started elsewhere before the guest shows, or stay
+     * paused for ever.
+     */
+    static Optional<NodeView> unsettled(ClusterView view, VmRecord vm) {
+        return vm.phase() instanceof Phase.Placed placed
+                ? view.node(placed.owner())
+                        .filter(node -> !NodeStates.isGone(node.record()))
+                        .filter(node -> !Reports.isRunningOn(view, vm.id(), node.id()))
+                : Optional.empty();
+    }
+
+    /** Why a VM is not taken from such a node; empty if the node cannot be asked, or a person has paused the guest. */
+    private static Optional<String> hindrance(ClusterView view, NodeView owner, VmId vm) {
+        boolean isPaused = Reports.guest(view, vm, owner.id())
+                .filter(guest -> guest.state() == GuestState.PAUSED)
+                .isPresent();
+        boolean isLeaseHeld = owner.report()
+                .filter(report -> report.lease() == LeaseState.HELD)
+                .isPresent();
+        if (!NodeStates.isHeard(owner, view.now()) || (isPaused && isLeaseHeld)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                isPaused
+                        ? "node " + owner.id() + " holds it until it has its lease again"
+                        : "it is being started or stopped on node " + owner.id());
+    }
+
+    /** The record of the owner of a VM that is taken out: its guest may go on there, and the lease does not hold it any more. */
+    private static Optional<NodeRecord> runsOnAsStranger(ClusterView view, VmRecord vm) {
+        return vm.phase() instanceof Phase.Placed placed
+                ? view.node(placed.owner())
+                        .map(NodeView::record)
+                        .filter(node -> !NodeStates.isGone(node))
+                        .map(node -> node.withStrangers(node.strangers().with(vm.id())))
+                : Optional.empty();
+    }
+
+    static Verdict start(ClusterView view, Request.StartVm request) {
+        Optional<VmRecord> known = view.vm(request.vm());
+        if (known.isEmpty()) {
+            return Verdicts.unknownVm(view, request.vm());
+        }
+        VmRecord vm = known.get();
+        String what = "VM '" + vm.id() + "' is not started";
+        if (vm.desired() == DesiredState.RUNNING && !vm.failed() && !(vm.phase() instanceof Phase.Stopped)) {
+            return Verdicts.refused(what, "it runs or is being started", "drover vm show " + vm.id());
+        }
+        Round round = new Round(view);
+        cancelOthers(round, vm);
+        VmRecord wanted = (vm.failed() ? vm.forgiven() : vm).withDesired(DesiredState.RUNNING);
+        if (wanted.stopRequest().isPresent()) {
+            wanted = wanted.withoutStopRequest();
+        }
+        Set<NodeId> standsOn = Set.of();
+        String where = "";
+        if (vm.phase() instanceof Phase.Stopped stopped) {
+            Whereabouts found = Whereabouts.of(view, vm.id(), stopped.lastOwner());
+            if (found.isUnsure()) {
+                return Verdicts.refused(what, found.text(), "try again in a few seconds", "drover node list");
+            }
+            Choice choice = place(round, wanted, stopped.lastOwner());
+            if (found instanceof Whereabouts.Runs runs) {
+                wanted = Starts.ownedBy(wanted, runs);
+                standsOn = Set.of(runs.node());
+            } else if (choice instanceof Choice.Chosen chosen) {
+                wanted = wanted.assignedTo(chosen.target());
+                where = " on " + chosen.target() + " (" + chosen.why() + ")";
+            } else if (!RuleRepair.makesRoom(view, wanted)) {
+                return Verdicts.refused(
+                        what, "no node can take it: " + ((Choice.Nowhere) choice).text(), "free memory on a node");
+            }
+        }
+        Operation operation = operation(view, OperationKind.START, vm, request.context(), Optional.empty())
+                .withSteps(List.of(OperationStep.waiting(vm.id(), MoveKind.RESTART, Optional.empty(), "starting")));
+        if (request.context().dryRun()) {
+            return new Verdict.Planned(Plan.EMPTY);
+        }
+        round.put(wanted, standsOn, reason(Topic.VM, operation, "is started as asked" + where));
+        round.put(operation);
+        return Verdicts.accepted(round, operation, Plan.EMPTY);
+    }
+
+    /** Where a VM that is off is to run: where it was last, unless it prefers others or does not fit there. */
+    private static Choice place(Round round, VmRecord vm, Optional<NodeId> last) {
+        if (last.filter(node -> Reports.isRunningOn(round.view(), vm.id(), node))
+                .isPresent()) {
+            return new Choice.Chosen(last.get(), "it runs there already");
+        }
+        List<NodeId> preferred = vm.spec().preferredOwners();
+        Optional<NodeId> home = last.filter(node -> preferred.isEmpty() || preferred.contains(node));
+        return home.isPresent() && Destinations.toStart(round, vm, Set.of(), home) instanceof Choice.Chosen chosen
+                ? new Choice.Chosen(chosen.target(), "where it was last")
+                : Destinations.toStart(round, vm, Set.of(), Optional.empty());
+    }
+
+    static Verdict stop(ClusterView view, Request.StopVm request) {
+        Optional<VmRecord> found = view.vm(request.vm());
+        if (found.isEmpty()) {
+            return Verdicts.unknownVm(view, request.vm());
+        }
+        VmRecord vm = found.get();
+        String what = "VM '" + vm.id() + "' is not stopped";
+        if (vm.phase() instanceof Phase.Migrating migrating) {
+            return Verdicts.refused(
+                    what,
+                    "it is on its way from " + migrating.source() + " to " + migrating.target(),
+                    "wait for its end, or cancel it with 'drover vm cancel " + vm.id() + "'");
+        }
+        Set<NodeId> standsOn = Set.of();
+        if (vm.phase() instanceof Phase.Stopped && vm.desired() == DesiredState.OFF) {
+            if (!(Whereabouts.of(view, vm.id(), Optional.empty()) instanceof Whereabouts.Runs runs)) {
+                return Verdicts.refused(what, "it is off", "drover vm show " + vm.id());
+            }
+            // Somebody has started it there by hand, or a start came through long after it was asked for.
+            vm = Starts.ownedBy(vm, runs);
+            standsOn = Set.of(runs.node());
+        }
+        if (request.context().dryRun()) {
+            return new Verdict.Planned(Plan.EMPTY);
+        }
+        Round round = new Round(view);
+        cancelOthers(round, vm);
+        Operation operation = operation(view, OperationKind.STOP, vm, request.context(), Optional.empty())
+                .withSteps(List.of(OperationStep.waiting(
+                        vm.id(), MoveKind.RESTART, vm.phase().node(), "stopping")));
+        VmRecord unwanted = vm.withDesired(DesiredState.OFF);
+        VmRecord next = unwanted;
+        if (vm.phase() instanceof Phase.Assigned assigned) {
+            // Nobody has claimed it, so nobody executes it: the coordinator may take it back by itself.
+            next = unwanted.stopped(assigned.owner());
+        } else if (vm.phase() instanceof Phase.Placed) {
+            next = unwanted.withStopRequest(StopRequest.of(operation.id(), request.turnOff()));
+        }
+        round.put(
+                next,
+                standsOn,
+                reason(Topic.VM, operation, request.turnOff() ? "is turned off as asked" : "is shut down as asked"));
+        round.put(operation);
+        return Verdicts.accepted(round, operation, Plan.EMPTY);
+    }
+
+    /** A start ends a stop that is under way, and the other way round; steps of node operations end by themselves. */
+    private static void cancelOthers(Round round, VmRecord vm) {
+        round.operationOn(vm.id())
+                .filter(operation -> operation.vm().isPresent())
+                .ifPresent(operation -> round.put(operation.cancelling()));
+    }
+
+    static Operation operation(
+            ClusterView view, OperationKind kind, VmRecord vm, Request.Context context, Optional<NodeId> target) {
+        return Operation.begun(OperationHistory.nextOperation(view), kind, view.now())
+                .vm(vm.id())
+                .actor(context.actor())
+                .reason(context.reason())
+                .target(target)
+                .requestId(context.requestId())
+                .build();
+    }
+
+    private static Reason reason(Topic topic, Operation operation, String text) {
+        return Reason.of(Severity.INFO, topic, operation.vm().orElseThrow(), text)
+                .in(operation.id())
+                .by(operation.actor());
+    }
+}

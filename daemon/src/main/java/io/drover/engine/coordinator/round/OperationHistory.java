@@ -1,0 +1,74 @@
+package io.drover.engine.coordinator.round;
+
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.Operation;
+import io.drover.model.OperationId;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+
+/** Numbers new operations and deletes old ones. */
+public final class OperationHistory {
+    /** Finished operations that are kept at most, whatever their age. */
+    public static final int OPERATIONS_KEPT = 500;
+
+    /** Steps of finished operations that are kept at most: some twenty drains of the largest node. */
+    public static final int STEPS_KEPT = 20_000;
+
+    private OperationHistory() {}
+
+    /** The name of this coordinator's next operation. */
+    public static OperationId nextOperation(ClusterView view) {
+        return nextOperation(view.epoch(), view.operations().keySet());
+    }
+
+    /** The same, beside these operations. */
+    public static OperationId nextOperation(long epoch, Set<OperationId> operations) {
+        return new OperationId(epoch + "-" + (lastNumber(epoch, operations) + 1));
+    }
+
+    private static long lastNumber(long epoch, Set<OperationId> operations) {
+        String prefix = epoch + "-";
+        return operations.stream()
+                .map(OperationId::value)
+                .filter(name -> name.startsWith(prefix))
+                .map(name -> name.substring(prefix.length()))
+                .filter(number -> number.matches("[0-9]{1,18}"))
+                .mapToLong(Long::parseLong)
+                .max()
+                .orElse(0);
+    }
+
+    /** Deletes finished operations that are too old or too many. */
+    public static void forgetOld(Round round) {
+        List<Operation> finished = new ArrayList<>(round.operations().stream()
+                .filter(operation -> operation.state().isFinal())
+                .sorted(Comparator.comparing(OperationHistory::endOf).reversed())
+                .toList());
+        Instant oldest = round.view().now().minus(round.view().settings().operationsKept());
+        int steps = 0;
+        for (int i = 0; i < finished.size(); i++) {
+            steps += finished.get(i).steps().size();
+            boolean old = endOf(finished.get(i)).isBefore(oldest);
+            if ((old || i >= OPERATIONS_KEPT || steps > STEPS_KEPT) && !isNewest(round, finished.get(i))) {
+                round.forget(finished.get(i).id());
+            }
+        }
+    }
+
+    private static Instant endOf(Operation operation) {
+        return operation.finishedAt().orElse(operation.createdAt());
+    }
+
+    /** The newest of this coordinator is kept whatever its age, for its number must not be given again. */
+    private static boolean isNewest(Round round, Operation operation) {
+        ClusterView view = round.view();
+        return operation
+                .id()
+                .value()
+                .equals(view.epoch() + "-"
+                        + lastNumber(view.epoch(), view.operations().keySet()));
+    }
+}

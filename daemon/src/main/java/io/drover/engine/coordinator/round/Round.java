@@ -1,0 +1,331 @@
+package io.drover.engine.coordinator.round;
+
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.VmIndex;
+import io.drover.engine.placement.Affinity;
+import io.drover.engine.placement.Host;
+import io.drover.model.ClusterSettings;
+import io.drover.model.MoveKind;
+import io.drover.model.NodeId;
+import io.drover.model.NodeRecord;
+import io.drover.model.NodeReport;
+import io.drover.model.Operation;
+import io.drover.model.OperationId;
+import io.drover.model.OperationKind;
+import io.drover.model.OperationStep;
+import io.drover.model.Reason;
+import io.drover.model.StepState;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.VoterSet;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One round of deciding: the view, with what the round has already decided laid over it, so that later decisions of the
+ * round see the earlier ones. Used by one thread, for one round.
+ */
+public final class Round {
+    private final ClusterView view;
+
+    /** The nodes that this round has changed. */
+    private final Map<NodeId, NodeRecord> nodes = new HashMap<>();
+
+    private final SortedMap<OperationId, Operation> operations;
+    private final Occupancy occupancy;
+    private final Map<Object, Pending> pending = new LinkedHashMap<>();
+    private @Nullable Affinity affinity;
+
+    /** What is under way, in the order in which it was asked for, as long as that has not changed. */
+    private @Nullable List<Operation> running;
+
+    /** By VM: the first of these that has it in hand. */
+    private @Nullable Map<VmId, Operation> operationOn;
+
+    public Round(ClusterView view) {
+        this.view = view;
+
+        this.operations = new TreeMap<>(view.operations());
+
+        this.occupancy = new Occupancy(view, nodes, this::evacuated);
+        running().stream()
+                .flatMap(operation -> operation.steps().stream())
+                .filter(step -> step.kind() != MoveKind.LIVE && step.state() == StepState.RUNNING)
+                .forEach(step -> step.target().ifPresent(target -> keepMemory(step.vm(), target)));
+        running().stream()
+                .filter(operation -> operation.kind() == OperationKind.MIGRATE)
+                .forEach(operation -> operation.target().ifPresent(target -> plan(operation, target)));
+    }
+
+    private void plan(Operation operation, NodeId target) {
+        operation.steps().stream()
+                .filter(step -> step.state() == StepState.WAITING)
+                .forEach(step -> plan(step.vm(), target));
+    }
+
+    public ClusterView view() {
+        return view;
+    }
+
+    /** The rules of the cluster. */
+    public Affinity affinity() {
+        if (affinity == null) {
+            affinity = Affinity.of(view.settings().rules());
+        }
+        return affinity;
+    }
+
+    /** The name of the next operation, those of this round counted. */
+    public OperationId nextOperation() {
+        return OperationHistory.nextOperation(view.epoch(), operations.keySet());
+    }
+
+    /** Whether the cluster may act by itself. */
+    public boolean isArmed() {
+        return view.settings().failover().isArmed(view.now());
+    }
+
+    /** The VMs with what the round has decided so far. Later decisions do not change the returned index. */
+    public VmIndex vms() {
+        return occupancy.vms();
+    }
+
+    public Optional<VmRecord> vm(VmId id) {
+        return Optional.ofNullable(vms().get(id));
+    }
+
+    public Optional<NodeRecord> node(NodeId id) {
+        return Optional.ofNullable(nodes.get(id)).or(() -> view.node(id).map(NodeView::record));
+    }
+
+    /** What is under way, in the order in which it was asked for. */
+    public List<Operation> running() {
+        List<Operation> known = running;
+        if (known == null) {
+            known = operations.values().stream()
+                    .filter(operation -> !operation.state().isFinal())
+                    .sorted(Comparator.comparing(Operation::createdAt).thenComparing(Operation::id))
+                    .toList();
+            running = known;
+        }
+        return known;
+    }
+
+    public Optional<Operation> operation(OperationId id) {
+        return Optional.ofNullable(operations.get(id));
+    }
+
+    public Collection<Operation> operations() {
+        return List.copyOf(operations.values());
+    }
+
+    /** The running operation that has the VM in hand, if any. */
+    public Optional<Operation> operationOn(VmId vm) {
+        Map<VmId, Operation> known = operationOn;
+        if (known == null) {
+            known = new HashMap<>();
+            for (Operation operation : running()) {
+                for (OperationStep step : operation.steps()) {
+                    if (!step.state().isFinal()) {
+                        known.putIfAbsent(step.vm(), operation);
+                    }
+                }
+            }
+            operationOn = known;
+        }
+        return Optional.ofNullable(known.get(vm));
+    }
+
+    private void operationsChanged() {
+        running = null;
+        operationOn = null;
+    }
+
+    public void put(VmRecord next, Reason... reasons) {
+        occupancy.put(next);
+        remember(next.id(), new Proposal.Put.Vm(next), reasons);
+    }
+
+    /** The same, but only if the records of some nodes are still as the view has them. */
+    public void put(VmRecord next, Set<NodeId> standsOn, Reason... reasons) {
+        put(next, reasons);
+        change(next.id()).standsOn.addAll(standsOn);
+    }
+
+    public void put(VoterSet next, Reason... reasons) {
+        remember(RecordOf.VOTERS, new Proposal.Put.Voters(next), reasons);
+    }
+
+    public void put(NodeRecord next, Reason... reasons) {
+        nodes.put(next.id(), next);
+        occupancy.nodeChanged(next.id());
+        remember(next.id(), new Proposal.Put.Node(next), reasons);
+    }
+
+    public void put(Operation next, Reason... reasons) {
+        if (next.equals(operations.get(next.id()))) {
+            return;
+        }
+        operations.put(next.id(), next);
+        operationsChanged();
+        remember(next.id(), new Proposal.Put.Op(next), reasons);
+    }
+
+    public void put(ClusterSettings next, Reason... reasons) {
+        remember(ClusterSettings.class, new Proposal.Put.Settings(next), reasons);
+    }
+
+    /** A node and an operation that are stored in one: neither makes sense without the other. */
+    public void putTogether(NodeRecord node, Operation operation, Reason... reasons) {
+        nodes.put(node.id(), node);
+        occupancy.nodeChanged(node.id());
+        operations.put(operation.id(), operation);
+        operationsChanged();
+        remember(node.id(), new Proposal.Put.Node(node), reasons);
+        Optional.ofNullable(pending.get(node.id()))
+                .ifPresent(change -> change.others.add(new Proposal.Put.Op(operation)));
+    }
+
+    void forget(OperationId operation) {
+        operations.remove(operation);
+        operationsChanged();
+        remember(operation, new Proposal.Put.ForgetOp(operation));
+    }
+
+    /** What the round decided, one proposal for each record. */
+    public List<Proposal> proposals() {
+        List<Proposal> proposals = new ArrayList<>();
+        pending.forEach((key, change) -> proposals.add(new Proposal(
+                change.reasons.stream()
+                        .flatMap(reason -> reason.operation().stream())
+                        .findFirst(),
+                change.puts(),
+                change.reasons)));
+        return proposals;
+    }
+
+    /** What the round decided, all in one proposal. */
+    public Proposal together(Optional<OperationId> operation) {
+        List<Proposal.Put> puts = new ArrayList<>();
+        List<Reason> reasons = new ArrayList<>();
+        pending.values().forEach(change -> {
+            puts.addAll(change.puts());
+            reasons.addAll(change.reasons);
+        });
+        return new Proposal(operation, puts, reasons);
+    }
+
+    private void remember(Object key, Proposal.Put put, Reason... reasons) {
+        Pending change = pending.computeIfAbsent(key, unused -> new Pending(put));
+        change.put = put;
+        change.reasons.addAll(List.of(reasons));
+    }
+
+    private Pending change(Object key) {
+        return Optional.ofNullable(pending.get(key)).orElseThrow();
+    }
+
+    /** Migrations under way that a node takes part in. */
+    public int migrationsOf(NodeId node) {
+        return occupancy.migrationsOf(node);
+    }
+
+    /** Whether a node may take part in one more migration. */
+    public boolean hasSlot(NodeId node) {
+        return migrationsOf(node) < view.settings().migrationsPerNode();
+    }
+
+    /** Keeps memory on a node for a VM that is stopped elsewhere to be started there. */
+    public void keepMemory(VmId vm, NodeId target) {
+        occupancy.keep(vm, target);
+    }
+
+    /** Counts a VM as one of the node to which it is about to move, so that nobody else is planned to be in its way. */
+    public void plan(VmId vm, NodeId target) {
+        occupancy.plan(vm, target);
+    }
+
+    /** Counts a VM only where it is; returns to where it was about to move. */
+    public Optional<NodeId> unplan(VmId vm) {
+        return occupancy.unplan(vm);
+    }
+
+    /** Where memory is kept for a VM. */
+    public Optional<NodeId> memoryKept(VmId vm) {
+        return occupancy.kept(vm);
+    }
+
+    /** Migrations under way in the cluster. */
+    public int migrations() {
+        return occupancy.migrations();
+    }
+
+    /** The nodes on which as many VMs are starting as may, or more are to. */
+    public Set<NodeId> busy() {
+        return occupancy.starting(view.settings().failover().startsPerNode());
+    }
+
+    /** Those of them that would start another VM at once, and not when there is a slot for it. */
+    public Set<NodeId> overloaded() {
+        Set<NodeId> found = busy();
+        found.removeIf(node -> Optional.ofNullable(view.nodes().get(node))
+                .flatMap(NodeView::report)
+                .filter(NodeReport::queuesStarts)
+                .isPresent());
+        return found;
+    }
+
+    /** The nodes that have not claimed all VMs yet that were given to them. */
+    public Set<NodeId> behind() {
+        return occupancy.withUnclaimed();
+    }
+
+    /** The nodes as placement sees them, with everything that is on its way taken off their memory. */
+    public List<Host> hosts() {
+        return occupancy.hosts();
+    }
+
+    private Set<NodeId> evacuated() {
+        return running().stream()
+                .filter(operation -> operation.kind() == OperationKind.EVACUATE)
+                .flatMap(operation -> operation.node().stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** Keys of records of which there is one. */
+    private enum RecordOf {
+        VOTERS
+    }
+
+    private static final class Pending {
+        private Proposal.Put put;
+        private final List<Proposal.Put> others = new ArrayList<>();
+        private final Set<NodeId> standsOn = new TreeSet<>();
+        private final List<Reason> reasons = new ArrayList<>();
+
+        Pending(Proposal.Put put) {
+            this.put = put;
+        }
+
+        List<Proposal.Put> puts() {
+            List<Proposal.Put> puts = new ArrayList<>();
+            puts.add(put);
+            puts.addAll(others);
+            standsOn.forEach(node -> puts.add(new Proposal.Put.Unchanged(node)));
+            return puts;
+        }
+    }
+}

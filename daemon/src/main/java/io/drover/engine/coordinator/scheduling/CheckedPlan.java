@@ -1,0 +1,53 @@
+package io.drover.engine.coordinator.scheduling;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.placement.Host;
+import io.drover.engine.placement.PlanChecker;
+import io.drover.model.AffinityRule;
+import io.drover.model.NodeId;
+import io.drover.model.VmRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Lets a plan out only after the independent checker has seen it. */
+public final class CheckedPlan {
+    /** What an operator can do about a plan that the checker does not agree with. */
+    public static final String DISAGREEMENT =
+            "this is a defect of Drover: report it with the output of 'drover status -o json'";
+
+    private CheckedPlan() {}
+
+    /** The plan, with moves that the checker vetoes shown as blocked. */
+    static Plan of(Round round, List<Plan.Move> moves, List<Plan.Blocked> blocked) {
+        List<PlanChecker.Move> intended = moves.stream()
+                .map(move ->
+                        new PlanChecker.Move(round.vm(move.vm()).orElseThrow().spec(), move.source(), move.target()))
+                .toList();
+        List<PlanChecker.Veto> vetoes = PlanChecker.check(
+                round.hosts(), intended, round.view().settings().rules());
+        if (vetoes.isEmpty()) {
+            return new Plan(moves, blocked);
+        }
+        List<Plan.Move> sound = new ArrayList<>();
+        List<Plan.Blocked> all = new ArrayList<>(blocked);
+        for (int i = 0; i < moves.size(); i++) {
+            PlanChecker.Move move = intended.get(i);
+            if (vetoes.stream().noneMatch(veto -> veto.move().equals(move))) {
+                sound.add(moves.get(i));
+            }
+        }
+        vetoes.forEach(veto -> all.add(new Plan.Blocked(veto.move().vm().id(), veto.why(), DISAGREEMENT)));
+        return new Plan(sound, all);
+    }
+
+    /** What the independent checker has against a single move. Of a group it sees only the first of several. */
+    static Optional<String> veto(Round round, List<Host> hosts, VmRecord vm, NodeId source, NodeId target) {
+        List<AffinityRule> rules = round.view().settings().rules().stream()
+                .filter(rule -> rule.kind() == AffinityRule.Kind.SEPARATE)
+                .toList();
+        return PlanChecker.check(hosts, List.of(new PlanChecker.Move(vm.spec(), source, target)), rules).stream()
+                .map(PlanChecker.Veto::why)
+                .findFirst();
+    }
+}

@@ -1,0 +1,184 @@
+package io.drover.engine.coordinator.scheduling;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.placement.Choice;
+import io.drover.model.FencingState;
+import io.drover.model.HealthLevel;
+import io.drover.model.NodeId;
+import io.drover.model.NodeState;
+import io.drover.model.Operation;
+import io.drover.model.OperationId;
+import io.drover.model.OperationKind;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.StepState;
+import io.drover.model.Topic;
+import io.drover.model.VmRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Empties ill nodes by live migration without having been asked for it, for as long as they are ill. */
+public final class Evacuations {
+    /** A node that reports and has had no session for this long is emptied: it may not come back by itself. */
+    static final Duration ISOLATION = Duration.ofSeconds(60);
+
+    /** A node that could not be emptied is tried again after this long. */
+    public static final Duration PAUSE = Duration.ofSeconds(60);
+
+    /** What happened longer ago says nothing about what is wrong at present. */
+    private static final Duration MEMORY = Duration.ofHours(1);
+
+    /** The pause doubles so often at most: to 16 minutes. */
+    private static final int DOUBLINGS = 4;
+
+    private Evacuations() {}
+
+    /** One round. */
+    public static void advance(Round round) {
+        ClusterView view = round.view();
+        if (!round.isArmed() || NodeStates.isSettling(view)) {
+            return;
+        }
+        for (NodeView node : view.nodes().values()) {
+            Optional<String> cause = cause(node, view);
+            if (cause.isPresent()) {
+                begin(round, node.id(), cause.get());
+            } else if (isWell(node, view)) {
+                end(round, node.id());
+            }
+        }
+    }
+
+    private static void begin(Round round, NodeId node, String why) {
+        List<VmRecord> here = round.vms().placedOn(node);
+        if (here.isEmpty() || isBeingEmptied(round, node) || rests(round, node, here)) {
+            return;
+        }
+        Operation evacuation = operation(round.view(), round.nextOperation(), node, Operation.SELF, why, "");
+        round.put(
+                evacuation,
+                Reason.of(Severity.WARNING, Topic.EVACUATION, node, "is emptied of its " + here.size() + " VMs: " + why)
+                        .in(evacuation.id()));
+    }
+
+    /** Whoever is well again keeps what it still has. */
+    private static void end(Round round, NodeId node) {
+        for (Operation operation : round.running()) {
+            boolean isMeant = operation.kind() == OperationKind.EVACUATE
+                    && operation.node().equals(Optional.of(node))
+                    && operation.actor().equals(Operation.SELF);
+            if (isMeant && !operation.cancelRequested()) {
+                round.put(
+                        operation.cancelling(),
+                        Reason.of(Severity.INFO, Topic.EVACUATION, node, "is well again and keeps its VMs")
+                                .in(operation.id()));
+            }
+        }
+    }
+
+    public static Operation operation(
+            ClusterView view, OperationId id, NodeId node, String actor, String reason, String requestId) {
+        return Operation.begun(id, OperationKind.EVACUATE, view.now())
+                .node(node)
+                .actor(actor)
+                .reason(reason)
+                .requestId(requestId)
+                .build();
+    }
+
+    private static boolean isBeingEmptied(Round round, NodeId node) {
+        return round.running().stream()
+                .anyMatch(operation -> operation.node().equals(Optional.of(node))
+                        && (operation.kind() == OperationKind.EVACUATE || operation.kind() == OperationKind.DRAIN));
+    }
+
+    /**
+     * After an evacuation: rests a while, and goes on only if something could move now. The more often VMs were moved within
+     * an hour, the longer: a fault that comes and goes is not to send them to and fro.
+     */
+    private static boolean rests(Round round, NodeId node, List<VmRecord> here) {
+        Instant now = round.view().now();
+        List<Operation> recent = round.operations().stream()
+                .filter(operation -> operation.kind() == OperationKind.EVACUATE
+                        && operation
+                                .finishedAt()
+                                .filter(end -> Duration.between(end, now).compareTo(MEMORY) <= 0)
+                                .isPresent())
+                .toList();
+        List<Operation> moving = recent.stream()
+                .filter(operation -> here.stream().anyMatch(vm -> hasMoved(operation, vm)))
+                .toList();
+        List<Operation> ofNode = recent.stream()
+                .filter(operation -> operation.node().equals(Optional.of(node)))
+                .toList();
+        Optional<Instant> last = Stream.concat(moving.stream(), ofNode.stream())
+                .flatMap(operation -> operation.finishedAt().stream())
+                .max(Comparator.naturalOrder());
+        if (last.isEmpty()) {
+            return false;
+        }
+        Duration pause = PAUSE.multipliedBy(1L << Math.min(DOUBLINGS, Math.max(0, moving.size() - 1)));
+        if (Duration.between(last.get(), now).compareTo(pause) < 0) {
+            return true;
+        }
+        return !ofNode.isEmpty()
+                && here.stream()
+                        .noneMatch(vm -> vm.spec().liveMigratable()
+                                && !LostInMigration.isRecent(round.view(), vm)
+                                && Destinations.toMove(round, round.hosts(), vm, node, List.of(), Optional.empty())
+                                        instanceof Choice.Chosen);
+    }
+
+    private static boolean hasMoved(Operation operation, VmRecord vm) {
+        return operation
+                .step(vm.id())
+                .filter(step -> step.state() == StepState.DONE)
+                .isPresent();
+    }
+
+    /** Whether a node says that nothing is wrong with it for which it would be emptied. */
+    private static boolean isWell(NodeView node, ClusterView view) {
+        NodeState state = NodeStates.of(node, view);
+        return (state == NodeState.UP || state == NodeState.PAUSED)
+                && node.health().compareTo(HealthLevel.CRITICAL) < 0;
+    }
+
+    /** Why a node is to be emptied, in words; empty if it is not, or if it cannot be asked to send anything. */
+    private static Optional<String> cause(NodeView node, ClusterView view) {
+        if (node.record().witness()) {
+            return Optional.empty();
+        }
+        NodeState state = NodeStates.of(node, view);
+        return switch (state) {
+            case UP, PAUSED -> illness(node);
+            case QUARANTINED -> Optional.of("it is quarantined, since it was lost too often");
+            case ISOLATED -> isolation(node, view);
+            case JOINING, DOWN -> Optional.empty();
+        };
+    }
+
+    private static Optional<String> illness(NodeView node) {
+        if (node.health().compareTo(HealthLevel.CRITICAL) < 0) {
+            return Optional.empty();
+        }
+        return Optional.of(NodeStates.worstProbe(node)
+                .map(probe -> "probe " + probe.name() + " is "
+                        + probe.level().name().toLowerCase(Locale.ROOT) + ": " + probe.evidence())
+                .orElse("it reports critical"));
+    }
+
+    private static Optional<String> isolation(NodeView node, ClusterView view) {
+        boolean lasts = node.record().fencing() == FencingState.CLEAR
+                && NodeStates.isHeard(node, view.now())
+                && NodeStates.sessionless(node, view).compareTo(ISOLATION) >= 0;
+        return lasts ? Optional.of("it " + NodeStates.isolated(node, view)) : Optional.empty();
+    }
+}

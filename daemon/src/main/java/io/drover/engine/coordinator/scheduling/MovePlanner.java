@@ -1,0 +1,267 @@
+package io.drover.engine.coordinator.scheduling;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.placement.Choice;
+import io.drover.engine.placement.Host;
+import io.drover.engine.placement.Placement;
+import io.drover.model.ClusterSettings;
+import io.drover.model.FailbackMode;
+import io.drover.model.Limits;
+import io.drover.model.MoveKind;
+import io.drover.model.NodeId;
+import io.drover.model.Operation;
+import io.drover.model.OperationKind;
+import io.drover.model.OperationStep;
+import io.drover.model.Phase;
+import io.drover.model.StepState;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Decides which VMs an operation moves, in what order, and where each one goes. A dry run and the operation itself use the
+ * same steps and the same choice of target. Only the operation waits for migration slots.
+ */
+public final class MovePlanner {
+    private MovePlanner() {}
+
+    /** Where a VM goes, or why it cannot go now. */
+    sealed interface Decision {}
+
+    /** The VM can go to this node. */
+    record Target(NodeId node, String why) implements Decision {}
+
+    /** The VM has to wait. */
+    record Blocked(Obstacle obstacle, String reason) implements Decision {
+        /** Records the reason in the step, where the status finds it. */
+        OperationStep applyTo(OperationStep step) {
+            return step.waitingFor(obstacle.prefix + ": " + reason, obstacle.remedy);
+        }
+    }
+
+    /** What keeps a VM from moving. */
+    enum Obstacle {
+        GROUP("waiting for its group", "drain with --force, or stop that VM"),
+        CAPACITY("waiting for capacity", "free memory on another node, or add a node"),
+        SLOT("waiting for a slot", "wait for other moves to end, or cancel one"),
+        VETO("waiting: the plan is not sound", CheckedPlan.DISAGREEMENT);
+
+        private final String prefix;
+        private final String remedy;
+
+        Obstacle(String prefix, String remedy) {
+            this.prefix = prefix;
+            this.remedy = remedy;
+        }
+    }
+
+    /** Shows what a new operation would do. Each VM is placed after those before it. */
+    public static Plan preview(Round round, Operation asked) {
+        Operation operation = Operations.leaves(asked) ? withLeavingVms(round, asked) : asked;
+        List<Host> hosts = new ArrayList<>(round.hosts());
+        List<Plan.Move> moves = new ArrayList<>();
+        List<Plan.Blocked> blocked = new ArrayList<>();
+        for (OperationStep step : operation.steps()) {
+            if (step.state().isFinal()) {
+                blocked.add(new Plan.Blocked(step.vm(), step.message(), step.remedy()));
+                continue;
+            }
+            VmRecord vm = round.vm(step.vm()).orElseThrow();
+            NodeId source = step.source().orElseThrow();
+            if (StorageSteps.isMeant(step, source, wanted(operation))) {
+                String why = "it stays; " + step.storage().text();
+                return new Plan(List.of(new Plan.Move(vm.id(), step.kind(), source, source, 0, why)), blocked);
+            }
+            Decision decision = heldByGroup(round, operation, vm, source)
+                    .orElseGet(() -> choose(round, hosts, operation, step, source));
+            if (decision instanceof Target target) {
+                hosts.replaceAll(host -> host.id().equals(target.node()) ? host.with(vm.spec()) : host);
+                hosts.replaceAll(host -> host.id().equals(source) ? host.leftBy(vm.spec()) : host);
+                moves.add(new Plan.Move(
+                        vm.id(), step.kind(), source, target.node(), vm.spec().memory(), target.why()));
+            } else if (decision instanceof Blocked waits) {
+                blocked.add(new Plan.Blocked(vm.id(), waits.reason(), waits.obstacle().remedy));
+            }
+        }
+        return CheckedPlan.of(round, moves, blocked);
+    }
+
+    /** Decides whether a waiting step can begin now, and with which target. */
+    static Decision next(Round round, Operation operation, OperationStep step, VmRecord vm, NodeId source) {
+        return heldByGroup(round, operation, vm, source)
+                .orElseGet(() -> step.kind() == MoveKind.LIVE
+                        ? chooseWithSlot(round, operation, step, vm, source)
+                        : choose(round, round.hosts(), operation, step, source));
+    }
+
+    private static Optional<Decision> heldByGroup(Round round, Operation operation, VmRecord vm, NodeId source) {
+        return Operations.leaves(operation)
+                ? Destinations.tied(round, vm, source, operation.force()).map(why -> new Blocked(Obstacle.GROUP, why))
+                : Optional.empty();
+    }
+
+    private static Decision choose(
+            Round round, List<Host> hosts, Operation operation, OperationStep step, NodeId source) {
+        VmRecord vm = round.vm(step.vm()).orElseThrow();
+        Choice choice = Destinations.toMove(
+                round, hosts, vm, source, Destinations.refusedBy(round, operation, step), wanted(operation));
+        return choice instanceof Choice.Chosen chosen
+                ? new Target(chosen.target(), chosen.why())
+                : new Blocked(Obstacle.CAPACITY, ((Choice.Nowhere) choice).text());
+    }
+
+    /** A live migration needs a slot in the cluster, one on its source and one on its target. */
+    private static Decision chooseWithSlot(
+            Round round, Operation operation, OperationStep step, VmRecord vm, NodeId source) {
+        ClusterSettings settings = round.view().settings();
+        if (round.migrations() >= settings.migrationsPerCluster()) {
+            return noSlot(settings.migrationsPerCluster(), "in the cluster");
+        }
+        if (!round.hasSlot(source)) {
+            return noSlot(settings.migrationsPerNode(), "on " + source);
+        }
+        List<Host> hosts = round.hosts();
+        Decision ideal = choose(round, hosts, operation, step, source);
+        if (!(ideal instanceof Target best)) {
+            return ideal;
+        }
+        // A node that refused the VM is not asked again while another node is merely busy.
+        Set<NodeId> refusedBy = Destinations.refusedBy(round, operation, step);
+        boolean othersOpen = !refusedBy.contains(best.node());
+        List<Host> withSlots = hosts.stream()
+                .map(host -> round.hasSlot(host.id()) ? host : host.closedFor("has no free slot"))
+                .map(host -> othersOpen && refusedBy.contains(host.id()) ? host.closedFor("refused it") : host)
+                .toList();
+        if (!(choose(round, withSlots, operation, step, source) instanceof Target target)) {
+            return noSlot(settings.migrationsPerNode(), "on " + best.node());
+        }
+        return CheckedPlan.veto(round, hosts, vm, source, target.node())
+                .<Decision>map(why -> new Blocked(Obstacle.VETO, why))
+                .orElse(target);
+    }
+
+    private static Blocked noSlot(int slots, String where) {
+        return new Blocked(Obstacle.SLOT, slots + " of " + slots + " " + where + " are in use");
+    }
+
+    /** The only node to which the operation may move its VMs; empty: any. */
+    static Optional<NodeId> wanted(Operation operation) {
+        return operation.kind() == OperationKind.RESUME ? operation.node() : operation.target();
+    }
+
+    /** VMs in the order in which they are moved, those that belong together one after the other. */
+    public static List<VmRecord> inOrder(Round round, List<VmRecord> vms) {
+        List<VmRecord> sorted = inOrder(vms);
+        if (round.affinity().isFree()) {
+            return sorted;
+        }
+        Map<VmId, List<VmRecord>> groups = new LinkedHashMap<>();
+        for (VmRecord vm : sorted) {
+            VmId first = round.affinity().group(vm.id()).first();
+            groups.computeIfAbsent(first, unused -> new ArrayList<>()).add(vm);
+        }
+        return groups.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** VMs in the order in which they are moved: by priority, the longest move first, then by name. */
+    public static List<VmRecord> inOrder(List<VmRecord> vms) {
+        List<VmRecord> sorted = new ArrayList<>(vms);
+        sorted.sort(Comparator.comparing(VmRecord::spec, VmSpec.MOST_IMPORTANT_FIRST));
+        return sorted;
+    }
+
+    /** Adds a step for each VM that is on the node and has none, or has come back to it. */
+    static Operation withLeavingVms(Round round, Operation operation) {
+        NodeId node = operation.node().orElseThrow();
+        Instant now = round.view().now();
+        Map<VmId, OperationStep> steps = new LinkedHashMap<>();
+        operation.steps().forEach(step -> steps.put(step.vm(), step));
+        // A move may be in a VM's record although the write of its step was lost.
+        List<VmRecord> newcomers = Stream.concat(
+                        round.vms().placedOn(node).stream(), round.vms().movedBy(operation.id()).values().stream())
+                .filter(vm -> !steps.containsKey(vm.id()))
+                .distinct()
+                .toList();
+        // One that has come since is waited for as long as those that were there.
+        boolean isLate = now.isAfter(operation.createdAt().plus(MoveSteps.NEXT_REPORT));
+        for (VmRecord vm : inOrder(round, newcomers)) {
+            OperationStep first = firstStep(round.view(), vm, operation);
+            steps.put(vm.id(), isLate && !first.state().isFinal() ? first.from(now) : first);
+        }
+        for (VmRecord vm : round.vms().placedOn(node)) {
+            // Its tries are counted on: no two tries of an operation may have the same number.
+            steps.computeIfPresent(
+                    vm.id(),
+                    (id, step) -> step.state() == StepState.DONE
+                            ? step.retry(Optional.empty(), now, "it has come back", "drover vm show " + id)
+                            : step);
+        }
+        return operation.withSteps(List.copyOf(steps.values()));
+    }
+
+    /** The first step for a VM that is to leave the node. */
+    private static OperationStep firstStep(ClusterView view, VmRecord vm, Operation operation) {
+        Optional<NodeId> source = operation.node();
+        if (ShutdownDrain.isOfShutdown(operation)) {
+            return OperationStep.waiting(vm.id(), ShutdownDrain.kind(view, vm), source, Operations.ITS_TURN);
+        }
+        if (vm.spec().liveMigratable()) {
+            return OperationStep.waiting(vm.id(), MoveKind.LIVE, source, Operations.ITS_TURN);
+        }
+        if (operation.force()) {
+            return OperationStep.waiting(vm.id(), MoveKind.RESTART, source, Operations.ITS_TURN);
+        }
+        return OperationStep.waiting(vm.id(), MoveKind.RESTART, source, "")
+                .ended(
+                        StepState.FAILED,
+                        view.now(),
+                        "it cannot move live",
+                        "drain with --force to stop it and start it elsewhere, or stop it yourself",
+                        Optional.empty());
+    }
+
+    /** Steps for the VMs that return to a node, in order. */
+    public static List<OperationStep> returning(Round round, NodeId node, FailbackMode mode) {
+        List<VmRecord> back = round.vms().values().stream()
+                .filter(vm -> returns(vm, node, mode))
+                .filter(vm -> round.operationOn(vm.id())
+                        .filter(operation -> !operation.node().equals(Optional.of(node)))
+                        .isEmpty())
+                .toList();
+        return inOrder(round, back).stream()
+                .limit(Limits.VMS_PER_NODE)
+                .map(vm -> OperationStep.waiting(vm.id(), MoveKind.LIVE, destination(vm.phase()), Operations.ITS_TURN))
+                .toList();
+    }
+
+    /** Where a VM is, or will be once its move has ended well. */
+    private static Optional<NodeId> destination(Phase phase) {
+        return phase instanceof Phase.Migrating migrating ? Optional.of(migrating.target()) : phase.node();
+    }
+
+    private static boolean returns(VmRecord vm, NodeId node, FailbackMode mode) {
+        boolean runs = vm.phase() instanceof Phase.Placed || vm.phase() instanceof Phase.Migrating;
+        Optional<NodeId> there = destination(vm.phase());
+        if (!runs || there.equals(Optional.of(node)) || !vm.spec().liveMigratable()) {
+            return false;
+        }
+        return switch (mode) {
+            case NONE -> false;
+            case IMMEDIATE -> vm.drainedFrom().equals(Optional.of(node));
+            case POLICY ->
+                vm.spec().failback() != FailbackMode.NONE
+                        && Placement.preferenceRank(vm.spec(), node)
+                                < Placement.preferenceRank(vm.spec(), there.orElseThrow());
+        };
+    }
+}

@@ -1,0 +1,309 @@
+package io.drover.engine.coordinator.scheduling;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.Reports;
+import io.drover.model.ClusterSettings;
+import io.drover.model.DesiredState;
+import io.drover.model.GuestState;
+import io.drover.model.MigrationFigures;
+import io.drover.model.MigrationResult;
+import io.drover.model.MoveKind;
+import io.drover.model.NodeId;
+import io.drover.model.NodeMode;
+import io.drover.model.Operation;
+import io.drover.model.OperationKind;
+import io.drover.model.OperationStep;
+import io.drover.model.Phase;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.StepState;
+import io.drover.model.Topic;
+import io.drover.model.VmRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Carries out the moves of an operation: starts waiting steps as slots and memory allow, and reads from the VMs' records
+ * how the running ones ended. Nothing is remembered between rounds but what is in the records, so that the next
+ * coordinator goes on where this one stopped.
+ */
+public final class MoveSteps {
+
+    /** A node reports more often. */
+    static final Duration NEXT_REPORT = Duration.ofSeconds(1);
+
+    private MoveSteps() {}
+
+    /** Brings a step up to date with its VM's record. */
+    static OperationStep settle(Round round, Operation operation, OperationStep step) {
+        if (step.state().isFinal()) {
+            return step;
+        }
+        Instant now = round.view().now();
+        Optional<VmRecord> found = round.vm(step.vm());
+        if (found.isEmpty()) {
+            return step.ended(StepState.CANCELLED, now, "the VM was removed from the cluster", "", Optional.empty());
+        }
+        VmRecord vm = found.get();
+        OperationStep current = step.state() == StepState.WAITING ? adopted(operation, step, vm, now) : step;
+        if (current.state() == StepState.WAITING) {
+            return current;
+        }
+        return current.kind() == MoveKind.LIVE
+                ? settleLive(round, operation, current, vm)
+                : RestartSteps.settle(round, operation, current, vm);
+    }
+
+    /**
+     * A waiting step whose next try is in the VM's record already: the VM was stored, the operation was not, because
+     * its write was lost or its coordinator ended between the two.
+     */
+    private static OperationStep adopted(Operation operation, OperationStep step, VmRecord vm, Instant now) {
+        int next = step.attempts() + 1;
+        if (vm.phase() instanceof Phase.Migrating migrating
+                && migrating.operation().equals(operation.id())
+                && migrating.attempt() == next) {
+            return step.begun(migrating.target(), now);
+        }
+        if (vm.storageMove()
+                .filter(move -> move.operation().equals(operation.id()) && move.attempt() == next)
+                .isPresent()) {
+            return step.begun(vm.phase().node().orElseThrow(), now);
+        }
+        return vm.lastMigration()
+                .filter(last -> last.operation().equals(operation.id()) && last.attempt() == next)
+                .map(last -> step.begun(last.target(), now))
+                .orElse(step);
+    }
+
+    private static OperationStep settleLive(Round round, Operation operation, OperationStep step, VmRecord vm) {
+        Instant now = round.view().now();
+        if (vm.phase() instanceof Phase.Migrating migrating
+                && migrating.operation().equals(operation.id())) {
+            return OverdueMoves.told(round.view(), step, migrating);
+        }
+        if (StorageSteps.isAsked(operation, vm)) {
+            return step;
+        }
+        Optional<MigrationResult> result = vm.lastMigration()
+                .filter(last -> last.operation().equals(operation.id()) && last.attempt() == step.attempts());
+        if (result.isEmpty()) {
+            return again(round, operation, step, "the move ended without a result", "drover vm show " + vm.id(), true);
+        }
+        MigrationResult ended = result.get();
+        return switch (ended.outcome()) {
+            case SUCCEEDED -> step.ended(StepState.DONE, now, "", "", Optional.of(MigrationFigures.of(ended)));
+            case CANCELLED -> cancelled(round, operation, step, ended);
+            case FAILED -> again(round, operation, step, ended.reason(), ended.remedy(), ended.retryable());
+            case LOST -> LostInMigration.settle(round, operation, step, vm, ended);
+        };
+    }
+
+    /** What is asked to leave its node goes on to another target; a move of its own ends with the cancel. */
+    private static OperationStep cancelled(
+            Round round, Operation operation, OperationStep step, MigrationResult result) {
+        if (!operation.cancelRequested() && !step.cancelRequested()) {
+            return again(round, operation, step, result.reason(), result.remedy(), result.retryable());
+        }
+        boolean leaves = operation.kind() == OperationKind.DRAIN || operation.kind() == OperationKind.EVACUATE;
+        if (leaves && Operations.isPastDeadline(operation, round.view().now())) {
+            return step.ended(
+                    StepState.FAILED,
+                    round.view().now(),
+                    "the deadline passed: the move was cancelled",
+                    Operations.LATE,
+                    Optional.empty());
+        }
+        if (leaves && !operation.cancelRequested()) {
+            return again(round, operation, step, "cancelled by an operator", "drain the node again", true);
+        }
+        return step.ended(StepState.CANCELLED, round.view().now(), "cancelled; it runs on", "", Optional.empty());
+    }
+
+    /** A try that did not move the VM: another follows, or the step has failed. */
+    static OperationStep again(
+            Round round, Operation operation, OperationStep step, String why, String remedy, boolean retryable) {
+        ClusterSettings settings = round.view().settings();
+        Instant now = round.view().now();
+        boolean exhausted = step.attempts() >= settings.attemptsPerStep()
+                && operation.deadline().isEmpty();
+        if (ShutdownDrain.isOfShutdown(operation) && !operation.cancelRequested()) {
+            // Its host will not wait: what does not move live is started elsewhere.
+            OperationStep next = exhausted ? step.by(MoveKind.RESTART) : step;
+            return next.retry(step.target(), now.plus(settings.delayAfter(step.attempts())), why, remedy);
+        }
+        boolean onlyTarget = operation.target().isPresent() && !retryable;
+        if (exhausted || onlyTarget || operation.cancelRequested()) {
+            StepState end = operation.cancelRequested() ? StepState.CANCELLED : StepState.FAILED;
+            return step.ended(end, now, why, remedy, Optional.empty());
+        }
+        return step.retry(step.target(), now.plus(settings.delayAfter(step.attempts())), why, remedy);
+    }
+
+    /** Starts what can be started of an operation's waiting steps, and says of the others what they wait for. */
+    public static Operation start(Round round, Operation operation) {
+        return operation.mapSteps(step -> {
+            if (step.state() != StepState.WAITING || !isDue(round, step)) {
+                return step;
+            }
+            Optional<NodeId> planned = round.unplan(step.vm());
+            OperationStep next = startStep(round, operation, step);
+            if (next.state() == StepState.WAITING) {
+                planned.ifPresent(target -> round.plan(step.vm(), target));
+            }
+            return next;
+        });
+    }
+
+    private static OperationStep startStep(Round round, Operation operation, OperationStep step) {
+        Optional<NodeId> wanted = MovePlanner.wanted(operation);
+        Instant now = round.view().now();
+        Optional<VmRecord> found = round.vm(step.vm());
+        if (found.isEmpty()) {
+            return step.ended(StepState.CANCELLED, now, "the VM was removed from the cluster", "", Optional.empty());
+        }
+        VmRecord vm = found.get();
+        if (vm.phase() instanceof Phase.Stopped) {
+            StepState end = Operations.leaves(operation) ? StepState.DONE : StepState.CANCELLED;
+            return step.ended(end, now, "it is off", "", Optional.empty());
+        }
+        if (!(vm.phase() instanceof Phase.Placed placed)) {
+            return step.waitingFor("waiting for the move that is under way", remedy(vm));
+        }
+        if (vm.storageMove().isPresent() && !StorageSteps.isAsked(operation, vm)) {
+            return step.waitingFor("waiting for the end of the move of its files", "drover vm cancel " + vm.id());
+        }
+        boolean isStorageOnly = StorageSteps.isMeant(step, placed.owner(), wanted);
+        Optional<String> there = isStorageOnly ? Optional.empty() : isThere(operation, step, placed, wanted);
+        if (there.isPresent()) {
+            return step.ended(StepState.DONE, now, there.get(), "", Optional.empty());
+        }
+        if (!Reports.isHeard(round.view(), placed.owner())) {
+            return step.waitingFor("waiting for contact with " + placed.owner(), "drover node show " + placed.owner());
+        }
+        boolean stops = vm.desired() == DesiredState.OFF
+                || (step.kind() == MoveKind.LIVE && vm.stopRequest().isPresent());
+        if (stops) {
+            return step.waitingFor("waiting for it to shut down", "drover vm stop " + vm.id() + " --off");
+        }
+        if (isStorageOnly) {
+            return StorageSteps.start(round, operation, step, vm, placed);
+        }
+        if (ShutdownDrain.freezes(round, operation)) {
+            return RestartSteps.shutDown(
+                    round, operation, step, vm, placed.owner(), StepState.DONE, "it stays with its host");
+        }
+
+        return step.kind() == MoveKind.LIVE
+                ? startLive(round, operation, step, vm, placed)
+                : RestartSteps.start(round, operation, step, vm, placed);
+    }
+
+    /** Whether nothing is left to do, since the VM is where it should be or no longer where it should not. */
+    private static Optional<String> isThere(
+            Operation operation, OperationStep step, Phase.Placed placed, Optional<NodeId> wanted) {
+        if (wanted.equals(Optional.of(placed.owner()))) {
+            return Optional.of("it is there already");
+        }
+        Optional<NodeId> left = Operations.leaves(operation) ? operation.node() : step.source();
+        boolean away = (Operations.leaves(operation) || wanted.isEmpty()) && !left.equals(Optional.of(placed.owner()));
+        return away ? Optional.of("it is on " + placed.owner() + " already") : Optional.empty();
+    }
+
+    private static OperationStep startLive(
+            Round round, Operation operation, OperationStep step, VmRecord vm, Phase.Placed placed) {
+        NodeId owner = placed.owner();
+        boolean runs = Reports.isRunningOn(round.view(), vm.id(), owner);
+        if (!runs
+                && isAdopted(round, placed)
+                && ShutdownDrain.isOfShutdown(operation)
+                && !isArriving(round, step, owner)) {
+            return RestartSteps.start(round, operation, step.by(MoveKind.RESTART), vm, placed);
+        }
+        if (!runs || !isAdopted(round, placed)) {
+            return step.waitingFor("waiting for " + owner + " to report it running", remedy(vm));
+        }
+        if (operation.actor().equals(Operation.SELF) && LostInMigration.isRecent(round.view(), vm)) {
+            return LostInMigration.refuse(round, operation, step, vm, placed);
+        }
+        MovePlanner.Decision decision = MovePlanner.next(round, operation, step, vm, owner);
+        if (!(decision instanceof MovePlanner.Target chosen)) {
+            return RestartSteps.waitOrShutDown(round, operation, step, vm, owner, (MovePlanner.Blocked) decision);
+        }
+        OperationStep begun = step.begun(chosen.node(), round.view().now());
+        Phase.Migrating phase = new Phase.Migrating(
+                owner, placed.incarnation(), chosen.node(), operation.id(), begun.attempts(), step.storage());
+        String files = step.storage().isEmpty() ? "" : ", and " + step.storage().text();
+        String text = "moves live from " + owner + " to " + chosen.node() + files + " (" + chosen.why()
+                + (begun.attempts() > 1 ? ", try " + begun.attempts() : "") + ")";
+        round.put(
+                vm.migrating(phase).withDrainedFrom(home(round, operation, vm, owner)),
+                Reason.of(Severity.INFO, Topic.MIGRATION, vm.id(), text).in(operation.id()));
+        return begun;
+    }
+
+    /** A pause that is longer than there can be was written by a clock that was ahead. */
+    private static boolean isDue(Round round, OperationStep step) {
+        Instant now = round.view().now();
+        Instant latest = now.plus(round.view().settings().delayAfter(step.attempts()));
+        return step.notBefore()
+                .filter(notBefore -> notBefore.isAfter(now) && !notBefore.isAfter(latest))
+                .isEmpty();
+    }
+
+    /** Whether a VM that its owner does not report as running has only just come there. */
+    private static boolean isArriving(Round round, OperationStep step, NodeId owner) {
+        Instant since = step.notBefore().orElse(Instant.MIN);
+        return Reports.guest(round.view(), step.vm(), owner)
+                .map(guest -> guest.state() == GuestState.INCOMING || guest.state() == GuestState.ARRIVED)
+                .orElse(round.view().now().isBefore(since.plus(NEXT_REPORT)));
+    }
+
+    /** Whether the owner's present incarnation has claimed it; another would refuse to send it. */
+    private static boolean isAdopted(Round round, Phase.Placed placed) {
+        return round.node(placed.owner())
+                .filter(node -> node.incarnation() == placed.incarnation())
+                .isPresent();
+    }
+
+    /** Where a VM returns to: the first of the nodes that drains took it from and that are not back yet. */
+    static Optional<NodeId> home(Round round, Operation operation, VmRecord vm, NodeId owner) {
+        if (operation.kind() != OperationKind.DRAIN) {
+            return Optional.empty();
+        }
+        Optional<NodeId> first = vm.drainedFrom()
+                .filter(node -> round.node(node)
+                        .filter(record -> record.mode() != NodeMode.ACTIVE)
+                        .isPresent());
+        return Optional.of(first.orElse(owner));
+    }
+
+    /** Whether a waiting step will go on by itself, once moves have ended that are under way and in contact. */
+    static boolean isQueued(Round round, Operation operation, OperationStep step) {
+        Optional<VmRecord> vm = round.vm(step.vm());
+        if (vm.isEmpty() || round.vms().unsettled().stream().noneMatch(other -> moves(round, other))) {
+            return false;
+        }
+        if (!(vm.get().phase() instanceof Phase.Placed placed)) {
+            return moves(round, vm.get());
+        }
+        NodeId owner = placed.owner();
+        if (!Reports.isHeard(round.view(), owner) || !Reports.isRunningOn(round.view(), step.vm(), owner)) {
+            return false;
+        }
+        // A restart needs no slot, but it may need the memory that the moves in those slots set free.
+        return MovePlanner.next(round, operation, step.by(MoveKind.LIVE), vm.get(), owner)
+                        instanceof MovePlanner.Blocked blocked
+                && blocked.obstacle() == MovePlanner.Obstacle.SLOT;
+    }
+
+    private static boolean moves(Round round, VmRecord vm) {
+        return vm.phase() instanceof Phase.Migrating migrating
+                && migrating.nodes().stream().allMatch(node -> Reports.isHeard(round.view(), node));
+    }
+
+    private static String remedy(VmRecord vm) {
+        return "drover vm show " + vm.id();
+    }
+}

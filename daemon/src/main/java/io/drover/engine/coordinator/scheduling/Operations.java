@@ -1,0 +1,282 @@
+package io.drover.engine.coordinator.scheduling;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Reports;
+import io.drover.model.DrainStatus;
+import io.drover.model.NodeId;
+import io.drover.model.NodeRecord;
+import io.drover.model.Operation;
+import io.drover.model.OperationKind;
+import io.drover.model.OperationState;
+import io.drover.model.OperationStep;
+import io.drover.model.Phase;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.StepState;
+import io.drover.model.TimeOrder;
+import io.drover.model.Topic;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Carries operations from their acceptance to their end. */
+public final class Operations {
+    /** An operation that can start nothing and has nothing under way ends after this long. */
+    public static final Duration PATIENCE = Duration.ofSeconds(15);
+
+    /** What a step says before anything has been tried for it. */
+    static final String ITS_TURN = "waiting for its turn";
+
+    /** What to do about a deadline that was too early. */
+    static final String LATE = "ask again, with a longer deadline";
+
+    private static final Set<OperationKind> LEAVING = Set.of(OperationKind.DRAIN, OperationKind.EVACUATE);
+
+    private Operations() {}
+
+    /** Whether an operation empties a node. */
+    static boolean leaves(Operation operation) {
+        return LEAVING.contains(operation.kind());
+    }
+
+    /** One round for one operation. */
+    public static void advance(Round round, Operation operation) {
+        Operation current = operation;
+        if (leaves(current) && !current.cancelRequested()) {
+            current = MovePlanner.withLeavingVms(round, current);
+        }
+        current = current.mapSteps(step -> settle(round, operation, step));
+        if (isPastDeadline(current, round.view().now())) {
+            current = giveUp(round, current, "the deadline passed");
+        } else if (current.cancelRequested()) {
+            current = cancelWaiting(round, current);
+        } else {
+            current = begin(round, current);
+            if (isStuck(round, current)) {
+                current = giveUp(round, current, "");
+            }
+        }
+        finish(round, current);
+    }
+
+    private static OperationStep settle(Round round, Operation operation, OperationStep step) {
+        if (!step.state().isFinal() && round.view().isUnreadable(step.vm())) {
+            // It has not been removed, and nobody here can say what becomes of it.
+            return step.ended(
+                    StepState.FAILED, round.view().now(), ClusterView.TOO_OLD, "drover status", Optional.empty());
+        }
+        return switch (operation.kind()) {
+            case DRAIN, EVACUATE, RESUME, MIGRATE -> MoveSteps.settle(round, operation, step);
+            case START -> PowerSteps.settleStart(round, step);
+            case STOP -> PowerSteps.settleStop(round, step);
+        };
+    }
+
+    private static Operation begin(Round round, Operation operation) {
+        return switch (operation.kind()) {
+            case DRAIN, EVACUATE, RESUME, MIGRATE -> MoveSteps.start(round, operation);
+            case START, STOP -> operation;
+        };
+    }
+
+    /** Whether its deadline has come. */
+    static boolean isPastDeadline(Operation operation, Instant now) {
+        return operation.deadline().filter(deadline -> !now.isBefore(deadline)).isPresent();
+    }
+
+    /** Nothing runs, nothing can start, and it has been so for long enough that waiting on would be no plan. */
+    private static boolean isStuck(Round round, Operation operation) {
+        if (operation.deadline().isPresent() || operation.kind() == OperationKind.START) {
+            return false;
+        }
+        boolean idle = operation.steps().stream().noneMatch(step -> step.state() == StepState.RUNNING);
+        List<OperationStep> waiting = operation.steps().stream()
+                .filter(step -> step.state() == StepState.WAITING)
+                .toList();
+        if (!idle || waiting.isEmpty()) {
+            return false;
+        }
+        Instant moved = operation.steps().stream()
+                .flatMap(step -> Stream.of(step.startedAt(), step.finishedAt(), step.notBefore())
+                        .flatMap(Optional::stream))
+                .reduce(operation.createdAt(), TimeOrder::later);
+        Instant since = TimeOrder.later(moved, round.view().since());
+        Duration limit = operation.kind() == OperationKind.STOP
+                ? round.view().settings().shutdownTimeout().plus(PATIENCE)
+                : PATIENCE;
+        return Duration.between(since, round.view().now()).compareTo(limit) >= 0
+                && waiting.stream().noneMatch(step -> goesOn(round, operation, step));
+    }
+
+    /** Whether a waiting step waits for something that ends by itself: other moves, or the VM's being stopped. */
+    private static boolean goesOn(Round round, Operation operation, OperationStep step) {
+        if (operation.kind() == OperationKind.STOP) {
+            return false;
+        }
+        boolean stops = round.running().stream()
+                .anyMatch(other ->
+                        other.kind() == OperationKind.STOP && other.vm().equals(Optional.of(step.vm())));
+        return stops || MoveSteps.isQueued(round, operation, step);
+    }
+
+    /** Waiting steps fail with what they waited for; running ones are cancelled and awaited. */
+    private static Operation giveUp(Round round, Operation operation, String why) {
+        String remedy = why.isEmpty() ? "drover op show " + operation.id() : LATE;
+        return operation.mapSteps(step -> {
+            if (step.state() == StepState.WAITING) {
+                return step.ended(
+                        StepState.FAILED,
+                        round.view().now(),
+                        joined(why, step.message()),
+                        step.remedy().isEmpty() ? remedy : step.remedy(),
+                        Optional.empty());
+            }
+            return cancelled(round, step, StepState.FAILED, why);
+        });
+    }
+
+    private static Operation cancelWaiting(Round round, Operation operation) {
+        return operation.mapSteps(step -> {
+            if (step.state() == StepState.WAITING) {
+                return step.ended(StepState.CANCELLED, round.view().now(), "not begun", "", Optional.empty());
+            }
+            return cancelled(round, step, StepState.CANCELLED, "");
+        });
+    }
+
+    /** A running step is cancelled and awaited, but not for a node of which nobody knows when it will answer. */
+    private static OperationStep cancelled(Round round, OperationStep step, StepState end, String why) {
+        if (step.state() != StepState.RUNNING) {
+            return step;
+        }
+        Optional<NodeId> silent = NodeStates.isSettling(round.view())
+                ? Optional.empty()
+                : round.vm(step.vm()).stream()
+                        .flatMap(vm -> vm.phase().nodes().stream())
+                        .filter(node -> !Reports.isHeard(round.view(), node))
+                        .min(NodeId::compareTo);
+        if (silent.isEmpty()) {
+            return step.cancelling();
+        }
+        String text = silent.get() + " is out of contact, so nobody can say whether it still moves";
+        return step.cancelling()
+                .ended(
+                        end,
+                        round.view().now(),
+                        joined(why, text),
+                        "drover node show " + silent.get(),
+                        Optional.empty());
+    }
+
+    private static String joined(String... texts) {
+        return Stream.of(texts).filter(text -> !text.isEmpty()).collect(Collectors.joining("; "));
+    }
+
+    /**
+     * VMs that are on a node, or may be, and that nobody here can move, for their records cannot be read. One that is off there
+     * may start again as soon as its record can be read.
+     */
+    private static List<VmId> unreadable(ClusterView view, NodeId node) {
+        Optional<NodeView> known =
+                view.node(node).filter(found -> found.report().isPresent());
+        return view.unreadableVms().stream()
+                .filter(vm -> known.isEmpty()
+                        || (known.get().guest(vm).isPresent()
+                                && Reports.runsOn(view, vm, Optional.of(node)).isEmpty()))
+                .toList();
+    }
+
+    private static void finish(Round round, Operation operation) {
+        boolean open = operation.steps().stream().anyMatch(step -> !step.state().isFinal());
+        List<VmId> onTheirWay = LEAVING.contains(operation.kind()) ? onTheirWay(round, operation) : List.of();
+        boolean waits = !operation.cancelRequested()
+                && !isPastDeadline(operation, round.view().now());
+        if (open || (waits && !onTheirWay.isEmpty())) {
+            round.put(operation);
+            return;
+        }
+        List<VmId> unreadable = LEAVING.contains(operation.kind())
+                ? operation.node().map(node -> unreadable(round.view(), node)).orElse(List.of())
+                : List.of();
+        Operation ended = OperationResults.of(
+                operation, onTheirWay, unreadable, round.view().now());
+        Severity severity = ended.state() == OperationState.FAILED ? Severity.WARNING : Severity.INFO;
+        round.put(
+                ended,
+                Reason.of(
+                                severity,
+                                topic(ended.kind()),
+                                subject(ended),
+                                ended.kind().name().toLowerCase(java.util.Locale.ROOT) + " "
+                                        + ended.state().name().toLowerCase(java.util.Locale.ROOT) + ": "
+                                        + ended.message())
+                        .in(ended.id())
+                        .by(ended.actor()));
+    }
+
+    /** VMs assigned to the node, coming to it or leaving it keep a drain open: it is emptied once they have settled. */
+    private static List<VmId> onTheirWay(Round round, Operation operation) {
+        NodeId node = operation.node().orElseThrow();
+        return round.vms().on(node).stream()
+                .filter(vm -> isOnItsWay(vm, node, operation))
+                .map(VmRecord::id)
+                .toList();
+    }
+
+    private static boolean isOnItsWay(VmRecord vm, NodeId node, Operation operation) {
+        if (vm.phase() instanceof Phase.Migrating migrating) {
+            return migrating.nodes().contains(node) && !migrating.operation().equals(operation.id());
+        }
+        return vm.phase() instanceof Phase.Assigned assigned && assigned.owner().equals(node);
+    }
+
+    /**
+     * Writes the end of drains to their nodes. Not together with the end of the operation, for each record is stored by
+     * itself: whichever of the two is lost, the next round writes it.
+     */
+    public static void closeDrains(Round round) {
+        for (NodeId id : round.view().nodes().keySet()) {
+            NodeRecord node = round.node(id).orElseThrow();
+            Optional<Operation> drain = node.drainOperation().flatMap(round::operation);
+            boolean under = drain.filter(known -> !known.state().isFinal()).isPresent();
+            if (node.drainStatus() == DrainStatus.IN_PROGRESS && !under) {
+                round.put(
+                        node.withDrainStatus(drain.map(Operations::drainStatus).orElse(DrainStatus.FAILED)));
+            }
+        }
+    }
+
+    private static DrainStatus drainStatus(Operation ended) {
+        return switch (ended.state()) {
+            case COMPLETED -> DrainStatus.COMPLETED;
+            case CANCELLED -> DrainStatus.NOT_INITIATED;
+            case FAILED, RUNNING -> DrainStatus.FAILED;
+        };
+    }
+
+    private static Topic topic(OperationKind kind) {
+        return switch (kind) {
+            case DRAIN, RESUME -> Topic.DRAIN;
+            case EVACUATE -> Topic.EVACUATION;
+            case MIGRATE -> Topic.MIGRATION;
+            case START, STOP -> Topic.VM;
+        };
+    }
+
+    private static Object subject(Operation operation) {
+        return operation
+                .node()
+                .<Object>map(node -> node)
+                .or(() -> operation.vm())
+                .orElse(operation.id());
+    }
+}

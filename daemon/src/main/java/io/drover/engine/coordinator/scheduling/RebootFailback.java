@@ -1,0 +1,113 @@
+package io.drover.engine.coordinator.scheduling;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.DrainStatus;
+import io.drover.model.FailbackMode;
+import io.drover.model.FencingState;
+import io.drover.model.NodeId;
+import io.drover.model.NodeMode;
+import io.drover.model.NodeRecord;
+import io.drover.model.NodeState;
+import io.drover.model.Operation;
+import io.drover.model.OperationKind;
+import io.drover.model.OperationStep;
+import io.drover.model.Phase;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.ShutdownPolicy;
+import io.drover.model.Topic;
+import io.drover.model.VmRecord;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What becomes of VMs when the node is back whose host was shut down. Those that were moved away return once, live, as
+ * far as their policy of failback says; those that were shut down with their host start there first.
+ */
+public final class RebootFailback {
+    private RebootFailback() {}
+
+    /** Brings the VMs of nodes back that take part again. */
+    public static void advance(Round round) {
+        if (NodeStates.isSettling(round.view()) || !round.isArmed()) {
+            return;
+        }
+        for (NodeView node : round.view().nodes().values()) {
+            NodeRecord record = round.node(node.id()).orElseThrow();
+            boolean back = record.mode() == NodeMode.ACTIVE
+                    && record.drainOperation().isPresent()
+                    && NodeStates.of(node, round.view()) == NodeState.UP
+                    && NodeStates.closed(node, round.view()).isEmpty();
+            if (back) {
+                welcome(round, record);
+            }
+        }
+    }
+
+    private static void welcome(Round round, NodeRecord node) {
+        List<Operation> drains = round.running().stream()
+                .filter(operation -> operation.kind() == OperationKind.DRAIN
+                        && operation.node().equals(Optional.of(node.id())))
+                .toList();
+        if (!drains.isEmpty()) {
+            drains.forEach(drain -> round.put(drain.cancelling()));
+            return;
+        }
+        NodeRecord plain = node.withMode(NodeMode.ACTIVE, DrainStatus.NOT_INITIATED, Optional.empty(), "", "");
+        List<OperationStep> steps = MovePlanner.returning(round, node.id(), FailbackMode.IMMEDIATE).stream()
+                .filter(step -> round.vm(step.vm())
+                        .filter(vm -> Failback.effective(round.view(), vm) != FailbackMode.NONE)
+                        .isPresent())
+                .toList();
+        if (steps.isEmpty()) {
+            round.put(plain);
+            return;
+        }
+        Operation resume = resume(round, node.id(), steps);
+        round.putTogether(
+                plain,
+                resume,
+                Reason.of(Severity.INFO, Topic.DRAIN, node.id(), "is back, " + steps.size() + " VMs return to it")
+                        .in(resume.id()));
+    }
+
+    private static Operation resume(Round round, NodeId node, List<OperationStep> steps) {
+        return Operation.begun(
+                        round.nextOperation(),
+                        OperationKind.RESUME,
+                        round.view().now())
+                .node(node)
+                .reason("its host is back")
+                .failback(FailbackMode.IMMEDIATE)
+                .steps(steps)
+                .build();
+    }
+
+    /** The node with which a VM was shut down, if that is where it starts first. */
+    static Optional<NodeId> first(Round round, VmRecord vm) {
+        return wasShutDownWith(vm)
+                .filter(node -> Optional.ofNullable(round.view().nodes().get(node))
+                        .filter(known -> NodeStates.closed(known, round.view()).isEmpty())
+                        .isPresent());
+    }
+
+    /** Why a VM does not start anywhere before the node is back with which it was shut down; empty if it may. */
+    static Optional<String> awaited(Round round, VmRecord vm) {
+        if (ShutdownDrain.policy(round.view()) != ShutdownPolicy.FREEZE) {
+            return Optional.empty();
+        }
+        return wasShutDownWith(vm)
+                .flatMap(round::node)
+                .filter(node -> node.mode() == NodeMode.LEAVING
+                        && (node.fencing() == FencingState.CLEAR || node.fencing() == FencingState.LEFT))
+                .map(node -> "waiting for " + node.id() + ", with which it was shut down and will start again");
+    }
+
+    private static Optional<NodeId> wasShutDownWith(VmRecord vm) {
+        return vm.phase() instanceof Phase.Stopped stopped
+                ? stopped.lastOwner().filter(node -> vm.drainedFrom().equals(Optional.of(node)))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,175 @@
+package io.drover.engine.coordinator.scheduling;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.placement.Affinity;
+import io.drover.engine.placement.Host;
+import io.drover.engine.placement.Repair;
+import io.drover.model.AffinityRule;
+import io.drover.model.DesiredState;
+import io.drover.model.NodeId;
+import io.drover.model.Phase;
+import io.drover.model.Priority;
+import io.drover.model.Topic;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Brings VMs that run against an enforced rule, or on a node that may not own them, back in line by live moves. Each round
+ * looks anew; of VMs that rules link with each other only one set moves at a time, so that the next look sees what came
+ * of it. Nothing is ever stopped for a rule.
+ */
+public final class RuleRepair {
+    private RuleRepair() {}
+
+    /** Begins the next moves. */
+    public static void advance(Round round) {
+        if (NodeStates.isSettling(round.view()) || !round.isArmed()) {
+            return;
+        }
+        Set<VmId> concerned = concerned(round);
+        if (concerned.isEmpty()) {
+            return;
+        }
+        for (SortedSet<VmId> component : Repair.components(linked(round, concerned), round.affinity())) {
+            if (component.stream().anyMatch(concerned::contains)) {
+                repair(round, round.hosts(), component);
+            }
+        }
+    }
+
+    /** VMs with which something is wrong; found without the work of describing all hosts, for mostly there are none. */
+    private static Set<VmId> concerned(Round round) {
+        Set<VmId> found = new HashSet<>();
+        for (VmRecord vm : round.vms().misplaced()) {
+            if (vm.phase() instanceof Phase.Placed placed
+                    && !vm.spec().mayRunOn(placed.owner())
+                    && vm.desired() == DesiredState.RUNNING) {
+                found.add(vm.id());
+            }
+        }
+        if (round.affinity().isFree()) {
+            return found;
+        }
+        for (VmRecord vm : round.vms().unsettled()) {
+            boolean isNamed = round.affinity().isGrouped(vm.id())
+                    || round.affinity().separated().contains(vm.id());
+            if (isNamed && waits(round, vm)) {
+                found.add(vm.id());
+            }
+        }
+        for (AffinityRule rule : round.view().settings().rules()) {
+            if (rule.enforced() && rule.kind() == AffinityRule.Kind.SEPARATE) {
+                byNode(round, rule.vms()).stream()
+                        .filter(near -> near.size() > 1)
+                        .forEach(found::addAll);
+            }
+        }
+        for (Set<VmId> group : round.affinity().groups()) {
+            Collection<List<VmId>> parts = byNode(round, group);
+            if (parts.size() > 1) {
+                parts.forEach(found::addAll);
+            }
+        }
+        return found;
+    }
+
+    private static Set<VmId> named(Affinity affinity) {
+        Set<VmId> named = new TreeSet<>(affinity.separated());
+        affinity.groups().forEach(named::addAll);
+        return named;
+    }
+
+    /** Groups VMs by the node that they are on or move to. */
+    private static Collection<List<VmId>> byNode(Round round, Collection<VmId> vms) {
+        Map<NodeId, List<VmId>> found = new HashMap<>();
+        for (VmId vm : vms) {
+            round.vm(vm)
+                    .flatMap(RuleRepair::destination)
+                    .ifPresent(node -> found.computeIfAbsent(node, unused -> new ArrayList<>())
+                            .add(vm));
+        }
+        return found.values();
+    }
+
+    private static Optional<NodeId> destination(VmRecord vm) {
+        if (vm.phase() instanceof Phase.Migrating migrating) {
+            return Optional.of(migrating.target());
+        }
+        return vm.phase() instanceof Phase.Stopped
+                ? Optional.empty()
+                : vm.phase().node();
+    }
+
+    private static boolean waits(Round round, VmRecord vm) {
+        return vm.phase() instanceof Phase.Stopped
+                && Starts.startsByItself(round, vm)
+                && RebootFailback.awaited(round, vm).isEmpty();
+    }
+
+    /** Returns the VMs that run or wait, among the given ones and those that rules name. */
+    private static Collection<VmId> linked(Round round, Set<VmId> given) {
+        Set<VmId> found = named(round.affinity());
+        found.addAll(given);
+        found.removeIf(name -> round.vm(name)
+                .filter(vm -> !(vm.phase() instanceof Phase.Stopped) || waits(round, vm))
+                .isEmpty());
+        return found;
+    }
+
+    private static void repair(Round round, List<Host> hosts, SortedSet<VmId> component) {
+        List<Repair.Step> steps = steps(round, hosts, component);
+        if (!steps.isEmpty() && !AutoMoves.rest(round, component)) {
+            AutoMoves.begin(round, steps.get(0).moves(), Topic.MIGRATION, "the rules of the cluster want it so");
+        }
+    }
+
+    /** The moves that would help; none while any of the VMs is on its way or in hand. */
+    private static List<Repair.Step> steps(Round round, List<Host> hosts, SortedSet<VmId> component) {
+        List<Repair.Piece> pieces = new ArrayList<>();
+        for (VmId name : component) {
+            VmRecord vm = round.vm(name).orElseThrow();
+            boolean settles = vm.phase() instanceof Phase.Migrating || vm.phase() instanceof Phase.Assigned;
+            if (settles || (!waits(round, vm) && round.operationOn(name).isPresent())) {
+                return List.of();
+            }
+            pieces.add(new Repair.Piece(
+                    vm.spec(), destination(vm), AutoMoves.isSteady(round, vm), AutoMoves.barred(round, vm)));
+        }
+        List<Repair.Step> steps = Repair.find(hosts, pieces, round.affinity()).steps();
+        if (!steps.isEmpty() || pieces.stream().allMatch(piece -> piece.barred().isEmpty())) {
+            return steps;
+        }
+        // If there is no other way, a node that refused one of them is asked again.
+        List<Repair.Piece> anywhere = pieces.stream()
+                .map(piece -> new Repair.Piece(piece.vm(), piece.at(), piece.movable(), Set.of()))
+                .toList();
+        return Repair.find(hosts, anywhere, round.affinity()).steps();
+    }
+
+    /** Whether VMs that rules link with one that finds no node would move for it. */
+    public static boolean makesRoom(ClusterView view, VmRecord vm) {
+        Round round = new Round(view);
+        // Whatever its priority, somebody asks for it now.
+        round.put(vm.withSpec(vm.spec().withPriority(Priority.MEDIUM)));
+        return round.isArmed() && !NodeStates.isSettling(view) && hasAnswer(round, round.hosts(), Set.of(vm.id()));
+    }
+
+    /** Whether anything can be done for VMs that one rule names. */
+    public static boolean hasAnswer(Round round, List<Host> hosts, Set<VmId> named) {
+        return Repair.components(linked(round, named), round.affinity()).stream()
+                .filter(component -> component.stream().anyMatch(named::contains))
+                .anyMatch(component -> !steps(round, hosts, component).isEmpty());
+    }
+}

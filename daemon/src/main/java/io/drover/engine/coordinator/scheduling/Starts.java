@@ -1,0 +1,259 @@
+package io.drover.engine.coordinator.scheduling;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.FailureHistory;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Reports;
+import io.drover.engine.coordinator.view.Whereabouts;
+import io.drover.engine.placement.Choice;
+import io.drover.model.DesiredState;
+import io.drover.model.FailoverPolicy;
+import io.drover.model.NodeId;
+import io.drover.model.Operation;
+import io.drover.model.OperationId;
+import io.drover.model.OperationKind;
+import io.drover.model.Phase;
+import io.drover.model.Priority;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Gives VMs that should run and are nobody's to nodes, the highest priority first. Each node starts so many of them at a time;
+ * it is given all at once, unless it is too old to wait.
+ */
+public final class Starts {
+    private Starts() {}
+
+    /** What keeps a VM that should run from being given to a node. */
+    public sealed interface Answer {
+        /** Nothing: it goes there. */
+        record Place(Choice.Chosen choice) implements Answer {}
+
+        /** Nothing: a node executes it already, and becomes its owner. */
+        record Stay(Whereabouts.Runs where) implements Answer {}
+
+        /** This, in words that begin with {@code waiting}. */
+        record Waits(String why) implements Answer {}
+    }
+
+    /** Gives every VM that should run and is nobody's to a node, or gives it up after too many failures. */
+    public static void whatShouldRun(Round round) {
+        if (NodeStates.isSettling(round.view())) {
+            return;
+        }
+        List<VmRecord> waiting = round.vms().unsettled().stream()
+                .filter(vm ->
+                        vm.phase() instanceof Phase.Stopped && vm.desired() == DesiredState.RUNNING && !vm.failed())
+                .toList();
+        for (VmRecord vm : MovePlanner.inOrder(round, waiting)) {
+            if (FailureHistory.areTooMany(vm, round.view())) {
+                giveUp(round, vm);
+                continue;
+            }
+            Answer answer = answer(round, vm);
+            if (answer instanceof Answer.Place place) {
+                assign(round, vm, place.choice());
+            } else if (answer instanceof Answer.Stay stay) {
+                NodeId node = stay.where().node();
+                round.put(
+                        ownedBy(vm, stay.where()),
+                        Set.of(node),
+                        operationOn(
+                                round,
+                                vm,
+                                Reason.of(
+                                        Severity.INFO,
+                                        Topic.VM,
+                                        vm.id(),
+                                        "is given to " + node + " (it runs there already)")));
+            }
+        }
+    }
+
+    /**
+     * The VM with the node that executes it as its owner. Nobody else may have it from this very record on, unless that node
+     * is proved gone; it holds only while the node's record is as it was.
+     */
+    public static VmRecord ownedBy(VmRecord vm, Whereabouts.Runs where) {
+        return vm.assignedTo(where.node()).claimedBy(where.node(), where.incarnation());
+    }
+
+    private static void giveUp(Round round, VmRecord vm) {
+        round.put(
+                vm.withFailed(true),
+                operationOn(
+                        round,
+                        vm,
+                        Reason.of(
+                                Severity.ERROR,
+                                Topic.VM,
+                                vm.id(),
+                                "is given up after " + FailureHistory.history(vm, round.view()))));
+    }
+
+    private static Reason operationOn(Round round, VmRecord vm, Reason reason) {
+        Optional<OperationId> operation = round.operationOn(vm.id()).map(Operation::id);
+        return operation.map(reason::in).orElse(reason);
+    }
+
+    /** Where a VM that should run and is nobody's goes now, or for what it waits. */
+    public static Answer answer(Round round, VmRecord vm) {
+        Optional<NodeId> last = vm.phase().node();
+        Whereabouts found = Whereabouts.of(round.view(), vm.id(), last);
+        if (found instanceof Whereabouts.Runs runs) {
+            return new Answer.Stay(runs);
+        } else if (found.isUnsure()) {
+            return new Answer.Waits("waiting to know where it runs: " + found.text());
+        }
+        Optional<NodeId> behind = last.filter(node -> isBehind(round.view(), vm.id(), node));
+        if (behind.isPresent()) {
+            // Its owner wrote that it is off: its last report is older than that, or somebody started it by hand.
+            return new Answer.Waits("waiting for " + behind.get() + ", which wrote that it is off, to report that too");
+        }
+        boolean asked = isAskedFor(round, vm.id());
+        if (!asked && !round.isArmed()) {
+            return new Answer.Waits("waiting for an operator: the cluster is disarmed"
+                    + because(round.view().settings().failover().disarmReason()));
+        }
+        if (!asked && vm.spec().priority() == Priority.NO_AUTO_START) {
+            return new Answer.Waits("waiting for an operator: its priority says that it is not started by itself");
+        }
+        return RebootFailback.awaited(round, vm).<Answer>map(Answer.Waits::new).orElseGet(() -> place(round, vm));
+    }
+
+    private static boolean isBehind(ClusterView view, VmId vm, NodeId node) {
+        NodeView known = view.nodes().get(node);
+        return known != null
+                && !NodeStates.isGone(known.record())
+                && NodeStates.isHeard(known, view.now())
+                && Reports.isRunningOn(view, vm, node);
+    }
+
+    private static String because(String reason) {
+        return reason.isEmpty() ? "" : " (" + reason + ")";
+    }
+
+    /** Whether an operator or a move wants it started, so that nobody has to decide that. */
+    private static boolean isAskedFor(Round round, VmId vm) {
+        return round.operationOn(vm)
+                .filter(operation -> operation.kind() != OperationKind.STOP)
+                .isPresent();
+    }
+
+    /** Whether it is started without anybody's asking as soon as there is a place. */
+    static boolean startsByItself(Round round, VmRecord vm) {
+        return vm.desired() == DesiredState.RUNNING
+                && !vm.failed()
+                && (vm.spec().priority() != Priority.NO_AUTO_START || isAskedFor(round, vm.id()));
+    }
+
+    private static Answer place(Round round, VmRecord vm) {
+        Optional<NodeId> intended = round.memoryKept(vm.id()).or(() -> RebootFailback.first(round, vm));
+        Set<NodeId> overloaded = round.overloaded();
+        Choice choice = place(round, vm, overloaded, intended);
+        if (choice instanceof Choice.Chosen chosen) {
+            return new Answer.Place(chosen);
+        }
+        if (!overloaded.isEmpty() && place(round, vm, Set.of(), intended) instanceof Choice.Chosen chosen) {
+            return new Answer.Waits(forSlot(round.view(), chosen.target()));
+        }
+        return new Answer.Waits(WaitReasons.forRoom(round.view(), vm, (Choice.Nowhere) choice));
+    }
+
+    /** As many VMs are starting on a node as may. */
+    public static String forSlot(ClusterView view, NodeId node) {
+        int most = view.settings().failover().startsPerNode();
+        return "waiting for a slot: " + most + " of " + most + " VMs that may start at a time do so on " + node;
+    }
+
+    private static Choice place(Round round, VmRecord vm, Set<NodeId> barred, Optional<NodeId> intended) {
+        Choice choice = Destinations.toStart(round, vm, barred, intended);
+        // Better elsewhere than nowhere, even if an operator wanted it there.
+        return intended.isPresent() && choice instanceof Choice.Nowhere
+                ? Destinations.toStart(round, vm, barred, Optional.empty())
+                : choice;
+    }
+
+    static void assign(Round round, VmRecord vm, Choice.Chosen chosen) {
+        Reason reason = Reason.of(
+                Severity.INFO, Topic.VM, vm.id(), "is given to " + chosen.target() + " (" + chosen.why() + ")");
+        VmRecord assigned = vm.assignedTo(chosen.target());
+        boolean isBack = vm.drainedFrom().equals(Optional.of(chosen.target()));
+        round.put(isBack ? assigned.withDrainedFrom(Optional.empty()) : assigned, operationOn(round, vm, reason));
+    }
+
+    /**
+     * A VM that its owner has not claimed belongs to nobody yet: it may go elsewhere without proof of anything, because that
+     * node takes no VMs any more, or because it starts those that it has so slowly.
+     */
+    public static void reassignUnclaimed(Round round) {
+        if (NodeStates.isSettling(round.view()) || !round.isArmed()) {
+            return;
+        }
+        for (VmRecord vm : round.vms().unsettled()) {
+            if (vm.phase() instanceof Phase.Assigned assigned && !wasAssignedNow(round, vm.id())) {
+                reassignUnclaimed(round, vm, assigned.owner());
+            }
+        }
+    }
+
+    private static void reassignUnclaimed(Round round, VmRecord vm, NodeId owner) {
+        ClusterView view = round.view();
+        if (view.isUnreadable(owner)) {
+            return;
+        }
+        NodeView known = view.nodes().get(owner);
+        Optional<String> closed = known == null ? Optional.of("is unknown") : NodeStates.closed(known, view);
+        if (closed.isPresent()) {
+            reassign(round, vm, owner, Set.of(), closed.get() + " and had not claimed it");
+        } else if (isOverdue(vm, view)) {
+            Set<NodeId> barred = round.behind();
+            barred.addAll(round.busy());
+            reassign(
+                    round,
+                    vm,
+                    owner,
+                    barred,
+                    "has had no slot for it for " + FailoverPolicy.START_PATIENCE.toSeconds() + " s");
+        }
+    }
+
+    /** Whether its owner has not begun to start it for so long that another one may be faster. */
+    private static boolean isOverdue(VmRecord vm, ClusterView view) {
+        Instant since = view.findings().startingSince().get(vm.id());
+        return since != null && !since.isAfter(view.now().minus(FailoverPolicy.START_PATIENCE));
+    }
+
+    private static void reassign(Round round, VmRecord vm, NodeId owner, Set<NodeId> barred, String why) {
+        // Older coordinators assign a VM that runs already to its host, which may run it unclaimed.
+        if (!(Whereabouts.of(round.view(), vm.id(), Optional.empty()) instanceof Whereabouts.Off)) {
+            return;
+        }
+        Set<NodeId> others = new HashSet<>(barred);
+        others.add(owner);
+        if (Destinations.toStart(round, vm, others, Optional.empty()) instanceof Choice.Chosen chosen) {
+            round.put(
+                    vm.assignedTo(chosen.target()),
+                    Reason.of(
+                            Severity.INFO,
+                            Topic.VM,
+                            vm.id(),
+                            "is given to " + chosen.target() + " instead of " + owner + ", which " + why));
+        }
+    }
+
+    private static boolean wasAssignedNow(Round round, VmId vm) {
+        VmRecord before = round.view().vms().get(vm);
+        return before == null || !(before.phase() instanceof Phase.Assigned);
+    }
+}

@@ -1,0 +1,115 @@
+package io.drover.engine.coordinator.status;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.AutoMoves;
+import io.drover.engine.coordinator.scheduling.RuleRepair;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.placement.Affinity;
+import io.drover.engine.placement.Host;
+import io.drover.model.AffinityRule;
+import io.drover.model.NodeId;
+import io.drover.model.Phase;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Says which rules are broken, and why. */
+public final class RuleStates {
+    private RuleStates() {}
+
+    /**
+     * A rule that does not hold now.
+     *
+     * @param rule which
+     * @param where which of its VMs are where
+     * @param why why it is not put right; empty if that is under way
+     */
+    public record Broken(AffinityRule rule, String where, String why) {}
+
+    /** All rules that do not hold, in the order of the settings. */
+    public static List<Broken> broken(ClusterView view) {
+        List<Broken> broken = new ArrayList<>();
+        Round round = new Round(view);
+        for (AffinityRule rule : view.settings().rules()) {
+            Map<NodeId, SortedSet<VmId>> places = places(rule, view);
+            if (!holds(rule, places)) {
+                String where = places.entrySet().stream()
+                        .map(place -> text(place.getValue()) + " on " + place.getKey())
+                        .collect(Collectors.joining("; "));
+                broken.add(new Broken(rule, where, why(rule, round)));
+            }
+        }
+        return broken;
+    }
+
+    private static boolean holds(AffinityRule rule, Map<NodeId, SortedSet<VmId>> places) {
+        return rule.kind() == AffinityRule.Kind.TOGETHER
+                ? places.size() <= 1
+                : places.values().stream().allMatch(vms -> vms.size() == 1);
+    }
+
+    private static Map<NodeId, SortedSet<VmId>> places(AffinityRule rule, ClusterView view) {
+        Map<NodeId, SortedSet<VmId>> places = new TreeMap<>();
+        for (VmId name : rule.vms()) {
+            VmRecord vm = view.vms().get(name);
+            if (vm != null && !(vm.phase() instanceof Phase.Stopped)) {
+                places.computeIfAbsent(vm.phase().node().orElseThrow(), unused -> new TreeSet<>())
+                        .add(name);
+            }
+        }
+        return places;
+    }
+
+    private static String text(Set<VmId> vms) {
+        return vms.stream().map(VmId::value).collect(Collectors.joining(", "));
+    }
+
+    private static String why(AffinityRule rule, Round round) {
+        if (!rule.enforced()) {
+            return "it is a wish: VMs are placed by it, and not moved for it";
+        }
+        if (!round.isArmed()) {
+            return "the cluster is disarmed";
+        }
+        Affinity affinity = round.affinity();
+        Optional<String> contradiction = affinity.contradictions().stream()
+                .filter(text -> rule.vms().stream().anyMatch(vm -> text.contains(vm.value())))
+                .findFirst();
+        if (contradiction.isPresent()) {
+            return contradiction.get();
+        }
+        Set<VmId> named = new HashSet<>(rule.vms());
+        boolean moves = round.running().stream()
+                .flatMap(operation -> operation.steps().stream())
+                .anyMatch(step -> named.contains(step.vm()) && !step.state().isFinal());
+        if (moves) {
+            return "";
+        }
+        List<Host> hosts = round.hosts();
+        return RuleRepair.hasAnswer(round, hosts, named)
+                ? AutoMoves.rest(round, named) ? "the last try to put it right failed; another follows" : ""
+                : "no way to place its VMs is found that keeps it: they stay where they are";
+    }
+
+    /** Returns, by VM, a message about the first enforced rule that names it and does not hold. */
+    static Map<VmId, String> complaints(ClusterView view) {
+        Map<VmId, String> found = new HashMap<>();
+        for (AffinityRule rule : view.settings().rules()) {
+            if (rule.enforced() && !holds(rule, places(rule, view))) {
+                String text = "rule '" + rule.name() + "' does not hold: see drover rules list";
+                rule.vms().forEach(vm -> found.putIfAbsent(vm, text));
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,43 @@
+package io.drover.engine.coordinator.view;
+
+import io.drover.model.DesiredState;
+import io.drover.model.FailoverPolicy;
+import io.drover.model.GuestReport;
+import io.drover.model.GuestState;
+import io.drover.model.Phase;
+import io.drover.model.VmRecord;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Tells which VMs count against their node's limit of simultaneous starts. */
+public final class StartSlots {
+    private StartSlots() {}
+
+    /**
+     * Whether a VM holds a slot for starting on its node. One that has failed lately holds none: it may go on to for long.
+     */
+    public static boolean holdsSlot(VmRecord vm, ClusterView view) {
+        Instant since = view.findings().startingSince().get(vm.id());
+        boolean isNew = vm.phase() instanceof Phase.Assigned && since == null;
+        boolean isStarting = since != null
+                && since.isAfter(view.now().minus(FailoverPolicy.START_PATIENCE))
+                && !(vm.phase() instanceof Phase.Stopped);
+        return (isNew || isStarting) && FailureHistory.recent(vm, view).isEmpty();
+    }
+
+    /** Whether a VM is starting on its owner, or is to. */
+    public static boolean isStarting(VmRecord vm, ClusterView view) {
+        if (vm.phase() instanceof Phase.Assigned) {
+            return true;
+        }
+        boolean isWanted =
+                vm.desired() == DesiredState.RUNNING && vm.stopRequest().isEmpty() && !vm.failed();
+        return isWanted
+                && vm.phase() instanceof Phase.Placed placed
+                && isOff(Reports.guest(view, vm.id(), placed.owner()));
+    }
+
+    private static boolean isOff(Optional<GuestReport> guest) {
+        return guest.isEmpty() || guest.get().state() == GuestState.OFF;
+    }
+}

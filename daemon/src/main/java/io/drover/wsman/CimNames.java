@@ -1,0 +1,19 @@
+package io.drover.wsman;
+
+import io.drover.answer.RemoteText;
+import java.util.regex.Pattern;
+
+/** Names of classes, properties, methods and parameters: what is checked here needs no quoting anywhere. */
+final class CimNames {
+    private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
+
+    private CimNames() {}
+
+    static String checked(String what, String name) {
+        if (!NAME.matcher(name).matches()) {
+            throw new IllegalArgumentException(
+                    what + " '" + RemoteText.of(name) + "' (expected: letters, digits and underscores)");
+        }
+        return name;
+    }
+}

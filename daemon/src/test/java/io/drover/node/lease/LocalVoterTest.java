@@ -1,0 +1,341 @@
+package io.drover.node.lease;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.drover.coordination.Epoch;
+import io.drover.disk.BootMark;
+import io.drover.disk.NodeDisk;
+import io.drover.engine.lease.LeaseVoter.Answer;
+import io.drover.model.LeaseTerms;
+import io.drover.model.NodeId;
+import io.drover.model.RenewalSeen;
+import io.drover.model.UsualTerms;
+import io.drover.model.VoterSet;
+import io.drover.node.TestDisk;
+import io.drover.node.port.VoterCalls;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LocalVoterTest {
+    private static final NodeId A = new NodeId("a");
+    private static final NodeId B = new NodeId("b");
+    private static final VoterSet FIRST = VoterSet.NONE.with(A);
+    private static final Duration LEASE = LeaseTerms.DEFAULTS.duration();
+    private static final LeaseTerms LONGER = UsualTerms.lasting(LEASE.multipliedBy(3));
+
+    private static final Instant AT = Instant.parse("2030-01-01T00:00:00Z");
+
+    private final AtomicLong clock = new AtomicLong(-1_000_000);
+    private final List<NodeDisk> disks = new ArrayList<>();
+
+    @TempDir
+    private Path folder;
+
+    @AfterEach
+    void end() {
+        disks.forEach(NodeDisk::close);
+    }
+
+    // ---- on a real disk
+
+    @Test
+    void revocationSurvivesARestart() throws Exception {
+        LocalVoter desk = member();
+        assertThat(desk.renew(B, 3, 1, Duration.ZERO).answer()).isEqualTo(new Answer.Granted());
+
+        get(desk.revoke(B, 3, 1));
+
+        assertThat(desk.renew(B, 3, 1, Duration.ZERO).answer()).isEqualTo(new Answer.Revoked());
+        assertThat(open().renew(B, 3, 1, Duration.ZERO).answer()).isEqualTo(new Answer.Revoked());
+        assertThat(open().renew(B, 4, 1, Duration.ZERO).answer()).isEqualTo(new Answer.Granted());
+    }
+
+    @Test
+    void revocationThatCannotBeWrittenIsNotAnsweredAndHoldsAllTheSame() throws Exception {
+        LocalVoter desk = member();
+        breakDisk();
+
+        assertThatThrownBy(() -> get(desk.revoke(B, 3, 1))).hasCauseInstanceOf(IOException.class);
+        assertThat(desk.renew(B, 3, 1, Duration.ZERO).answer()).isEqualTo(new Answer.Revoked());
+
+        repairDisk();
+        get(desk.revoke(B, 3, 1));
+        assertThat(open().renew(B, 3, 1, Duration.ZERO).answer()).isEqualTo(new Answer.Revoked());
+    }
+
+    @Test
+    void voterThatCannotWriteDoesNotBeginToVote() throws Exception {
+        member();
+        LocalVoter next = unopened();
+        breakDisk();
+
+        assertThatThrownBy(() -> get(next.open())).hasCauseInstanceOf(IOException.class);
+
+        assertThat(next.renew(B, 1, 1, Duration.ZERO).answer()).isInstanceOf(Answer.NotVoting.class);
+    }
+
+    @Test
+    void onlyTheCoordinatorOfThePresentOrALaterEpochIsListenedTo() throws Exception {
+        LocalVoter desk = member();
+        assertThatThrownBy(() -> get(desk.revoke(B, 100_000, 0))).hasMessageContaining("epoch: 0 (expected: >= 1)");
+
+        desk.epochIs(new Epoch(7, B, AT, AT));
+        assertThatThrownBy(() -> get(desk.revoke(B, 1, 6))).hasMessageContaining("epoch: 6 (expected: >= 7)");
+        assertThatThrownBy(() -> get(desk.announce(FIRST.nowKnown(), Map.of(B, 1L), 6)))
+                .hasMessageContaining("epoch: 6 (expected: >= 7)");
+        assertThat(desk.renew(B, 1, 1, Duration.ZERO).answer()).isEqualTo(new Answer.Granted());
+
+        get(desk.revoke(B, 1, 8));
+        assertThat(desk.renew(B, 1, 1, Duration.ZERO).answer()).isEqualTo(new Answer.Revoked());
+    }
+
+    @Test
+    void recordsThatWereMadeAnewAreToldFromThoseOfBeforeAlsoAfterAStart() throws Exception {
+        LocalVoter desk = member();
+        desk.epochIs(new Epoch(1, B, AT, AT));
+        desk.epochIs(new Epoch(2, A, AT.plusSeconds(5), AT));
+        assertThat(desk.remembersOtherRecords()).isFalse();
+        get(desk.open());
+
+        LocalVoter next = unopened();
+        next.epochIs(new Epoch(4, B, AT.plusSeconds(90), AT.plusSeconds(60)));
+        assertThat(next.remembersOtherRecords()).isTrue();
+    }
+
+    @Test
+    void renewalDoesNotTouchTheDisk() throws Exception {
+        LocalVoter desk = member();
+        breakDisk();
+
+        assertThat(desk.renew(B, 1, 1, Duration.ZERO).answer()).isEqualTo(new Answer.Granted());
+        assertThat(desk.renewals()).containsExactly(new RenewalSeen(B, 1, Duration.ZERO));
+    }
+
+    @Test
+    void promiseOfAnEarlierProcessIsCountedForTheLongestThatItMayHaveBeenMadeFor() throws Exception {
+        LocalVoter first = member();
+        get(first.termsAre(LONGER));
+        assertThat(first.renew(B, 1, 1, Duration.ZERO).promised()).isEqualTo(LONGER.duration());
+        get(first.termsAre(LeaseTerms.DEFAULTS));
+        assertThat(first.renew(B, 1, 1, Duration.ZERO).promised()).isEqualTo(LEASE);
+        assertThat(get(first.revoke(B, 1, 1))).isEqualTo(LONGER.duration());
+
+        LocalVoter second = open();
+
+        assertThat(get(second.revoke(A, 1, 1))).isEqualTo(LONGER.duration());
+        clock.addAndGet(LONGER.duration().toNanos() + 1);
+        get(second.tidy());
+        assertThat(get(open().revoke(A, 1, 1))).isEqualTo(LEASE);
+    }
+
+    @Test
+    void setOfVotersThatIsAnsweredForIsOnTheDisk() throws Exception {
+        LocalVoter desk = member();
+        VoterSet second = FIRST.nowKnown().with(B);
+
+        assertThat(get(desk.announce(second, Map.of(), 1))).isEqualTo(new VoterCalls.Announced(2, ""));
+
+        assertThat(desk.votersOnDisk()).isEqualTo(2);
+        assertThat(open().voters()).isEqualTo(second);
+        assertThat(get(open().announce(FIRST, Map.of(), 1))).isEqualTo(new VoterCalls.Announced(2, ""));
+        assertThat(open().votersOnDisk()).isEqualTo(2);
+    }
+
+    @Test
+    void damagedMemoryIsPutAsideAndMakesAVoterThatDoesNotVote() throws Exception {
+        get(member().announce(FIRST.nowKnown(), Map.of(), 1));
+        Path file = folder.resolve("voter");
+        byte[] stored = Files.readAllBytes(file);
+        stored[stored.length - 1] ^= 1;
+        Files.write(file, stored);
+
+        LocalVoter desk = open();
+
+        assertThat(folder.resolve("voter.damaged")).exists();
+        assertThat(desk.renew(B, 1, 1, Duration.ZERO).answer()).isInstanceOf(Answer.NotVoting.class);
+        VoterSet later = FIRST.nowKnown().with(B).nowKnown();
+        assertThat(get(desk.announce(later, Map.of(), 1)).refusal()).isNotEmpty();
+        assertThat(desk.votersOnDisk()).isZero();
+    }
+
+    private LocalVoter member() throws Exception {
+        LocalVoter desk = open();
+        desk.isNew();
+        assertThat(get(desk.announce(FIRST, Map.of(), 1)).refusal()).isEmpty();
+        return desk;
+    }
+
+    private LocalVoter open() throws Exception {
+        LocalVoter desk = unopened();
+        get(desk.open());
+        return desk;
+    }
+
+    /** The next process. All that the one before has answered for is on the disk. */
+    private LocalVoter unopened() throws IOException {
+        NodeDisk disk = new NodeDisk(folder, folder, new BootMark(5L << 40));
+        disks.add(disk);
+        return new LocalVoter(A, LeaseTerms.DEFAULTS, disk.voter(), disk, clock::get);
+    }
+
+    private static <T> T get(CompletionStage<T> stage) throws Exception {
+        return stage.toCompletableFuture().get(20, TimeUnit.SECONDS);
+    }
+
+    /** A folder in the place of the draft cannot be written to, whoever tries. */
+    private void breakDisk() throws IOException {
+        Files.createDirectory(folder.resolve("voter.new"));
+    }
+
+    private void repairDisk() throws IOException {
+        Files.delete(folder.resolve("voter.new"));
+    }
+
+    // ---- on a disk that takes its time
+
+    private final TestDisk slow = new TestDisk();
+
+    private LocalVoter onSlowDisk() {
+        return new LocalVoter(A, LeaseTerms.DEFAULTS, slow.voter(), slow, clock::get);
+    }
+
+    private LocalVoter memberOnSlowDisk() {
+        LocalVoter desk = onSlowDisk();
+        assertThat(desk.open()).isCompleted();
+        desk.isNew();
+        assertThat(desk.announce(FIRST, Map.of(), 1)).isCompleted();
+        slow.beSlow();
+        return desk;
+    }
+
+    @Test
+    void voterPromisesNothingBeforeWhatItPromisesForIsOnItsDisk() {
+        memberOnSlowDisk();
+        LocalVoter next = onSlowDisk();
+        assertThat(next.renew(B, 1, 1, Duration.ZERO).answer()).isInstanceOf(Answer.NotVoting.class);
+
+        CompletableFuture<Void> opened = next.open().toCompletableFuture();
+        assertThat(next.renew(B, 1, 1, Duration.ZERO).answer()).isInstanceOf(Answer.NotVoting.class);
+        assertThat(opened).isNotDone();
+        slow.write();
+
+        assertThat(opened).isCompleted();
+        assertThat(slow.voter().longestPromise()).isEqualTo(LEASE);
+        assertThat(next.renew(B, 1, 1, Duration.ZERO).answer()).isEqualTo(new Answer.Granted());
+    }
+
+    @Test
+    void nobodyIsPromisedMoreThanTheDiskKnowsOf() {
+        LocalVoter desk = memberOnSlowDisk();
+
+        CompletionStage<Void> learned = desk.termsAre(LONGER);
+        assertThat(desk.renew(B, 1, 1, Duration.ZERO).promised()).isEqualTo(LEASE);
+        slow.write();
+
+        assertThat(learned).isCompleted();
+        assertThat(slow.voter().longestPromise()).isEqualTo(LONGER.duration());
+        assertThat(desk.renew(B, 1, 1, Duration.ZERO).promised()).isEqualTo(LONGER.duration());
+    }
+
+    @Test
+    void revocationThatIsAskedForAgainIsNotAnsweredBeforeItIsOnTheDiskEither() {
+        LocalVoter desk = memberOnSlowDisk();
+
+        CompletableFuture<Duration> first = desk.revoke(B, 3, 1).toCompletableFuture();
+        CompletableFuture<Duration> second = desk.revoke(B, 3, 1).toCompletableFuture();
+        assertThat(first).isNotDone();
+        assertThat(second).isNotDone();
+        assertThat(desk.isIdle()).isFalse();
+        assertThat(desk.renew(B, 3, 1, Duration.ZERO).answer()).isEqualTo(new Answer.Revoked());
+        slow.write();
+        slow.write();
+
+        assertThat(first).isCompleted();
+        assertThat(second).isCompleted();
+        assertThat(desk.isIdle()).isTrue();
+        assertThat(slow.voter().memory().isRevoked(B, 3)).isTrue();
+    }
+
+    /** It was a voter with a lease that nobody remembers here, and its promises of then still live. */
+    @Test
+    void voterThatLostItsDiskWaitsForTheLongestLeaseThatThereWasOfLate() throws Exception {
+        LocalVoter desk = open();
+        assertThat(desk.revoke(B, 3, 1))
+                .as("nobody has told it how long leases are")
+                .isCompletedExceptionally();
+
+        desk.longestLeaseIs(Duration.ofSeconds(30));
+
+        assertThat(get(desk.revoke(B, 3, 1))).isGreaterThanOrEqualTo(Duration.ofSeconds(30));
+    }
+
+    @Test
+    void voterThatLostItsDiskDoesNotForgetThatWhenItIsStartedAgain() throws Exception {
+        open();
+        LocalVoter second = open();
+        assertThat(second.revoke(B, 3, 1)).isCompletedExceptionally();
+        second.longestLeaseIs(Duration.ofSeconds(30));
+        get(second.revoke(B, 3, 1));
+
+        assertThat(get(open().revoke(B, 4, 1))).isGreaterThanOrEqualTo(Duration.ofSeconds(30));
+    }
+
+    @Test
+    void voterThatLostItsDiskBelievesANodeThatSaysWhatItCountsOn() throws Exception {
+        LocalVoter desk = open();
+        desk.longestLeaseIs(LEASE);
+        desk.renew(new VoterCalls.Request(A, 1, 1, Duration.ZERO, false, Optional.of(LEASE)));
+        desk.renew(new VoterCalls.Request(B, 1, 1, Duration.ZERO, true, Optional.of(LEASE)));
+
+        assertThat(get(desk.revoke(A, 1, 1)))
+                .as("it may still count on what an earlier incarnation was promised")
+                .isGreaterThan(LEASE);
+        assertThat(get(desk.revoke(B, 1, 1))).isEqualTo(LEASE);
+    }
+
+    @Test
+    void voterOfANodeThatNeverJoinedBeforeHasPromisedNothing() throws Exception {
+        LocalVoter desk = open();
+        desk.longestLeaseIs(Duration.ofSeconds(30));
+        desk.isNew();
+
+        assertThat(get(desk.revoke(B, 3, 1))).isLessThanOrEqualTo(LEASE);
+    }
+
+    @Test
+    void promiseIsLongerThanUsualOnceThatIsOnTheDisk() throws Exception {
+        LocalVoter desk = member();
+        Duration more = LEASE.plusSeconds(2);
+        assertThat(desk.renew(B, 1, 1, more).promised()).isEqualTo(LEASE);
+        get(desk.announce(FIRST, Map.of(B, 0L), 1));
+
+        assertThat(desk.renew(B, 1, 1, more).promised()).isEqualTo(more);
+
+        assertThat(get(desk.revoke(B, 1, 1))).isGreaterThan(LEASE);
+        assertThat(get(open().revoke(B, 2, 1))).as("after a restart").isGreaterThanOrEqualTo(more);
+    }
+
+    @Test
+    void noPromiseIsLongerThanUsualByMoreThanAMinute() throws Exception {
+        LocalVoter desk = member();
+        desk.renew(B, 1, 1, Duration.ofHours(1));
+        get(desk.announce(FIRST, Map.of(B, 0L), 1));
+
+        assertThat(desk.renew(B, 1, 1, Duration.ofHours(1)).promised()).isEqualTo(LEASE.plusMinutes(1));
+    }
+}
