@@ -32,7 +32,7 @@ Name of a VM that may be lost, for D and F; G compares it with OtherHost without
 D also starts, pauses, saves and turns off TestVM.
 
 .PARAMETER IncludeSettings
-E also changes the limit of migrations and the performance option, and puts them back.
+E also changes the migration limit and the performance option, and puts them back.
 
 .PARAMETER IncludeMoves
 F also moves TestVM to OtherHost, after two moves that it cancels. Run it on the other host to move the VM back.

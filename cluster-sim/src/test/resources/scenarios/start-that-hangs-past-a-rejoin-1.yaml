@@ -1,6 +1,6 @@
-# The agent gives the start up, is asked to stop the VM, and joins anew since it was frozen for longer than its lease: what
+# The agent gives the start up, is asked to stop the VM, and rejoins since it was frozen for longer than its lease: what
 # it has asked its hypervisor for is still to come.
-name: a start that hangs and comes through after its node has joined anew is undone
+name: a start that hangs and comes through after its node has rejoined is undone
 nodes: {count: 3, memory: 64GiB, cpus: 16}
 vms:
   - {name: vm1, memory: 4GiB, owner: node1, state: off, possibleOwners: [node1]}

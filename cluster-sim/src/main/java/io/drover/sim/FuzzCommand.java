@@ -49,20 +49,20 @@ public final class FuzzCommand implements Callable<Integer> {
     @Option(
             names = "--profile",
             paramLabel = "P",
-            description = "Which troubles there may be: swarm (all), crashes, partitions, freezes, zookeeper, hosts,"
-                    + " releases, fencing, leases, voters, disks, moves, handovers, belonging, lengths, versions; default swarm,"
-                    + " with --defect the one that meets it soonest. Of those each seed switches a random part on.")
+            description = "Which faults may occur: swarm (all), crashes, partitions, freezes, zookeeper, hosts,"
+                    + " releases, fencing, leases, voters, disks, moves, handovers, belonging, lengths,"
+                    + " versions; default swarm, with --defect the one that meets it soonest. Each seed enables"
+                    + " a random subset.")
     private @Nullable String profile;
 
-    @Option(names = "--minutes", paramLabel = "M", description = "Go on from A for so many minutes, whatever B is.")
+    @Option(names = "--minutes", paramLabel = "M", description = "Run from A for this many minutes, ignoring B.")
     private @Nullable Integer minutes;
 
     @Option(
             names = "--defect",
             paramLabel = "NAME|all",
-            description =
-                    "Leave a guard out, and look for the first seed that finds it; all: one after the other, as a table."
-                            + " Exit code 1 if one is not found.")
+            description = "Leave a safeguard out, and look for the first seed that finds it; all: one after the"
+                    + " other, as a table. Exit code 1 if one is not found.")
     private @Nullable String defect;
 
     @Option(names = "--no-shrink", description = "Do not look for a smaller history that fails.")

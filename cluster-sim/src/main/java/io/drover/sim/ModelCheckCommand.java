@@ -46,7 +46,7 @@ public final class ModelCheckCommand implements Callable<Integer> {
             names = "--states",
             paramLabel = "N",
             defaultValue = "700000000",
-            description = "Give up at so many states; default ${DEFAULT-VALUE}.")
+            description = "Give up after this many states; default ${DEFAULT-VALUE}.")
     private int states = 700_000_000;
 
     @Option(names = "--mutant", paramLabel = "NAME|all", description = "Leave a rule out, or one after the other.")

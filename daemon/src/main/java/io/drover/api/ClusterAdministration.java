@@ -247,7 +247,7 @@ abstract class ClusterAdministration extends ClusterServiceGrpc.ClusterServiceIm
     static Problem noCoordinator() {
         return new Problem(
                 ProblemKind.NO_COORDINATOR,
-                "nobody can decide now",
+                "the cluster cannot take requests now",
                 "no node coordinates the cluster: one is being elected, or the coordination service has no quorum",
                 List.of("try again in a few seconds", "drover status"));
     }

@@ -230,7 +230,7 @@ public final class ClusterServiceServer extends ClusterAdministration {
         return new ProblemException(Problem.of(
                 ProblemKind.USAGE,
                 "there is no operation '" + id + "'",
-                "it never was, or it ended too long ago",
+                "it never existed, or it ended too long ago",
                 "drover op list"));
     }
 

@@ -139,7 +139,7 @@ final class CompatibilityReports {
 
         @Override
         public void onCompleted() {
-            said.complete(List.of(silent(move, "it ended without a word")));
+            said.complete(List.of(silent(move, "it ended without an answer")));
         }
     }
 }

@@ -68,7 +68,7 @@ public final class Forwarding {
         }
         return ProblemTrailer.toStatus(Problem.of(
                 ProblemKind.NO_COORDINATOR,
-                "nobody can decide now",
+                "the cluster cannot take requests now",
                 "the coordinator does not answer; another is elected within seconds",
                 "try again in a few seconds",
                 "drover status"));

@@ -49,8 +49,8 @@ public final class HostServer extends HostServiceGrpc.HostServiceImplBase {
         if (!Callers.isOfThisHost()) {
             out.onError(ProblemTrailer.toStatus(Problem.of(
                     ProblemKind.REFUSED,
-                    "it is not taken for true that the host shuts down",
-                    "that is for the host itself to say, and the call came from another one",
+                    "the shutdown notice is refused",
+                    "only the host itself may announce its shutdown, and this call came from another host",
                     "drover node drain NODE")));
             return;
         }

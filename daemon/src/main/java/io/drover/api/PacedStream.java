@@ -132,8 +132,8 @@ final class PacedStream<T> {
             }
             fail(new ProblemException(Problem.of(
                     ProblemKind.REFUSED,
-                    "the stream is ended",
-                    "nothing of it was read for " + patience.toSeconds() + " s",
+                    "the stream was closed",
+                    "the client read nothing for " + patience.toSeconds() + " s",
                     "read it as it comes, or ask again")));
         }
         over();

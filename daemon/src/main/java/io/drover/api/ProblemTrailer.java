@@ -38,7 +38,7 @@ public final class ProblemTrailer {
                 ProblemKind.FAILED,
                 "the request failed",
                 "an error inside the agent: " + cause,
-                "look into the agent's log"));
+                "see the agent's log"));
     }
 
     /** The error that a client gets for a problem. */

@@ -71,7 +71,7 @@ public final class SettingNames {
         MEANINGS.forEach((name, meaning) -> {
             if (!get(asked, name).equals(get(taken, name))) {
                 throw new IllegalArgumentException(name + ": " + get(asked, name)
-                        + " is out of its limits; the nearest value is " + get(taken, name) + " (" + meaning + ")");
+                        + " is out of range; the nearest value is " + get(taken, name) + " (" + meaning + ")");
             }
         });
     }
@@ -87,20 +87,24 @@ public final class SettingNames {
         all.put("downtimeLimit", "longest blackout that a live migration may aim at");
         all.put("migrationTimeout", "longest time that one live migration may take");
         all.put("shutdownTimeout", "how long a guest has to shut down before it is turned off");
-        all.put("lease.duration", "what a voter promises with each renewal; at least four times lease.renewEvery");
+        all.put(
+                "lease.duration",
+                "length of the lease that a voter grants with each renewal; at least four times" + " lease.renewEvery");
         all.put("lease.renewEvery", "time between two renewals");
-        all.put("lease.pauseBefore", "how long before the end of a lease the pausing of VMs begins");
+        all.put("lease.pauseBefore", "how long before its lease expires a node begins to pause its VMs");
         all.put("lease.keepPaused", "how long after the end a paused VM is kept for a resume without a restart");
-        all.put("lease.killTime", "the longest that the hardest way of stopping a VM takes");
+        all.put("lease.killTime", "the longest that turning a VM off by force may take");
         all.put("lease.granularity", "added to every wait, for timers that fire late");
         all.put("lease.driftPpm", "how far a monotonic clock may run from real time, in millionths; 0 to 100000");
         all.put("failover.failback", "whether VMs return to a node that they prefer: immediate, policy or none");
         all.put(
                 "failover.shutdownPolicy",
-                "what becomes of a node's VMs when its host shuts down: drain, freeze or failover");
-        all.put("failover.suspectAfter", "a node without report and renewal for so long is suspected; at least 500ms");
+                "what happens to a node's VMs when its host shuts down: drain, freeze or failover");
+        all.put(
+                "failover.suspectAfter",
+                "a node is suspected after this long without a report or a renewal; at least 500ms");
         all.put("failover.startsPerNode", "VMs that are starting on one node at a time; 1 to 100");
-        all.put("failover.restartWindow", "failures of a VM count against its limits for so long");
+        all.put("failover.restartWindow", "how long a failure counts against a VM's restart limits");
         all.put("failover.quarantineAfter", "departures within the window that put a node into quarantine; 0: never");
         all.put("failover.quarantineWindow", "how far back departures count");
         all.put("failover.quarantineDuration", "how long a quarantine lasts");

@@ -104,13 +104,13 @@ public final class StatusResponses {
                             .map(at -> " until " + at.truncatedTo(ChronoUnit.SECONDS))
                             .orElse("")
                     + (failover.disarmReason().isEmpty() ? "" : " (" + failover.disarmReason() + ")")
-                    + ": it fences nobody, and starts and moves nothing unasked");
+                    + ": automatic fencing, starts and moves are off");
         } else if (!Suspicion.all(view).isEmpty()) {
-            Suspicion.hindrance(view).ifPresent(why -> problems.add("nobody is fenced now: " + why));
+            Suspicion.hindrance(view).ifPresent(why -> problems.add("fencing is on hold: " + why));
         }
         view.unreadable()
-                .forEach((path, why) -> problems.add(path + " is left alone, for the coordinator cannot read it (" + why
-                        + "); update Drover on all nodes"));
+                .forEach((path, why) -> problems.add(path + " is left alone, because the coordinator cannot read it ("
+                        + why + "); update Drover on all nodes"));
         view.nodes().values().stream()
                 .flatMap(node -> clockProblem(node).stream())
                 .forEach(problems::add);
@@ -242,7 +242,7 @@ public final class StatusResponses {
             case JOINING -> parts.add("waiting for its first report");
             case DOWN -> parts.add(down(node.record()));
             case QUARANTINED ->
-                parts.add("was lost " + node.record().departures().size() + " times lately; may own no VMs until "
+                parts.add("was lost " + node.record().departures().size() + " times recently; may own no VMs until "
                         + node.record()
                                 .quarantinedUntil()
                                 .map(until ->

@@ -7,9 +7,7 @@ import io.drover.proto.v1.ArmResponse;
 import picocli.CommandLine.Command;
 
 /** {@code drover arm}. */
-@Command(
-        name = "arm",
-        description = "Lets the cluster act by itself again: fence, fail over, evacuate, put rules right.")
+@Command(name = "arm", description = "Lets the cluster act by itself again: fence, fail over, evacuate, enforce rules.")
 final class ArmCommand extends WriteCommand {
     @Override
     ExitCode run(ClusterClient client) {

@@ -15,9 +15,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "disarm",
         description = {
-            "Keeps the cluster from acting by itself, for planned work: nobody is fenced, nothing is started or moved"
-                    + " unasked.",
-            "Leases go on: a node that is cut off still pauses its VMs. Needs --reason."
+            "Keeps the cluster from acting by itself, for planned work: automatic fencing, starts and"
+                    + " moves are off.",
+            "Leases still apply: a node that is cut off still pauses its VMs. Needs --reason."
         })
 final class DisarmCommand extends WriteCommand {
     @Option(
@@ -29,7 +29,7 @@ final class DisarmCommand extends WriteCommand {
 
     @Override
     ExitCode run(ClusterClient client) {
-        requireReason("why the cluster is not to act by itself");
+        requireReason("why automatic action is switched off");
         DisarmRequest.Builder request = DisarmRequest.newBuilder();
         String until = "until 'drover arm'";
         if (length != null) {
@@ -38,8 +38,8 @@ final class DisarmCommand extends WriteCommand {
         }
         return carryOutChange(
                 client,
-                "disarm the cluster " + until + ": it fences nobody, and starts and moves nothing unasked;"
-                        + " VMs of a node that dies stay down",
+                "disarm the cluster " + until
+                        + ": automatic fencing, starts and moves are off; VMs of a node that dies stay down",
                 (stub, context) ->
                         stub.disarm(request.clone().setContext(context).build()),
                 DisarmResponse::getEffectsList);

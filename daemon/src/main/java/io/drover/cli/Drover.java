@@ -52,7 +52,7 @@ public final class Drover {
             scope = ScopeType.INHERIT,
             paramLabel = "FORMAT",
             converter = Format.Converter.class,
-            description = "Form of the data: table, json or yaml. Default: table.")
+            description = "Output format: table, json or yaml. Default: table.")
     private Format format = Format.TABLE;
 
     @Option(
@@ -65,7 +65,7 @@ public final class Drover {
             names = "--reason",
             scope = ScopeType.INHERIT,
             paramLabel = "TEXT",
-            description = "Why; kept in the events with who asked.")
+            description = "Reason for the change; recorded in the events with your name.")
     private String reason = "";
 
     @Option(
@@ -79,7 +79,7 @@ public final class Drover {
     @Option(
             names = "--no-color",
             scope = ScopeType.INHERIT,
-            description = "No colours and no live display; so does the environment variable NO_COLOR.")
+            description = "No colours and no live display; the environment variable NO_COLOR does the same.")
     private boolean noColour;
 
     /** The program in these surroundings. */
@@ -164,7 +164,7 @@ public final class Drover {
                         ExitCode.FAILED,
                         "this installation has no services",
                         "no implementation of " + Services.class.getName() + " is on the class path",
-                        "install Drover anew"));
+                        "reinstall Drover"));
     }
 
     /** What this program does with Hyper-V hosts. */
@@ -175,7 +175,7 @@ public final class Drover {
                         ExitCode.FAILED,
                         "this installation cannot reach Hyper-V hosts",
                         "no implementation of " + HostServices.class.getName() + " is on the class path",
-                        "install Drover anew"));
+                        "reinstall Drover"));
     }
 
     private int misused(ParameterException e, String[] args) {

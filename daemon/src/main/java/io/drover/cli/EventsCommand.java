@@ -24,7 +24,7 @@ final class EventsCommand extends BaseCommand.Client {
     private static final int DEFAULT_LIMIT = 100;
     private static final int GREATEST_LIMIT = 10_000;
 
-    @Option(names = "--follow", description = "Go on with new events as they happen, until Ctrl-C.")
+    @Option(names = "--follow", description = "Follow new events as they happen, until Ctrl-C.")
     private boolean follow;
 
     @Option(names = "--limit", paramLabel = "N", description = "The newest N, 1 to 10000. Default: 100.")

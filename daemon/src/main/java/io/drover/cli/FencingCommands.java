@@ -25,8 +25,8 @@ final class FencingCommands {
     @Command(
             name = "fence",
             description = {
-                "Makes certain that a node executes nothing, whatever it looks like, and fails its VMs over.",
-                "Its VMs end without being shut down. Where there is no terminal to ask at, it needs --yes."
+                "Makes certain that a node runs no VMs, however healthy it looks, and fails its VMs over.",
+                "Its VMs are turned off without a shutdown. Without a terminal it needs --yes."
             })
     static final class Fence extends WriteCommand.OfNode {
         @Override
@@ -35,13 +35,13 @@ final class FencingCommands {
             NodeStatus node = Lookup.node(status, name);
             String vms = node.getVmsCount() == 0
                     ? "\n  - it has no VMs"
-                    : "\n  - these end there without being shut down: " + String.join(", ", node.getVmsList())
-                            + "\n  - once it is proved that it executes nothing, they start on other nodes"
+                    : "\n  - these are turned off there without a shutdown: " + String.join(", ", node.getVmsList())
+                            + "\n  - once it is proved to run no VMs, they start on other nodes"
                             + unlessDisarmed(status);
             return carryOutDanger(
                     client,
                     "fence node " + asItIs(node)
-                            + "\n  - the voters promise it nothing more; its fencing device, if it has one, switches it off"
+                            + "\n  - the voters revoke its lease; its fencing device, if it has one, switches it off"
                             + vms,
                     name,
                     (stub, context) -> stub.fenceNode(FenceNodeRequest.newBuilder()
@@ -58,12 +58,12 @@ final class FencingCommands {
             description = {
                 "Tells the cluster that a node is off, where it cannot prove that itself: its VMs fail over at once.",
                 "Your word is the proof. If the node is alive after all, its VMs run twice and their disks are ruined.",
-                "Needs --reason: how you made sure. Where there is no terminal to ask at, it needs --yes."
+                "Needs --reason: how you made sure. Without a terminal it needs --yes."
             })
     static final class ConfirmDead extends WriteCommand.OfNode {
         @Option(
                 names = "--force",
-                description = "Although it cannot be seen from here that the node shows no sign of life.")
+                description = "Confirm even if the coordinator cannot check the node for signs of life.")
         private boolean force;
 
         @Override
@@ -75,7 +75,7 @@ final class FencingCommands {
                     ? "\n  - it has no VMs"
                     : "\n  - these start on other nodes at once" + unlessDisarmed(status) + ": "
                             + String.join(", ", node.getVmsList())
-                            + "\n  - if it executes one of them still, that VM runs twice and its disk is ruined";
+                            + "\n  - if it still runs one of them, that VM runs twice and its disk is ruined";
             return carryOutDanger(
                     client,
                     "confirm that this node is dead: " + asItIs(node)
@@ -115,14 +115,14 @@ final class FencingCommands {
             name = "remove",
             description = {
                 "Forgets a node that is down, owns nothing and does not vote.",
-                "It joins anew if its agent is started again."
+                "It rejoins if its agent is started again."
             })
     static final class Remove extends WriteCommand.OfNode {
         @Override
         ExitCode run(ClusterClient client) {
             return carryOutChange(
                     client,
-                    "remove node " + name + " from the cluster; it joins anew if its agent is started again",
+                    "remove node " + name + " from the cluster; it rejoins if its agent is started again",
                     (stub, context) -> stub.removeNode(RemoveNodeRequest.newBuilder()
                             .setContext(context)
                             .setNode(name)

@@ -9,9 +9,8 @@ import picocli.CommandLine.Option;
 /** {@code drover guard}. */
 @Command(
         name = "guard",
-        description =
-                "Holds this host's guests at the end of its lease if the agent does not; started and supervised by"
-                        + " the agent.")
+        description = "Pauses this host's guests before its lease expires if the agent does not; started and"
+                + " supervised by the agent.")
 final class GuardCommand implements Callable<Integer> {
     @Option(names = "--config", required = true, paramLabel = "FILE", description = "The agent's configuration file.")
     private @Nullable Path config;

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 /** {@code drover host}. */
 @Command(
         name = "host",
-        description = "Sets Hyper-V hosts up for live migration, and looks at what stands in the way.",
+        description = "Sets Hyper-V hosts up for live migration, and checks what would block it.",
         subcommands = {
             HostCommand.Settings.class,
             HostCommand.Setup.class,
@@ -46,8 +46,8 @@ final class HostCommand {
     @Command(
             name = "settings",
             description = {
-                "Shows how hosts take part in live migrations, and what is not as it is wanted.",
-                "Exit code 1: something is not as it is wanted, or a host does not answer."
+                "Shows the live migration settings of hosts, and where they differ from the" + " configuration.",
+                "Exit code 1: a setting differs, or a host does not answer."
             })
     static final class Settings extends OfSettings {
         @Override
@@ -67,9 +67,10 @@ final class HostCommand {
     @Command(
             name = "setup",
             description = {
-                "Enables live migrations at hosts and brings their settings to what is wanted: authentication, performance,"
-                        + " limits, networks, and no automatic start of clustered VMs.",
-                "May be repeated: what is so already is not touched. Each setting is read again after it was written.",
+                "Enables live migration on hosts and applies the configured settings: authentication,"
+                        + " performance, limits, networks, and no automatic start of clustered VMs.",
+                "Safe to repeat: correct settings are not touched. Each setting is read again after it"
+                        + " was written.",
                 "Delegation is for a domain administrator: --delegation-script prints the PowerShell for it.",
                 "Exit code 1: a host could not be asked, refused, or has not kept what it accepted."
             })
@@ -96,7 +97,7 @@ final class HostCommand {
                 HostStates now = HostOptions.checked(() -> Drover.hostServices().settings(request));
                 if (dryRun) {
                     print(now);
-                    program().note("nothing was changed; without --dry-run it is done");
+                    program().note("nothing was changed; run it without --dry-run to apply the changes");
                     return verdict(now);
                 }
                 HostTables.changes(now, program().colours()).forEach(program()::note);
@@ -127,13 +128,13 @@ final class HostCommand {
     @Command(
             name = "verify",
             description = {
-                "Looks at what stands in the way of live migrations: at each host, and from each host to each other one.",
+                "Checks what would block live migration, on each host and between each pair of hosts.",
                 "It changes nothing. A VM of each source is checked against each target, which tries delegation, names,"
                         + " ports and storage.",
                 "Exit code 3: something stands in the way."
             })
     static final class Verify extends OfSettings {
-        @Option(names = "--all", description = "Show also what is as it has to be.")
+        @Option(names = "--all", description = "Also show the checks that passed.")
         private boolean isAll;
 
         @Override
@@ -157,9 +158,9 @@ final class HostCommand {
     @Command(
             name = "smoke-test",
             description = {
-                "Asks a host everything that an agent asks hosts, and records the answers, without what tells where it was.",
+                "Sends a host every query that an agent uses, and records the answers in anonymised form.",
                 "It only reads, unless --change-settings is given. docs/windows.md has the whole test, with a script.",
-                "Exit code 1: an answer was not as an agent needs it."
+                "Exit code 1: an answer was not what an agent needs."
             })
     static final class SmokeTest extends BaseCommand {
         @Mixin
@@ -174,7 +175,7 @@ final class HostCommand {
 
         @Option(
                 names = "--change-settings",
-                description = "Also change the limit of migrations, read it again, and put it back.")
+                description = "Also change the migration limit, read it again, and put it back.")
         private boolean changesSettings;
 
         @Override

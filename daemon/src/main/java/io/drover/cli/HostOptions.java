@@ -40,8 +40,8 @@ final class HostOptions {
         @Option(
                 names = "--config",
                 paramLabel = "FILE",
-                description = "The configuration file of an agent: how hosts are reached, and what is wanted of them"
-                        + " (hypervisor.liveMigration). Default: by Kerberos, as yourself.")
+                description = "The configuration file of an agent: how hosts are reached, and which settings they"
+                        + " should have (hypervisor.liveMigration). Default: by Kerberos, as yourself.")
         private @Nullable Path config;
 
         List<String> hosts() {
@@ -64,33 +64,32 @@ final class HostOptions {
         @Option(
                 names = "--authentication",
                 paramLabel = "PROTOCOL",
-                description = "How hosts prove for whom they act: kerberos or credssp. Default: kerberos.")
+                description = "How hosts authenticate migrations: kerberos or credssp. Default: kerberos.")
         private String authentication = "";
 
         @Option(
                 names = "--performance",
                 paramLabel = "OPTION",
-                description = "How memory travels: compression, tcpip or smb. Default: compression.")
+                description = "How memory is transferred: compression, tcpip or smb. Default: compression.")
         private String performance = "";
 
         @Option(
                 names = "--migrations",
                 paramLabel = "N",
-                description = "How many VMs may come and go at a time, 1 to 64. Default: 2.")
+                description = "Simultaneous live migrations, 1 to 64. Default: 2.")
         private int migrations;
 
         @Option(
                 names = "--storage-migrations",
                 paramLabel = "N",
-                description = "How many moves of files there may be at a time, 1 to 64. Default: 2.")
+                description = "Simultaneous storage migrations, 1 to 64. Default: 2.")
         private int storageMigrations;
 
         @Option(
                 names = "--network",
                 paramLabel = "SUBNET[=PRIORITY]",
-                description =
-                        "A network over which VMs arrive, as 10.20.0.0/24=1; the lowest priority goes first. May be"
-                                + " repeated; others are removed. Default: as the host has them.")
+                description = "A network over which VMs arrive, as 10.20.0.0/24=1; the lowest priority goes first. May"
+                        + " be repeated; others are removed. Default: keep the host's networks.")
         private List<String> networks = List.of();
 
         @Option(

@@ -37,7 +37,7 @@ final class LocalCommand {
             name = "up",
             description = {
                 "Starts a local cluster and waits until it is quorate and its guests run.",
-                "Exit code 2: a port is in use or an option makes no sense; 3: one is already running."
+                "Exit code 2: a port is in use or an option is invalid; 3: one is already running."
             })
     static final class Up extends BaseCommand {
         private static final long DEFAULT_GUEST_MEMORY = 64L << 20;

@@ -120,7 +120,7 @@ final class NodeLeaveCommand extends BaseCommand {
     private CommandException tooLate(LeaveResponse last) {
         String why = last.getVmsCount() > 0
                 ? "still here: " + String.join(", ", last.getVmsList())
-                : "no coordinator has taken note that it shuts down";
+                : "no coordinator has recorded the shutdown";
         boolean isHeard = !last.getNode().isEmpty();
         return CommandException.of(
                 ExitCode.DEADLINE,
@@ -143,7 +143,7 @@ final class NodeLeaveCommand extends BaseCommand {
             boolean unused = new CountDownLatch(1).await(ASK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw CommandException.of(ExitCode.FAILED, "interrupted; the node goes on leaving", "");
+            throw CommandException.of(ExitCode.FAILED, "interrupted; the node keeps draining", "");
         }
     }
 }

@@ -28,7 +28,7 @@ final class OpCommand {
     /** {@code drover op list}. */
     @Command(name = "list", description = "Lists the operations, newest first.")
     static final class ListOperations extends BaseCommand.Client {
-        @Option(names = "--running", description = "Only those that run.")
+        @Option(names = "--running", description = "Only running operations.")
         private boolean running;
 
         @Override
@@ -72,7 +72,7 @@ final class OpCommand {
     @Command(
             name = "watch",
             description = {
-                "Shows the progress of an operation until it has ended; Ctrl-C ends the watching only.",
+                "Shows the progress of an operation until it has ended; Ctrl-C stops watching, not the" + " operation.",
                 "Exit code 0: it completed; 1: it failed or was cancelled; 5: its deadline passed and something is left."
             })
     static final class Watch extends BaseCommand.Client {

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 /** {@code drover quorum}. */
 @Command(
         name = "quorum",
-        description = "Shows and changes who votes about leases.",
+        description = "Shows and changes which nodes vote on leases.",
         subcommands = {QuorumCommand.Show.class, QuorumCommand.AddVoter.class, QuorumCommand.RemoveVoter.class})
 final class QuorumCommand {
     /** {@code drover quorum show}. */
@@ -45,7 +45,7 @@ final class QuorumCommand {
     @Command(
             name = "add-voter",
             description = {
-                "Has a node vote about leases from now on.",
+                "Makes a node a voter.",
                 "Voters change one at a time: 'drover quorum show' says when it is done."
             })
     static final class AddVoter extends WriteCommand.OfNode {
@@ -53,7 +53,7 @@ final class QuorumCommand {
         ExitCode run(ClusterClient client) {
             return carryOutChange(
                     client,
-                    "have node " + name + " vote about leases",
+                    "have node " + name + " vote on leases",
                     (stub, context) -> stub.addVoter(AddVoterRequest.newBuilder()
                             .setContext(context)
                             .setNode(name)
@@ -66,14 +66,14 @@ final class QuorumCommand {
     @Command(
             name = "remove-voter",
             description = {
-                "Has a node vote about leases no more.",
+                "Removes a node from the voters.",
                 "Voters change one at a time: 'drover quorum show' says when it is done."
             })
     static final class RemoveVoter extends WriteCommand.OfNode {
         @Option(
                 names = "--force",
-                description = "Although too few voters that answer are left. Then no node holds a lease, and all VMs"
-                        + " are paused. Where there is no terminal to ask at, it needs --yes.")
+                description = "Remove it even if too few reachable voters remain. Then no node holds a lease, and all"
+                        + " VMs are paused. Without a terminal it needs --yes.")
         private boolean force;
 
         @Override
@@ -84,12 +84,13 @@ final class QuorumCommand {
                             .setNode(name)
                             .setForce(force)
                             .build());
-            String title = "have node " + name + " vote about leases no more";
+            String title = "have node " + name + " stop voting on leases";
             return force
                     ? carryOutDanger(
                             client,
-                            title + "\n  - even if too few voters that answer are left: then no node holds a lease, and"
-                                    + " all VMs are paused",
+                            title
+                                    + "\n  - even if too few reachable voters remain: then no node holds a lease, and all VMs"
+                                    + " are paused",
                             name,
                             call,
                             RemoveVoterResponse::getEffectsList)

@@ -43,9 +43,10 @@ final class RulesCommand {
     @Command(
             name = "add",
             description = {
-                "Adds a rule, or replaces the one of its name.",
-                "An enforced rule is kept at any price: VMs are moved for it, and one that cannot run without breaking"
-                        + " it waits. Any other is kept where possible when a VM is placed, and moves nothing."
+                "Adds a rule, or replaces the rule with that name.",
+                "An enforced rule always holds: VMs are moved for it, and one that cannot run without"
+                        + " breaking it waits. Any other is kept where possible when a VM is placed, and moves"
+                        + " nothing."
             })
     static final class Add extends WriteCommand {
         @Parameters(
@@ -65,7 +66,7 @@ final class RulesCommand {
         @Parameters(index = "2..*", arity = "2..*", paramLabel = "VM", description = "Names of the VMs, at least two.")
         private List<String> vms = List.of();
 
-        @Option(names = "--enforced", description = "Keep it at any price.")
+        @Option(names = "--enforced", description = "Enforce the rule.")
         private boolean enforced;
 
         @Override
@@ -103,7 +104,7 @@ final class RulesCommand {
             if (!strangers.isEmpty()) {
                 program()
                         .note("the cluster has no VM " + String.join(", ", strangers)
-                                + " yet; the rule counts for it once it is added");
+                                + " yet; the rule applies to it once it is added");
             }
         }
     }

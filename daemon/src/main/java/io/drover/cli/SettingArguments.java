@@ -31,6 +31,6 @@ final class SettingArguments {
     }
 
     private static CommandException usage(String what) {
-        return CommandException.of(ExitCode.USAGE, what, "", "write it without blanks: NAME=VALUE");
+        return CommandException.of(ExitCode.USAGE, what, "", "write it without spaces: NAME=VALUE");
     }
 }

@@ -32,7 +32,7 @@ final class StatusCommand extends BaseCommand.Client {
             fallbackValue = "2s",
             paramLabel = "INTERVAL",
             converter = Durations.class,
-            description = "Show it again and again, every 2s if nothing else is said, until Ctrl-C.")
+            description = "Refresh the status, every 2s by default, until Ctrl-C.")
     private @Nullable Duration watch;
 
     @Override

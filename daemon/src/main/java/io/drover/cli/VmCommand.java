@@ -77,9 +77,7 @@ final class VmCommand {
     }
 
     /** {@code drover vm remove}. */
-    @Command(
-            name = "remove",
-            description = "Gives a VM back: the cluster forgets it, the guest itself is left as it is.")
+    @Command(name = "remove", description = "Removes a VM from the cluster. The guest itself is left as it is.")
     static final class Remove extends WriteCommand.OfVm {
         @Override
         ExitCode run(ClusterClient client) {
@@ -141,10 +139,10 @@ final class VmCommand {
     @Command(
             name = "migrate",
             description = {
-                "Moves a running VM to another node, by live migration if nothing else is said.",
+                "Moves a running VM to another node, by live migration by default.",
                 "The VMs that an enforced rule keeps together with it move too.",
                 "With --with-storage or --disk its files move, with Hyper-V only: with it, or alone if no --to is given.",
-                "With --dry-run the hosts are asked what stands in the way of a live move; nothing is begun by that."
+                "With --dry-run the hosts are asked what stands in the way of a live move; nothing is" + " moved."
             })
     static final class Migrate extends WriteCommand.OfVm {
         @Option(names = "--to", paramLabel = "NODE", description = "The target. Default: wherever it fits best.")
@@ -157,8 +155,8 @@ final class VmCommand {
                 completionCandidates = Choices.MoveTypes.class,
                 description = "live: it keeps running; restart: shut down here and started there; quick: saved here and"
                         + " restored there, memory and all (shut down and started on QEMU, where a saved VM cannot"
-                        + " leave its host); auto: the hosts are asked, and it moves live if it would not fail by what they say, else as --otherwise says. Default:"
-                        + " live.")
+                        + " leave its host); auto: the hosts are asked, and it moves live unless they object, else"
+                        + " as --otherwise says. Default: live.")
         private MoveKind type = MoveKind.MOVE_KIND_LIVE;
 
         @Option(
@@ -194,7 +192,7 @@ final class VmCommand {
                         ExitCode.USAGE,
                         "VM '" + name + "' is not migrated",
                         "--otherwise says how it moves where --type auto finds that it does not move live",
-                        "add --type auto, or leave --otherwise away");
+                        "add --type auto, or omit --otherwise");
             }
             return carryOut(
                     client,

@@ -18,8 +18,8 @@ import picocli.CommandLine.Parameters;
             "failback: immediate, policy or none.",
             "liveMigratable: true or false.",
             "maxRelocates, maxRestarts: restarts elsewhere and in place within failover.restartWindow, from 0.",
-            "possibleOwners: nodes with commas between them, empty for any.",
-            "preferredOwners: nodes with commas between them, best first.",
+            "possibleOwners: comma-separated nodes, empty for any.",
+            "preferredOwners: comma-separated nodes, best first.",
             "priority: high, medium, low or no-auto-start.",
             "restartAfterShutdown: true or false. Unless it is true, a VM that is shut down from inside stays off."
         })

@@ -60,7 +60,7 @@ abstract class WriteCommand extends BaseCommand.Client {
         if (dryRun) {
             T answer = write(client, call, true, within);
             print(answer, foreseen("would be done: " + title, answer));
-            program().note("nothing was changed; without --dry-run it is done");
+            program().note("nothing was changed; run it without --dry-run to apply the changes");
             boolean isBlocked = plan(answer).getBlockedCount() > 0
                     || report(answer).filter(ReportView::isBlocked).isPresent();
             return isBlocked ? ExitCode.REFUSED : ExitCode.DONE;
@@ -169,8 +169,8 @@ abstract class WriteCommand extends BaseCommand.Client {
         if (!program().isAnsweredFor()) {
             throw CommandException.of(
                     ExitCode.USAGE,
-                    "'" + spec().qualifiedName() + " " + name + "' is not done unasked; nothing was changed",
-                    "there is no terminal to ask at, and done by mistake it ends VMs",
+                    "'" + spec().qualifiedName() + " " + name + "' needs confirmation; nothing was changed",
+                    "there is no terminal, and a mistake would turn VMs off",
                     "see what it would do with --dry-run",
                     "add --yes if you are sure");
         }
@@ -194,12 +194,12 @@ abstract class WriteCommand extends BaseCommand.Client {
     }
 
     private static List<String> told(List<String> effects) {
-        return effects.isEmpty() ? List.of("it was so already") : effects;
+        return effects.isEmpty() ? List.of("nothing had to change") : effects;
     }
 
     private <T extends Message> ExitCode dryRun(String title, T answer) {
         print(answer, List.of("would be done: " + title));
-        program().note("nothing was changed; without --dry-run it is done");
+        program().note("nothing was changed; run it without --dry-run to apply the changes");
         return ExitCode.DONE;
     }
 

@@ -130,7 +130,8 @@ final class AgentReader {
         }
         Optional<String> name = hostName.get();
         if (name.isEmpty()) {
-            root.reject(key, "missing, and the machine's own name cannot be found out", ValueKind.HOST_PORT.expected());
+            root.reject(
+                    key, "missing, and the machine's own name cannot be determined", ValueKind.HOST_PORT.expected());
         }
         return new HostPort(name.orElse("localhost"), listening.port());
     }
@@ -148,7 +149,7 @@ final class AgentReader {
         if (machines > 1 && OwnName.isLoopback(advertisedGrpc.host())) {
             root.reject(
                     "advertisedGrpc",
-                    "'" + advertisedGrpc + "' leads each other node to itself",
+                    "'" + advertisedGrpc + "' would make every other node connect to itself",
                     "an address that the other nodes can reach");
         }
     }

@@ -30,7 +30,7 @@ public final class DurationText {
     public static Duration parse(String text) {
         Matcher matcher = WHOLE.matcher(text);
         if (text.isEmpty() || !matcher.matches()) {
-            throw new IllegalArgumentException("'" + text + "' is not a length of time");
+            throw new IllegalArgumentException("'" + text + "' is not a duration");
         }
         long millis = 0;
         for (int unit = 0; unit < UNIT_MILLIS.length; unit++) {

@@ -133,7 +133,8 @@ final class FencingReader {
     private static Identity identity(Section section) {
         Identity identity = new Identity(section.optional("uuid", SYSTEM_UUID), section.optional("serial", LINE));
         if (!section.has("uuid") && !section.has("serial")) {
-            section.reject("uuid", "missing, and serial too", "at least one of them: the wrong system must not be hit");
+            section.reject(
+                    "uuid", "missing, and so is serial", "at least one of them: the wrong system must not be hit");
         }
         return identity;
     }
@@ -142,7 +143,8 @@ final class FencingReader {
         Optional<Path> caFile = section.optional("caFile", ValueKind.path(folder));
         Optional<String> fingerprint = section.optional("fingerprint", FINGERPRINT);
         if (section.has("caFile") == section.has("fingerprint")) {
-            String what = section.has("caFile") ? "stands next to fingerprint" : "missing, and fingerprint too";
+            String what =
+                    section.has("caFile") ? "cannot be combined with fingerprint" : "missing, and so is fingerprint";
             section.reject("caFile", what, "either caFile or fingerprint");
         }
         return caFile.<Trust>map(Trust.CaFile::new)
@@ -217,7 +219,7 @@ final class FencingReader {
         UUID uuid = UUID.fromString(text);
         boolean placeholder = uuid.equals(new UUID(0, 0)) || uuid.equals(new UUID(-1, -1));
         if (placeholder) {
-            throw new IllegalArgumentException("'" + text + "' is what machines say that have none of their own");
+            throw new IllegalArgumentException("'" + text + "' is a placeholder that many machines report");
         }
         return uuid;
     }

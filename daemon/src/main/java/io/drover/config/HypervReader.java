@@ -57,7 +57,7 @@ final class HypervReader {
         Optional<String> text = section.optional("address", ValueKind.TEXT);
         String expected = WinRmAddress.EXPECTED;
         if (text.isEmpty() && hostName.get().isEmpty()) {
-            section.reject("address", "missing, and the machine's own name cannot be found out", expected);
+            section.reject("address", "missing, and the machine's own name cannot be determined", expected);
         }
         String given = text.orElseGet(() -> hostName.get().orElse("localhost") + ":" + HTTPS_PORT);
         try {

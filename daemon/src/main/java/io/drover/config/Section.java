@@ -192,7 +192,7 @@ public final class Section {
             known.add(key);
             read(new Scalar(entry.key(), key), keyPath(key), kind).ifPresent(number -> {
                 if (sections.putIfAbsent(number, of(entry.value(), keyPath(key), problems)) != null) {
-                    problems.add(entry.key(), keyPath(key), "number " + number + " is there twice", "each number once");
+                    problems.add(entry.key(), keyPath(key), "number " + number + " appears twice", "each number once");
                 }
             });
         });

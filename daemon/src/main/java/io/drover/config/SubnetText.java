@@ -23,7 +23,7 @@ public final class SubnetText {
         int slash = text.lastIndexOf('/');
         String number = text.substring(slash + 1);
         if (slash < 0 || !number.matches("\\d{1,3}")) {
-            throw new IllegalArgumentException("'" + text + "' has no length of its prefix");
+            throw new IllegalArgumentException("'" + text + "' has no prefix length");
         }
         byte[] address = address(text, text.substring(0, slash));
         int prefix = Integer.parseInt(number);

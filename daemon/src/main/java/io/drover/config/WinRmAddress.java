@@ -23,7 +23,7 @@ public final class WinRmAddress {
         URI read = URI.create(given.contains("://") ? given : "https://" + given);
         boolean isPlain = "http".equals(read.getScheme());
         if (read.getHost() == null || (!isPlain && !"https".equals(read.getScheme()))) {
-            throw new IllegalArgumentException("'" + given + "' is no address of WinRM");
+            throw new IllegalArgumentException("'" + given + "' is not a WinRM address");
         }
         if (isPlain && (!isBasic || !isOwn(read.getHost()))) {
             throw new IllegalArgumentException("'" + given + "' is not protected");

@@ -33,7 +33,9 @@ final class ZooKeeperReader {
         Optional<EmbeddedServer> embedded = section.section("embedded").map(ZooKeeperReader::embedded);
         if (section.has("connect") && embedded.isPresent()) {
             section.reject(
-                    "connect", "stands next to embedded, from which it is derived", "either connect or embedded");
+                    "connect",
+                    "cannot be combined with embedded, from which it is derived",
+                    "either connect or embedded");
         }
         if (!section.has("connect") && embedded.isEmpty()) {
             section.reject("connect", "missing", "either connect or embedded");

@@ -62,8 +62,7 @@ public final class ClusteredFile {
         } catch (NoSuchFileException | CharacterCodingException e) {
             return Optional.empty();
         } catch (IOException e) {
-            LOG.warn(
-                    "it cannot be read which guests are the cluster's, so all of them count as such: {}", e.toString());
+            LOG.warn("the list of clustered guests cannot be read, so all guests count as clustered: {}", e.toString());
             return Optional.empty();
         }
         boolean isWhole = lines.size() >= 2

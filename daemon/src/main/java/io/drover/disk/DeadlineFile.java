@@ -74,7 +74,7 @@ public final class DeadlineFile {
         }
         GuardPage page = map(file);
         if (page.boot() == 0 || kernels.filter(boot -> !isOf(boot, page)).isPresent()) {
-            throw new IOException(file + ": not of this run of the host");
+            throw new IOException(file + ": written before the host's last boot");
         }
         return page;
     }

@@ -38,7 +38,7 @@ public final class LeaseFile {
         try {
             return file.read().map(this::kept).orElse(Disk.LeaseRecord.NOTHING);
         } catch (IOException | IllegalArgumentException e) {
-            LOG.warn("lease: what was kept cannot be read; it is learned anew from the records: {}", e.getMessage());
+            LOG.warn("lease: what was kept cannot be read; it is read again from the records: {}", e.getMessage());
             return Disk.LeaseRecord.NOTHING;
         }
     }

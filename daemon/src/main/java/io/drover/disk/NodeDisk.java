@@ -63,7 +63,7 @@ public final class NodeDisk implements Disk, AutoCloseable {
     @Override
     public void keep(LeaseRecord record) {
         var unused = write(() -> lease.write(record)).exceptionally(failure -> {
-            LOG.warn("it is not kept by what the node asks for its lease: {}", failure.toString());
+            LOG.warn("the node's lease settings cannot be saved: {}", failure.toString());
             return null;
         });
     }
@@ -100,8 +100,8 @@ public final class NodeDisk implements Disk, AutoCloseable {
             clustered.write(guests);
         } catch (IOException e) {
             LOG.error(
-                    "it cannot be written down which guests are the cluster's, so all of them count as such when the"
-                            + " agent is gone: {}",
+                    "the list of clustered guests cannot be written, so all guests count as clustered when"
+                            + " the agent is gone: {}",
                     e.toString());
         }
     }
@@ -112,7 +112,7 @@ public final class NodeDisk implements Disk, AutoCloseable {
         writer.shutdown();
         try {
             if (!writer.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
-                LOG.warn("the disk does not keep what the node has learned last");
+                LOG.warn("the node's latest state cannot be saved");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -48,8 +48,8 @@ public final class VoterFile {
             return kept(found.get());
         } catch (CheckedFile.DamagedException | IllegalArgumentException e) {
             LOG.error(
-                    "voter: what it kept is damaged and is put aside as {}; it does not vote before it has been removed"
-                            + " from the voters and added again: {}",
+                    "voter: its saved state is damaged and was moved to {}; it does not vote before it has"
+                            + " been removed from the voters and added again: {}",
                     file.setAside(),
                     e.getMessage());
             return new Disk.VoterRecord(VoterMemory.EMPTY, Duration.ZERO);

@@ -227,7 +227,7 @@ final class NodeDevices implements AutoCloseable {
 
     private PowerReading interrupted() {
         Thread.currentThread().interrupt();
-        return PowerReading.unknown("the question for the power of " + node + " was interrupted");
+        return PowerReading.unknown("the power query for " + node + " was interrupted");
     }
 
     private static PowerReading with(List<String> failures, PowerReading reading) {

@@ -42,7 +42,7 @@ record HostCheck(HostAnswer host, ProbeConfig.Check.Host side) implements Check 
 
     private static String allIsWell(HostAspect aspect) {
         return switch (aspect) {
-            case SETTINGS -> "the host is set up as it is wanted";
+            case SETTINGS -> "the host is set up as configured";
             case SWITCHES -> "the host's virtual switches work";
             case GUESTS -> "the cluster's VMs reach their storage";
         };

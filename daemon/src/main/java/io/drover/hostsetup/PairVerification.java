@@ -148,7 +148,7 @@ final class PairVerification {
             add(
                     "networks",
                     State.WARNING,
-                    "the two have no network of migrations in common: what is sent goes through a router",
+                    "the two have no migration network in common: what is sent goes through a router",
                     "drover host setup --network SUBNET, the same for all hosts");
         }
     }
@@ -165,8 +165,8 @@ final class PairVerification {
             case OWN_OBSTACLE -> trial.text() + " (of this VM alone; another one was tried)";
             case IMPOSSIBLE -> trial.text();
             case NOT_TRIED ->
-                trial.text() + ": not tried is whether the source may act for its caller there"
-                        + " (delegation), whether it reaches the target by name and at TCP 6600, and the storage of VMs";
+                trial.text() + ": it was not tested whether the source may act for its caller there (delegation),"
+                        + " whether it reaches the target by name and at TCP 6600, and the storage of VMs";
         };
         String remedy = trial.outcome() == MoveTrial.Outcome.NOT_TRIED ? TRY_WITH : trial.remedy();
         findings.add(new Finding("trial move", trial.source(), Optional.of(trial.target()), state, text, remedy));

@@ -76,7 +76,7 @@ public final class Verification {
                     "domain",
                     host,
                     State.BLOCKED,
-                    "it is in no domain: hosts of a workgroup cannot prove by Kerberos for whom they act, and VMs"
+                    "it is in no domain: hosts of a workgroup cannot authenticate with Kerberos, and VMs"
                             + " cannot move live",
                     "join the host to the domain of the others");
         } else {
@@ -87,7 +87,7 @@ public final class Verification {
     private void authentication(HostView host) {
         boolean isCredSsp = host.settings().authentication() == Authentication.CREDSSP;
         if (!isCredSsp) {
-            ok("authentication", host, "hosts prove by Kerberos for whom they act");
+            ok("authentication", host, "hosts authenticate with Kerberos");
         } else if (host.hasCredentialGuard().orElse(false)) {
             add(
                     "authentication",
@@ -111,7 +111,7 @@ public final class Verification {
                     "networks",
                     host,
                     State.BLOCKED,
-                    "no address of the host is in a network of migrations",
+                    "no address of the host is in a migration network",
                     "drover host setup --network SUBNET");
             return;
         }
@@ -121,7 +121,7 @@ public final class Verification {
                     "networks",
                     host,
                     State.UNKNOWN,
-                    listening + "; port 6600 is not reached from here, which is no fault if that network is apart",
+                    listening + "; port 6600 is not reached from here, which is fine if that network is isolated",
                     "open TCP 6600 between the hosts");
         } else {
             ok("networks", host, listening);
@@ -130,7 +130,7 @@ public final class Verification {
 
     private void settings(HostView host) {
         if (host.differences().isEmpty()) {
-            ok("settings", host, "as they are wanted");
+            ok("settings", host, "as configured");
         }
         host.differences().forEach(each -> add("settings", host, State.WARNING, each.text(), "drover host setup"));
     }

@@ -58,7 +58,7 @@ public final class Foresight {
                     "INVALID_STATE", "VM '" + vm.id() + "' is " + guest.get().state(), "move a guest that runs"));
         } else if (guest.get().isSending()) {
             objections.add(Objection.blocking(
-                    "INVALID_STATE", "VM '" + vm.id() + "' is being sent already", "wait for the end of that"));
+                    "INVALID_STATE", "VM '" + vm.id() + "' is being sent already", "wait for that to finish"));
         }
         files(vm, plan).ifPresent(objections::add);
         return List.copyOf(objections);

@@ -89,7 +89,7 @@ public interface LiveMigration {
     default List<Objection> compare(byte[] guest) {
         throw new HypervisorException(
                 HypervisorException.Kind.REFUSED,
-                "this hypervisor compares no guests with itself",
+                "this hypervisor has no compatibility check",
                 "run the same kind of hypervisor on both nodes");
     }
 

@@ -52,19 +52,19 @@ final class ClusterGauges {
                 "Whether the coordination service answers.",
                 List.of(),
                 callback -> callback.call(picture.get().getQuorate() ? 1 : 0));
-        gauge("drover_cluster_health", "The verdict over the cluster.", List.of("health"), callback -> {
+        gauge("drover_cluster_health", "Overall health of the cluster.", List.of("health"), callback -> {
             for (ClusterHealth health : Labels.known(ClusterHealth.class)) {
                 boolean is = picture.get().getHealth() == health;
                 callback.call(is ? 1 : 0, Labels.of(health, "cluster_health_"));
             }
         });
-        gauge("drover_vms", "VMs by what they are doing.", List.of("state"), callback -> {
+        gauge("drover_vms", "VMs by state.", List.of("state"), callback -> {
             Map<VmState, Long> counts = counts(picture.get().getVmsList(), VmStatus::getState);
             for (VmState state : Labels.known(VmState.class)) {
                 callback.call(counts.getOrDefault(state, 0L), Labels.of(state, "vm_state_"));
             }
         });
-        gauge("drover_operations", "Operations that run or ended lately.", List.of("kind", "state"), callback -> {
+        gauge("drover_operations", "Operations that run or ended recently.", List.of("kind", "state"), callback -> {
             Map<List<String>, Long> counts =
                     counts(picture.get().getOperationsList(), operation -> operationLabels(operation));
             for (OperationKind kind : Labels.known(OperationKind.class)) {
@@ -77,13 +77,18 @@ final class ClusterGauges {
     }
 
     private void registerNodes() {
-        gauge("drover_node_state", "What the coordinator takes the node for.", List.of("node", "state"), callback -> {
-            for (NodeStatus node : picture.get().getNodesList()) {
-                for (NodeState state : Labels.known(NodeState.class)) {
-                    callback.call(node.getState() == state ? 1 : 0, node.getName(), Labels.of(state, "node_state_"));
-                }
-            }
-        });
+        gauge(
+                "drover_node_state",
+                "State of the node, as the coordinator sees it.",
+                List.of("node", "state"),
+                callback -> {
+                    for (NodeStatus node : picture.get().getNodesList()) {
+                        for (NodeState state : Labels.known(NodeState.class)) {
+                            callback.call(
+                                    node.getState() == state ? 1 : 0, node.getName(), Labels.of(state, "node_state_"));
+                        }
+                    }
+                });
         gauge("drover_node_heartbeat_age_seconds", "Time since the node's last report.", List.of("node"), callback -> {
             for (NodeStatus node : picture.get().getNodesList()) {
                 if (node.hasHeardAgo()) {

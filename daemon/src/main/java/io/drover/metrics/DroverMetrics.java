@@ -87,7 +87,7 @@ public final class DroverMetrics {
         commits = new LabelledCounter(
                 registry,
                 "drover_commits",
-                "Writes to the coordination service, by what became of them.",
+                "Writes to the coordination service, by outcome.",
                 "outcome",
                 List.of("committed", "conflict", "stale_epoch", "unknown"));
         registerOwnGauges();
@@ -232,7 +232,7 @@ public final class DroverMetrics {
         try {
             return status.get();
         } catch (RuntimeException e) {
-            LOG.debug("no picture of the cluster for the metrics", e);
+            LOG.debug("no cluster status for the metrics", e);
             return GetStatusResponse.getDefaultInstance();
         }
     }

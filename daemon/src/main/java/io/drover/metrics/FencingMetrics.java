@@ -35,7 +35,7 @@ public final class FencingMetrics {
     FencingMetrics(PrometheusRegistry registry) {
         requests = Histogram.builder()
                 .name("drover_fencing_request_seconds")
-                .help("Requests to fencing devices, by what came of them.")
+                .help("Requests to fencing devices, by outcome.")
                 .labelNames("device", "request", "result")
                 .classicOnly()
                 .classicUpperBounds(REQUESTS)

@@ -32,7 +32,7 @@ public final class LeaseMetrics {
     LeaseMetrics(PrometheusRegistry registry) {
         renewals = Counter.builder()
                 .name("drover_lease_renewals")
-                .help("Requests for a promise, by the voter that was asked and what became of them.")
+                .help("Lease renewals, by voter and answer.")
                 .labelNames("voter", "answer")
                 .register(registry);
         margin = Histogram.builder()
@@ -56,7 +56,7 @@ public final class LeaseMetrics {
                 .register(registry);
         CounterWithCallback.builder()
                 .name("drover_voter_requests")
-                .help("Requests for a promise that this node answered as a voter.")
+                .help("Lease renewals that this node answered as a voter.")
                 .labelNames("answer")
                 .callback(callback -> {
                     callback.call((double) granted.getAsLong(), Labels.of(RenewalOutcome.GRANTED));

@@ -348,8 +348,8 @@ public final class Node {
         /** Guests are not touched by that; until it has happened, the present keeper lets go of what it must. */
         @Override
         public void rejoin(String why) {
-            tell(Severity.WARNING, "joins anew: " + why);
-            moves.dropAll("the node joins anew: " + why);
+            tell(Severity.WARNING, "rejoins: " + why);
+            moves.dropAll("the node rejoins: " + why);
             isMember = false;
             joining.again(() -> keeper == null || keeper.isIdle());
         }

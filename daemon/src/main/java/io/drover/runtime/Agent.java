@@ -172,7 +172,7 @@ final class Agent implements AutoCloseable {
                     ProblemKind.USAGE,
                     "the agent does not start",
                     "its hypervisor cannot be used: " + e.getMessage(),
-                    "mend the section hypervisor of the configuration"));
+                    "correct the hypervisor section of the configuration"));
         }
         throw new AssertionError("unhandled hypervisor: " + config.hypervisor());
     }

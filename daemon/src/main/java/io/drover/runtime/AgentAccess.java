@@ -175,7 +175,7 @@ final class AgentAccess implements ClusterAccess {
     private static ProblemException notHere() {
         return new ProblemException(Problem.of(
                 ProblemKind.NO_COORDINATOR,
-                "nobody can decide now",
+                "the cluster cannot take requests now",
                 "this node does not coordinate",
                 "try again in a few seconds",
                 "drover status"));

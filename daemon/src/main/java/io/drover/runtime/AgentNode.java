@@ -221,7 +221,7 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            reasons.detail(() -> "the node has not left in order: " + e);
+            reasons.detail(() -> "the node did not leave cleanly: " + e);
         }
         reports.close();
         urgent.close();

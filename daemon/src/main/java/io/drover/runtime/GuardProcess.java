@@ -139,7 +139,7 @@ final class GuardProcess {
         isTold = true;
         try {
             if (!ended.await(2 * LAST_WATCH.toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.warn("the watch does not end in order");
+                LOG.warn("the guard did not stop cleanly");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -77,8 +77,8 @@ final class LeaseWiring {
             throw new ProblemException(Problem.of(
                     ProblemKind.FAILED,
                     "the agent does not start",
-                    "what it keeps as a voter cannot be read or written in " + data + ": " + cause.getMessage(),
-                    "repair the disk; a voter that has lost what it kept has to be removed and added again"));
+                    "its voter state cannot be read or written in " + data + ": " + cause.getMessage(),
+                    "repair the disk; a voter that has lost its state has to be removed and added again"));
         }
     }
 }

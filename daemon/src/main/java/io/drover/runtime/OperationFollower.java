@@ -64,7 +64,7 @@ final class OperationFollower {
             finish(Optional.of(new ProblemException(Problem.of(
                     ProblemKind.USAGE,
                     "there is no operation '" + id + "'",
-                    "it never was, or it ended too long ago",
+                    "it never existed, or it ended too long ago",
                     "drover op list"))));
             return;
         }

@@ -87,7 +87,7 @@ final class StateWatch {
                                 + Duration.between(heard.at(), view.now()).toSeconds() + " s; its VMs are left alone")
                         .orElse("no report; its VMs are left alone");
             case QUARANTINED -> "came and went too often";
-            case DOWN -> "proved to execute nothing";
+            case DOWN -> "proved to run no VMs";
         };
         return Reason.of(
                 severity, Topic.NODE, node.id(), words(before) + " -> " + words(state.name()) + " (" + why + ")");

@@ -172,7 +172,7 @@ final class HttpExchanges implements AutoCloseable {
             }
             return answer.get(deadline.remainingNs(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            throw CimException.of(Kind.TIMED_OUT, about(request) + "no whole answer within " + deadline.whole())
+            throw CimException.of(Kind.TIMED_OUT, about(request) + "no complete answer within " + deadline.whole())
                     .outcomeUnknown(body.mayHaveBeenSent())
                     .cause(e)
                     .build();

@@ -105,11 +105,11 @@ final class KerberosFailures {
                 "expected: a keytab with a key of an account that the KDC knows, or a cache with a"
                         + " ticket that has not expired (a file: Java reads no caches of other types)";
             case KERBEROS_WRONG_KEY -> "expected: the account's present key; export the keytab again";
-            case KERBEROS_TICKET_EXPIRED -> "expected: a ticket that is renewed in time; see to who fills the cache";
+            case KERBEROS_TICKET_EXPIRED -> "expected: a ticket that is renewed in time; check what renews the cache";
             case KERBEROS_WRONG_SERVICE ->
                 "expected: the service " + service
                         + " at the host's own account and at no other; see setspn -L and setspn -X";
-            case KERBEROS_CLOCK_SKEW -> "expected: clocks within 5 minutes of each other; see to time synchronisation";
+            case KERBEROS_CLOCK_SKEW -> "expected: clocks within 5 minutes of each other; check time synchronisation";
             case KERBEROS_KDC_UNREACHABLE -> "expected: a KDC that answers on port 88; see krb5.conf or DNS";
             default ->
                 "expected: a ticket for " + service + "; as the same account, klist get (Windows) or kvno says what is"

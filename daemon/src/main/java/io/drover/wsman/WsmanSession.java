@@ -151,7 +151,7 @@ public final class WsmanSession implements CimSession {
         XmlElement envelope = XmlReader.read(what, answer.body(), settings.limits());
         XmlElement body = envelope.child(WsmanNames.SOAP, "Body")
                 .filter(each -> envelope.is(WsmanNames.SOAP, "Envelope"))
-                .orElseThrow(() -> CimException.protocol(what + " is no SOAP 1.2 envelope"));
+                .orElseThrow(() -> CimException.protocol(what + " is not a SOAP 1.2 envelope"));
         Faults.in(body, request.what() + " at " + settings.endpoint()).ifPresent(fault -> {
             throw fault;
         });

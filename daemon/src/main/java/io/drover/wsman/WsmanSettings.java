@@ -35,8 +35,7 @@ public record WsmanSettings(
                     + " (expected: https://<host>:5986/wsman)");
         }
         if (http && !(unsafePlainHttp && authentication instanceof WsmanAuthentication.Basic)) {
-            throw new IllegalArgumentException(
-                    "endpoint " + endpoint + " would send what it sends in the clear (expected: https)");
+            throw new IllegalArgumentException("endpoint " + endpoint + " would send unencrypted (expected: https)");
         }
         if (authentication instanceof WsmanAuthentication.Kerberos && isAddress(host)) {
             throw new IllegalArgumentException(

@@ -48,6 +48,6 @@ class SettingNamesTest {
     @Test
     void aSettingThatDoesNotFitAnotherOneChangesNeither() {
         assertThatThrownBy(() -> SettingNames.with(ClusterSettings.DEFAULTS, Map.of("lease.renewEvery", "2s")))
-                .hasMessageStartingWith("lease.duration: 3s500ms is out of its limits; the nearest value is 8s");
+                .hasMessageStartingWith("lease.duration: 3s500ms is out of range; the nearest value is 8s");
     }
 }

@@ -63,7 +63,7 @@ class SlowClientsTest {
                 watch(journal, SHORT, client);
                 Status end = client.end.get(30, TimeUnit.SECONDS);
                 assertThat(end.getCode()).isEqualTo(Status.Code.FAILED_PRECONDITION);
-                assertThat(end.getDescription()).contains("nothing of it was read for");
+                assertThat(end.getDescription()).contains("the client read nothing for");
             }
             SlowClient<WatchEventsResponse> next = new SlowClient<>(100);
             watch(journal, LONG, next);

@@ -40,7 +40,7 @@ final class AdministrationSamples {
                         .setName("lease.duration")
                         .setValue("6s")
                         .setDefaultValue("4s")
-                        .setMeaning("what a voter promises with each renewal"))
+                        .setMeaning("length of the lease that a voter grants with each renewal"))
                 .addRules(RuleStatus.newBuilder()
                         .setRule(rule("shop", AffinityKind.AFFINITY_KIND_TOGETHER, true))
                         .setWhere("sql1 on node2; web1 on node1"))

@@ -95,9 +95,9 @@ class AdministrationTest {
         assertThat(no.exit()).isEqualTo(1);
         assertThat(no.err()).isEqualTo("""
                         fence node node1 (Paused, heard 0.4 s ago)
-                          - the voters promise it nothing more; its fencing device, if it has one, switches it off
-                          - these end there without being shut down: web1
-                          - once it is proved that it executes nothing, they start on other nodes
+                          - the voters revoke its lease; its fencing device, if it has one, switches it off
+                          - these are turned off there without a shutdown: web1
+                          - once it is proved to run no VMs, they start on other nodes
                         to do it, type node1: nothing was changed
                         """);
         assertThat(contexts()).extracting(RequestContext::getDryRun).containsExactly(true);
@@ -113,7 +113,7 @@ class AdministrationTest {
                 "node fence node1", "node confirm-dead node3 --reason off", "quorum remove-voter node1 --force")) {
             Run.Result result = drover(command);
             assertThat(result.exit()).as(command).isEqualTo(2);
-            assertThat(result.err()).as(command).contains("is not done unasked; nothing was changed", "add --yes");
+            assertThat(result.err()).as(command).contains("needs confirmation; nothing was changed", "add --yes");
         }
         assertThat(contexts()).isEmpty();
     }
@@ -156,12 +156,12 @@ class AdministrationTest {
         cluster.refuse(
                 Status.FAILED_PRECONDITION,
                 ProblemKind.PROBLEM_KIND_REFUSED,
-                "node 'node1' goes on voting",
-                "it is the only one that is to vote",
+                "node 'node1' remains a voter",
+                "it is the only configured voter",
                 "drover quorum add-voter NODE, for a node that is up, first");
         Run.Result result = drover("quorum remove-voter node1 --force --yes");
         assertThat(result.exit()).isEqualTo(3);
-        assertThat(result.err()).startsWith("drover: node 'node1' goes on voting");
+        assertThat(result.err()).startsWith("drover: node 'node1' remains a voter");
         assertThat(contexts()).extracting(RequestContext::getDryRun).containsExactly(true);
     }
 
@@ -263,7 +263,10 @@ class AdministrationTest {
         cluster.quorum(AdministrationSamples.quorum().toBuilder().setSpare(-1).build());
         assertThat(drover("quorum show").exit()).isEqualTo(4);
         cluster.refuse(
-                Status.UNAVAILABLE, ProblemKind.PROBLEM_KIND_NO_COORDINATOR, "nobody can decide now", "no quorum");
+                Status.UNAVAILABLE,
+                ProblemKind.PROBLEM_KIND_NO_COORDINATOR,
+                "the cluster cannot take requests now",
+                "no quorum");
         assertThat(drover("quorum show").exit()).isEqualTo(4);
     }
 

@@ -38,7 +38,7 @@ import java.util.function.Supplier;
 
 /** What an agent that answers as a test wants says about the cluster as a whole. A dry run has no effects. */
 abstract class FakeAdministration extends ClusterServiceGrpc.ClusterServiceImplBase {
-    static final String EFFECT = "it is changed as asked";
+    static final String EFFECT = "it is changed as requested";
 
     private QuorumStatus quorum = AdministrationSamples.quorum();
 

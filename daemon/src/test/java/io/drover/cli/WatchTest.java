@@ -81,7 +81,7 @@ class WatchTest {
                     new Run(home).agents(cluster.address(), other.address()).drover("op", "watch", "op-7");
             assertThat(result.exit()).isZero();
             assertThat(result.err())
-                    .contains("lost contact with agent " + cluster.address() + ", going on with " + other.address());
+                    .contains("lost contact with agent " + cluster.address() + ", continuing with " + other.address());
         }
     }
 

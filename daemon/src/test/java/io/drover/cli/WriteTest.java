@@ -127,7 +127,7 @@ class WriteTest {
         cluster.report(CompatibilityReport.getDefaultInstance());
         Run.Result result = run().drover("vm", "migrate", "web1", "--dry-run");
         assertThat(result.exit()).isZero();
-        assertThat(result.out()).endsWith("the hosts have nothing against it\n");
+        assertThat(result.out()).endsWith("the hosts have no objections\n");
         assertThat(run().drover("node", "drain", "node1", "--dry-run").out()).doesNotContain("the hosts");
     }
 

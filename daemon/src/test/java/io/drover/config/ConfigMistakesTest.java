@@ -59,7 +59,7 @@ class ConfigMistakesTest {
                     probes: [{name: a, type: command, command: ['']}] | 6:45: probes[0].command[0]: is empty (expected: a program)
                     probes: [{name: a, type: command, command: [x, [y]]}] | 6:48: probes[0].command[1]: is a list (expected: text)
                     probes: [{name: a, type: disc, path: /x}] | 6:26: probes[0].type: 'disc' is unknown, did you mean 'disk'?
-                    probes: [{name: a, type: hypervisor, interval: 10}] | 6:48: probes[0].interval: '10' is not a length of time (expected: 100ms to 1h;
+                    probes: [{name: a, type: hypervisor, interval: 10}] | 6:48: probes[0].interval: '10' is not a duration (expected: 100ms to 1h;
                     probes: [{name: a, type: hypervisor, interval: 1ms}] | 6:48: probes[0].interval: '1ms' is out of range
                     probes: [{name: a, type: hypervisor, timeout: 11s}] | 6:47: probes[0].timeout: 11s is longer than the interval (expected: at most 10s)
                     probes: [{name: a, type: hypervisor, failures: 3, window: 2}] | 6:48: probes[0].failures: 3 is more than the window 2
@@ -112,7 +112,7 @@ class ConfigMistakesTest {
         assertThat(problems(text))
                 .extracting(problem -> problem.line() + " " + problem.key() + ": " + problem.what())
                 .containsExactly(
-                        "4 zookeeper.connect: stands next to embedded, from which it is derived",
+                        "4 zookeeper.connect: cannot be combined with embedded, from which it is derived",
                         "4 zookeeper.embedded.id: 7 is not among the servers",
                         "6 zookeeper.embedded.servers.2.electionPort: a:2 is taken by server 1",
                         "7 zookeeper.embedded.servers.3.quorumPort: b:1 is taken by server 3",
@@ -130,7 +130,7 @@ class ConfigMistakesTest {
         assertThat(problems(text.replace("HOST", "hv2.example")))
                 .singleElement()
                 .asString()
-                .contains("advertisedGrpc: '127.0.0.1:7443' leads each other node to itself");
+                .contains("advertisedGrpc: '127.0.0.1:7443' would make every other node connect to itself");
         Path ofOneMachine = Files.writeString(folder.resolve("one.yaml"), text.replace("HOST", "127.0.0.1"));
         assertThat(ConfigFile.read(ofOneMachine).advertisedGrpc()).hasToString("127.0.0.1:7443");
     }
@@ -190,7 +190,7 @@ class ConfigMistakesTest {
                     fencing: {nodes: {n2: [{R, system: //evil/x}]}}     | fencing.nodes.n2[0].system: '//evil/x' is not a path of a service
                     fencing: {nodes: {n2: [{R, uuid: 1-1-1-1-1}]}}      | fencing.nodes.n2[0].uuid: '1-1-1-1-1' is not a UUID
                     fencing: {nodes: {n2: [{R, uuid: 00000000-0000-0000-0000-000000000000}]}} | uuid: '00000000-0000-0000-0000-000000000000' is what machines say that have none
-                    fencing: {nodes: {n2: [{R, caFile: x}]}}            | fencing.nodes.n2[0].caFile: stands next to fingerprint (expected: either caFile or fingerprint)
+                    fencing: {nodes: {n2: [{R, caFile: x}]}}            | fencing.nodes.n2[0].caFile: cannot be combined with fingerprint (expected: either caFile or fingerprint)
                     fencing: {nodes: {n2: [{A, user: x}]}}              | fencing.nodes.n2[0].user: unknown key
                     fencing: {nodes: {n2: [{A, options: [a]}]}}         | fencing.nodes.n2[0].options: is a list (expected: a mapping
                     fencing: {nodes: {n2: [{A, options: {ip: }}]}}      | fencing.nodes.n2[0].options.ip: has no value (expected: a value, such as 1
@@ -217,12 +217,12 @@ class ConfigMistakesTest {
                     https://b          | https://b/redfish  | url: 'https://b/redfish' says more than a host and a port
                     https://b          | '"https://b?x"'    | url: 'https://b?x' says more than a host and a port
                     https://b          | '"https://a b"'    | url: 'https://a b' is not a URL
-                    'serial: S, '      | ''                 | uuid: missing, and serial too (expected: at least one of them
+                    'serial: S, '      | ''                 | uuid: missing, and so is serial (expected: at least one of them
                     'user: u, '        | ''                 | user: missing (expected: text of one line)
                     'user: u'          | 'user: "a\\nb"'     | user: has a line break
                     'passwordFile: p,' | ''                 | passwordFile: missing (expected: a path)
                     fingerprint: AB    | caFil: x, caFile: AB | caFil: unknown key, did you mean 'caFile'?
-                    fingerprint: AB    | ''                 | caFile: missing, and fingerprint too (expected: either caFile or fingerprint)
+                    fingerprint: AB    | ''                 | caFile: missing, and so is fingerprint (expected: either caFile or fingerprint)
                     fingerprint: AB    | fingerprint: 12    | fingerprint: '12' is not a SHA-256 (expected: SHA-256 of the certificate: 64
                     """)
     void mistakeInARedfishDeviceIsReportedOnce(String part, String replacement, String expected) throws IOException {

@@ -113,7 +113,7 @@ class HypervConfigTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            address: 'ftp://hv1'                                        | is no address of WinRM (expected: https://NAME:5986
+            address: 'ftp://hv1'                                        | is not a WinRM address (expected: https://NAME:5986
             address: 'http://hv1'                                       | is not protected
             authentication: ntlm                                        | 'ntlm' is unknown
             authentication: basic                                       | hypervisor.user: missing
@@ -122,7 +122,7 @@ class HypervConfigTest {
             liveMigration: {migrations: 0}                              | '0' is out of range (expected: a whole number from 1 to 64)
             liveMigration: {network: 10.0.0.0/8}                        | unknown key, did you mean 'networks'?
             liveMigration: {networks: [10.0.0.1/8]}                     | '10.0.0.1/8' is an address in a subnet, not its first one
-            liveMigration: {networks: [10.0.0.0]}                       | '10.0.0.0' has no length of its prefix
+            liveMigration: {networks: [10.0.0.0]}                       | '10.0.0.0' has no prefix length
             liveMigration: {networks: [10.0.0.0/33]}                    | '10.0.0.0/33' has too long a prefix
             liveMigration: {networks: [hv1/24]}                         | 'hv1/24' has no address
             liveMigration: {networks: [10.0.0.0/8=x]}                   | '10.0.0.0/8=x' has no number as its priority

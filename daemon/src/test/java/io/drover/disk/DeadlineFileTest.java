@@ -60,7 +60,7 @@ class DeadlineFileTest {
         BootMark later = new BootMark(6L << 40);
 
         assertThatThrownBy(() -> DeadlineFile.existing(file(), Optional.of(later)))
-                .hasMessageContaining("not of this run");
+                .hasMessageContaining("before the host's last boot");
         GuardPage after = DeadlineFile.open(file(), later);
         assertThat(after.read()).isEmpty();
         assertThat(after.isHeld()).isFalse();

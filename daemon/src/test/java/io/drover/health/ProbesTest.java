@@ -133,7 +133,7 @@ class ProbesTest {
             assertThat(status(probes, "settings").evidence()).isEqualTo("2 findings: is gone; put right");
             host.set(aspect -> List.of());
             await().atMost(PATIENCE).until(() -> status(probes, "settings").level() == HealthLevel.HEALTHY);
-            assertThat(status(probes, "settings").evidence()).isEqualTo("the host is set up as it is wanted");
+            assertThat(status(probes, "settings").evidence()).isEqualTo("the host is set up as configured");
         }
     }
 

@@ -147,7 +147,7 @@ class WsmanTlsTest {
         Basic basic = new Basic("u", () -> "p".toCharArray());
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new WsmanSettings(plain, basic, Optional.empty(), false, WsmanLimits.USUAL))
-                .withMessageContaining("in the clear");
+                .withMessageContaining("unencrypted");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new WsmanSettings(
                         plain, Kerberos.with(new Ticket.OfSystem()), Optional.empty(), true, WsmanLimits.USUAL));

@@ -107,9 +107,9 @@ final class FailoverBench extends Bench {
     @Option(
             names = "--crash",
             defaultValue = "system",
-            description = "system: everything that the host executes ends at once, its controller still says on; power:"
-                    + " the host loses its power, counted from before the order, and its controller says off; needs"
-                    + " --fencing ipmi. Default: system.")
+            description = "system: everything that the host executes ends at once, its controller still says on;"
+                    + " power: the host loses its power, and its controller says off; needs --fencing ipmi."
+                    + " Default: system.")
     private Crash crash = Crash.SYSTEM;
 
     @Option(names = "--loopback", description = "Ports on loopback instead of network namespaces, also as root.")

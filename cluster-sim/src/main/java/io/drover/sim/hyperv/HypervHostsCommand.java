@@ -88,14 +88,13 @@ public final class HypervHostsCommand implements Callable<Integer> {
     @Option(
             names = "--speed",
             defaultValue = "1",
-            description = "How many seconds pass in one. Default: ${DEFAULT-VALUE}.")
+            description = "Emulated seconds per real second. Default: ${DEFAULT-VALUE}.")
     private double speed;
 
     @Option(
             names = "--misbehave",
             paramLabel = "NAME[@HOST]",
-            description = "A way in which hosts let callers down, of one host or of all. Can be given again. Names:"
-                    + " ${COMPLETION-CANDIDATES}.",
+            description = "A fault to inject, on one host or on all. Repeatable. Names: ${COMPLETION-CANDIDATES}.",
             completionCandidates = Names.class)
     private List<String> misbehaviours = new ArrayList<>();
 

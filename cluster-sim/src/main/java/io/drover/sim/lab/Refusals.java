@@ -41,7 +41,7 @@ final class Refusals {
         refusals.time();
         scenario.faults()
                 .forEach(fault ->
-                        refusals.add(fault.line(), "faults", "a real hypervisor does not fail to order; " + VIRTUAL));
+                        refusals.add(fault.line(), "faults", "a real hypervisor does not fail on demand; " + VIRTUAL));
         scenario.timeline()
                 .forEach(moment -> moment.acts()
                         .forEach(act ->
@@ -114,7 +114,7 @@ final class Refusals {
         } else if (act instanceof Act.Namesake) {
             return Optional.of("each host of the laboratory has one agent; " + VIRTUAL);
         } else if (act instanceof Act.Device) {
-            return Optional.of("ipmi_sim has no moods; " + VIRTUAL);
+            return Optional.of("ipmi_sim cannot be made to misbehave; " + VIRTUAL);
         } else if (act instanceof Act.ClockDrift) {
             return Optional.of("all nodes of the laboratory share one clock; " + VIRTUAL);
         } else if (act instanceof Act.Shutdown || act instanceof Act.Reboot) {

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 /** Holds an observation against what the cluster reports, and prints both. */
 @Command(
         name = "verify",
-        description = "Compares what guests lived through with what the cluster reports. Exit code 1 if they differ.",
+        description = "Compares what guests observed with what the cluster reports. Exit code 1 if they differ.",
         mixinStandardHelpOptions = true)
 public final class VerifyCommand implements Callable<Integer> {
     @Option(names = "--observation", required = true, description = "What 'drover-sim observe' wrote.")

@@ -52,7 +52,7 @@ public enum Mutant {
     ADDED_UNTOLD("a voter that is added is not told, with the set, what was revoked", "replace"),
     PROMISES_MOVE_ALONG(
             "voters change while one of the next set may still keep a promise that it has revoked", "shrink"),
-    LOST_DISK_VOTES("a voter that lost its disk goes on voting", "replace"),
+    LOST_DISK_VOTES("a voter that lost its disk remains a voter", "replace"),
     REVOCATIONS_STAY_BEHIND("voters change although the next set may not know what was revoked", "shrink");
 
     private final String meaning;

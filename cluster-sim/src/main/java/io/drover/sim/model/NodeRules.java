@@ -46,7 +46,7 @@ final class NodeRules extends Rules {
 
     private void joining(int n) {
         command("node " + n + " joins", s -> c.up.is(s, n) && !c.joined.is(s, n), s -> join(s, n));
-        command("node " + n + " finds itself revoked or fenced and joins anew", s -> acts(s, n) && isLost(s, n), s -> {
+        command("node " + n + " finds itself revoked or fenced and rejoins", s -> acts(s, n) && isLost(s, n), s -> {
             forgetPromises(s, n);
             join(s, n);
         });

@@ -34,7 +34,7 @@ public final class RunCommand implements Callable<Integer> {
             description = "table, json or yaml; JSON is described in docs/simulator.md.")
     private Format output = Format.TABLE;
 
-    @Option(names = "--seed", paramLabel = "N", defaultValue = "1", description = "Seed of all chance; default 1.")
+    @Option(names = "--seed", paramLabel = "N", defaultValue = "1", description = "Random seed; default 1.")
     private long seed = 1;
 
     @Option(names = "--journal", description = "Print what happened, line by line.")

@@ -136,7 +136,7 @@ public final class ScenarioReader {
                 !section.optional("fencing", FENCING, "none").equals("none"),
                 section.optional("witness", ValueKind.TRUTH, false));
         if (nodes.put(name, node) != null) {
-            section.reject("name", "node '" + name + "' is there twice", "each name once");
+            section.reject("name", "node '" + name + "' appears twice", "each name once");
         }
     }
 
@@ -146,7 +146,7 @@ public final class ScenarioReader {
         for (Section section : root.sections("vms")) {
             ClusterPlan.Vm vm = reader.read(section);
             if (vms.put(vm.spec().id(), vm) != null) {
-                section.reject("name", "VM '" + vm.spec().id() + "' is there twice", "each name once");
+                section.reject("name", "VM '" + vm.spec().id() + "' appears twice", "each name once");
             }
         }
         knownVms.addAll(vms.keySet());

@@ -234,7 +234,7 @@ public final class StoreClient implements RecordStore {
                         return staleEpoch(transaction.epoch().orElse(0L) + 1);
                     } else if (result instanceof WritePipeline.Result.Refused refused) {
                         RecordKey<?> key = writes.get(refused.index()).key();
-                        return settled(new CommitOutcome.Conflict(key + " is not as it was seen"));
+                        return settled(new CommitOutcome.Conflict(key + " has changed since it was read"));
                     }
                     return settled(asIfStored(transaction));
                 })
@@ -304,7 +304,7 @@ public final class StoreClient implements RecordStore {
                 answer.completeExceptionally(new CoordinationException("not stored: its answer was lost"));
             case UNKNOWN ->
                 answer.completeExceptionally(
-                        new CoordinationException("its answer was lost and nothing tells whether it is stored"));
+                        new CoordinationException("its answer was lost and it is unknown whether it was stored"));
         }
     }
 

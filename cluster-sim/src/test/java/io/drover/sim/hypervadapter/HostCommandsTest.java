@@ -302,6 +302,6 @@ class HostCommandsTest {
         Ended tested = smokeTestWithChanges();
 
         assertThat(tested.code()).isEqualTo(1);
-        assertThat(tested.out()).containsPattern("E +failed: limit of migrations.*accepted and not kept");
+        assertThat(tested.out()).containsPattern("E +failed: migration limit.*accepted and not kept");
     }
 }

@@ -152,7 +152,7 @@ class HypervPollTest {
                 .allSatisfy(guest -> assertThat(guest.state()).isEqualTo(GuestState.RUNNING));
         hosts.misbehave("HV1", Misbehaviour.OTHER_STATE, false);
         hosts.misbehave("HV1", Misbehaviour.HEARTBEAT_LOST, true);
-        assertThat(host.guests()).extracting(GuestStatus::message).containsOnly("its guest has stopped beating");
+        assertThat(host.guests()).extracting(GuestStatus::message).containsOnly("its guest's heartbeat has stopped");
         hosts.misbehave("HV1", Misbehaviour.STORAGE_GONE, true);
         assertThat(host.guests())
                 .extracting(GuestStatus::message)

@@ -188,7 +188,7 @@ class MisbehavingCallsTest {
         site.hosts.misbehave("HV1", Misbehaviour.HEARTBEAT_LOST, true);
         assertThat(host.guests()).singleElement().satisfies(guest -> {
             assertThat(guest.state()).isEqualTo(GuestState.RUNNING);
-            assertThat(guest.message()).contains("stopped beating");
+            assertThat(guest.message()).contains("heartbeat has stopped");
         });
     }
 

@@ -40,10 +40,10 @@ class AdministrationLabTest {
     void nodesThatLiveAreNeitherFencedNorDeclaredDeadNorForgotten() {
         String coordinator = lab.status().getCoordinator();
         String other = lab.nodesBut(coordinator).get(0).name();
-        assertEnds(USAGE, "is not done unasked", "node", "fence", other);
+        assertEnds(USAGE, "needs confirmation", "node", "fence", other);
         assertEnds(REFUSED, "coordinator's own node", "node", "fence", coordinator, "--yes");
         assertEnds(REFUSED, "it reports, and has no fencing device", "node", "fence", other, "--yes");
-        assertEnds(REFUSED, "it lives", "node", "confirm-dead", other, "--yes", "--force", "--reason", "test");
+        assertEnds(REFUSED, "it is alive", "node", "confirm-dead", other, "--yes", "--force", "--reason", "test");
         assertEnds(REFUSED, "it is not down", "node", "remove", other, "--yes");
         assertEnds(REFUSED, "it is not quarantined", "node", "clear-quarantine", other);
         assertThat(lab.status().getNodesList())
@@ -122,7 +122,7 @@ class AdministrationLabTest {
         assertThat(done("config", "set", "migrationsPerNode=", "retryDelay="))
                 .isEqualTo("cluster settings: migrationsPerNode as by default, retryDelay as by default\n");
         assertThat(done("config", "get", "migrationsPerNode")).contains("value         2\n");
-        assertThat(done("config", "set", "migrationsPerNode=2")).isEqualTo("it was so already\n");
+        assertThat(done("config", "set", "migrationsPerNode=2")).isEqualTo("nothing had to change\n");
     }
 
     @Test
@@ -174,7 +174,7 @@ class AdministrationLabTest {
                 status -> status.getQuorum().getVotersCount() == 2
                         && status.getQuorum().getKnown());
         assertThat(done("node", "show", voter)).contains("vote          no\n");
-        assertEnds(REFUSED, "it is no voter", "quorum", "remove-voter", voter);
+        assertEnds(REFUSED, "it is not a voter", "quorum", "remove-voter", voter);
         done("quorum", "add-voter", voter);
         lab.awaitVoters();
         assertThat(done("node", "show", voter)).contains("vote          yes\n", "lease         Held\n");

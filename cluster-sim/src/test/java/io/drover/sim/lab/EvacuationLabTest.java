@@ -68,7 +68,7 @@ class EvacuationLabTest {
             assertThat(Lab.node(empty, "node2").getMessage()).contains("fan 3 has stopped");
             assertThat(lab.events().stream().map(Event::getText))
                     .anySatisfy(text -> assertThat(text)
-                            .contains("emptied of its " + ill.size() + " VMs")
+                            .contains("evacuating its " + ill.size() + " VMs")
                             .contains("probe lab is critical: fan 3 has stopped"));
             Guests.assertCounting(lab, VMS);
             ReportVerification verification =

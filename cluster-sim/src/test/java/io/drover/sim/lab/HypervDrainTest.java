@@ -70,7 +70,7 @@ class HypervDrainTest {
                 .contains("\\\\\\\\fs\\\\vms\\\\" + moving);
         assertThat(cluster.succeeds("vm", "migrate", moving, "--dry-run").out())
                 .as("the hosts were asked")
-                .contains("the hosts have nothing against it");
+                .contains("the hosts have no objections");
         assertObjected(moving);
         assertThat(places()).as("nothing was begun").isEqualTo(before);
 
@@ -110,7 +110,7 @@ class HypervDrainTest {
         awaitProbe("node2", "Warning", "enabled is false, wanted: true");
         assertThat(cluster.drover("status").out()).contains("settings");
         assertThat(target.switchMigration(true)).isTrue();
-        awaitProbe("node2", "Healthy", "set up as it is wanted");
+        awaitProbe("node2", "Healthy", "set up as configured");
     }
 
     /** What a node's agent finds by itself of the settings of its host. */

@@ -66,7 +66,7 @@ class HypervLiesTest {
             Command.Result failed = lost.result();
             assertThat(failed.code()).as(failed.all()).isNotZero();
             assertThat(failed.all())
-                    .contains("it was lost on its way from node1 to node3 and starts anew from its disks")
+                    .contains("it was lost on its way from node1 to node3 and restarts from its disks")
                     .contains("see what both hosts log about it");
         }
         await("that it executes again")

@@ -58,7 +58,7 @@ class LeaseLabTest extends LeaseLab {
             lab.node(victim).freezeAgent();
 
             awaitAllRunningElsewhere(victim);
-            assertThat(lab.node(victim).guardLog()).contains("held, for the node's lease is about to end");
+            assertThat(lab.node(victim).guardLog()).contains("held paused, because the node's lease");
             Guests.assertCounting(lab, VMS);
             lab.node(victim).thawAgent();
             lab.awaitStatus(
@@ -124,7 +124,7 @@ class LeaseLabTest extends LeaseLab {
     }
 
     private int heldTimes(String node) {
-        return lab.node(node).guardLog().split("held, for the node's lease", -1).length - 1;
+        return lab.node(node).guardLog().split("held paused, because the node's lease", -1).length - 1;
     }
 
     private void awaitAllRunningElsewhere(String victim) {

@@ -74,7 +74,7 @@ public final class EventJournal implements AutoCloseable {
         try {
             last = files.open();
         } catch (IOException e) {
-            LOG.warn("events: cannot be read from {} ({}); they begin anew at 1", folder, e.toString());
+            LOG.warn("events: cannot be read from {} ({}); numbering restarts at 1", folder, e.toString());
         }
         return new EventJournal(origin, clock, files, last);
     }

@@ -97,7 +97,7 @@ final class JournalWriter implements AutoCloseable {
         } catch (IOException e) {
             countMissing(batch.size());
             if (!failing) {
-                LOG.warn("events: cannot be written ({}); they go on in memory", e.toString());
+                LOG.warn("events: cannot be written ({}); they are kept in memory", e.toString());
             }
             failing = true;
         }

@@ -44,7 +44,7 @@ final class CallFailures {
 
     private static Problem withoutTrailer(StatusRuntimeException failure, AgentAddress agent) {
         Status status = failure.getStatus();
-        String description = Optional.ofNullable(status.getDescription()).orElse("no further account");
+        String description = Optional.ofNullable(status.getDescription()).orElse("no further details");
         return switch (status.getCode()) {
             case UNAVAILABLE -> problem(ProblemKind.PROBLEM_KIND_UNREACHABLE, "agent " + agent, cause(failure));
             case DEADLINE_EXCEEDED ->
@@ -56,7 +56,7 @@ final class CallFailures {
                 problem(
                         ProblemKind.PROBLEM_KIND_FAILED,
                         "agent " + agent + " does not know this request",
-                        "it is of another version than this command, or it is not an agent");
+                        "its version differs from that of this command, or it is not an agent");
             default ->
                 problem(
                         ProblemKind.PROBLEM_KIND_FAILED,

@@ -181,7 +181,7 @@ public final class ClusterClient implements AutoCloseable {
 
     private void tellOfLoss(AgentConnection lost, boolean wasHeard) {
         if (wasHeard) {
-            notes.accept("lost contact with agent " + lost.address() + ", going on with "
+            notes.accept("lost contact with agent " + lost.address() + ", continuing with "
                     + connections.get(current).address());
         }
     }
@@ -279,7 +279,7 @@ public final class ClusterClient implements AutoCloseable {
             return CommandException.of(
                     ExitCode.FAILED,
                     worst.getWhat(),
-                    "whether a change that was asked for is made is not known",
+                    "the requested change may or may not have been made",
                     "look with: drover status, drover op list",
                     "give it more time with --timeout");
         }

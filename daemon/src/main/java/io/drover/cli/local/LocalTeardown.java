@@ -102,7 +102,7 @@ public final class LocalTeardown {
             new ClusterPoller(client, GUESTS_OFF, () -> {}).until(LocalGuests::notOff);
             notes.accept("its guests are off");
         } catch (CommandException e) {
-            notes.accept("its guests could not be turned off in an orderly way and are ended: " + e.getMessage());
+            notes.accept("its guests could not be turned off cleanly and are killed: " + e.getMessage());
         }
     }
 }

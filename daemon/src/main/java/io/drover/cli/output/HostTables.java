@@ -56,7 +56,7 @@ public final class HostTables {
         List<String> lines = differences(states, colours);
         for (HostState each : states.getHostsList()) {
             if (each.getDifferencesCount() == 0 && each.getProblem().isEmpty()) {
-                lines.add(each.getHost() + ": as it is wanted");
+                lines.add(each.getHost() + ": as configured");
             }
         }
         return lines;
@@ -113,7 +113,7 @@ public final class HostTables {
             }
         }
         int rest = verification.getFindingsCount() - fine;
-        lines.add(Quantities.count(fine, "check") + " passed, " + rest + " to be looked at"
+        lines.add(Quantities.count(fine, "check") + " passed, " + rest + " to check"
                 + (isAll || fine == 0 ? "" : "; --all shows all"));
         return lines;
     }

@@ -14,7 +14,7 @@ public final class ReportView {
     public static List<String> lines(CompatibilityReport report, boolean colours) {
         List<String> lines = new ArrayList<>();
         if (report.getObjectionsCount() == 0) {
-            lines.add("the hosts have nothing against it");
+            lines.add("the hosts have no objections");
             return lines;
         }
         lines.add("what the hosts say: " + Quantities.count(report.getObjectionsCount(), "objection"));

@@ -34,7 +34,7 @@ public final class RulesView {
         if (status.getHolds()) {
             return "";
         }
-        return status.getWhere() + "; " + (status.getWhy().isEmpty() ? "is being put right" : status.getWhy());
+        return status.getWhere() + "; " + (status.getWhy().isEmpty() ? "is being repaired" : status.getWhy());
     }
 
     /** A rule in a few words. */

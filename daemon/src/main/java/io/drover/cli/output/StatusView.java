@@ -149,7 +149,7 @@ public final class StatusView {
             case CLUSTER_HEALTH_HEALTHY -> Colour.GREEN.paint("Healthy", colours) + quorum;
             case CLUSTER_HEALTH_DEGRADED -> Colour.YELLOW.paint("Degraded", colours) + quorum;
             case CLUSTER_HEALTH_NO_COORDINATOR ->
-                Colour.RED.paint("NoCoordinator", colours) + quorum + "; shown is what was last stored";
+                Colour.RED.paint("NoCoordinator", colours) + quorum + "; showing the last stored state";
             case CLUSTER_HEALTH_UNSPECIFIED, UNRECOGNIZED -> "unknown" + quorum;
         };
     }

@@ -92,7 +92,7 @@ public final class RecordCodec {
             message = format.parser().parseFrom(stored);
         } catch (InvalidProtocolBufferException e) {
             throw new CoordinationException(
-                    "record " + key + ": " + stored.length + " bytes that are no "
+                    "record " + key + ": " + stored.length + " bytes that are not a "
                             + format.type().getSimpleName() + " (" + e.getMessage() + ")",
                     e);
         }

@@ -110,7 +110,7 @@ final class Commit {
         // The first time that may have been found in what was remembered only.
         return attempts == 1
                 ? run()
-                : conflict(vms.get(0).key() + " is not as it was seen: assignments tell of another");
+                : conflict(vms.get(0).key() + " has changed since it was read: assignments tell of another");
     }
 
     private List<PlannedWrite<?>> changes() {
@@ -237,7 +237,7 @@ final class Commit {
                     ? run()
                     : conflict(write.key() + " was changed by others " + attempts + " times in a row");
         }
-        return conflict(write.key() + " is not as it was seen (" + refused.code() + ")");
+        return conflict(write.key() + " has changed since it was read (" + refused.code() + ")");
     }
 
     private CompletableFuture<CommitOutcome> staleEpoch() {
@@ -260,8 +260,8 @@ final class Commit {
                     case NOT_STORED ->
                         new CommitOutcome.Conflict("not stored: its answer was lost (" + lost.code() + ")");
                     case UNKNOWN ->
-                        new CommitOutcome.Unknown("its answer was lost (" + lost.code() + ") and nothing tells"
-                                + " whether it is stored");
+                        new CommitOutcome.Unknown(
+                                "its answer was lost (" + lost.code() + ") and it is unknown whether it was stored");
                 });
     }
 

@@ -193,7 +193,7 @@ final class ZooKeeperElection implements Election {
     private void claimAgain(long claimed, @Nullable Throwable error) {
         if (error != null && !complained) {
             complained = true;
-            LOG.warn("node {} cannot write its epoch, trying on: {}", self, Committer.cause(error));
+            LOG.warn("node {} cannot write its epoch, retrying: {}", self, Committer.cause(error));
         }
         failedClaims++;
         if (failedClaims % CLAIMS_MAX == 0) {
@@ -257,7 +257,7 @@ final class ZooKeeperElection implements Election {
         }
         Listener told = listener;
         if (held != null && told != null) {
-            LOG.info("node {} coordinates no more: {} (epoch {})", self, why, held.number());
+            LOG.info("node {} no longer coordinates: {} (epoch {})", self, why, held.number());
             AdapterThread.call(() -> told.resigned(why));
         }
     }

@@ -224,7 +224,7 @@ final class ZooKeeperMembership implements Membership {
         // Without a connection this is as expected, and the connection is logged elsewhere.
         if (error != null && !joined.hasComplained && client.connection() == Connection.CONNECTED) {
             joined.hasComplained = true;
-            LOG.warn("cannot tell whether {} is a member, trying on: {}", nodeKey.name(), Committer.cause(error));
+            LOG.warn("cannot tell whether {} is a member, retrying: {}", nodeKey.name(), Committer.cause(error));
         }
     }
 

@@ -72,7 +72,7 @@ final class Actions {
         } else if (duty instanceof Duty.Restore) {
             call(vm, PendingAction.Kind.RESTORE, "is restored", Duration.ZERO);
         } else if (duty instanceof Duty.Resume) {
-            call(vm, PendingAction.Kind.RESUME, "is resumed after the loss of the lease", Duration.ZERO);
+            call(vm, PendingAction.Kind.RESUME, "is resumed", Duration.ZERO);
         } else if (duty instanceof Duty.Stop stop) {
             call(vm, PendingAction.Kind.STOP, stop.grace().isZero() ? "is turned off" : "is shut down", stop.grace());
         } else if (duty instanceof Duty.Save) {

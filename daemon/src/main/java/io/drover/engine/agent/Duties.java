@@ -91,7 +91,7 @@ public final class Duties {
         VmSpec known = record.spec().knownAs(guest.hypervisorId(), guest.definition());
         return known.equals(record.spec())
                 ? Optional.empty()
-                : Optional.of(new Duty.Store(record.withSpec(known), "is known by its definition"));
+                : Optional.of(new Duty.Store(record.withSpec(known), "has its definition recorded"));
     }
 
     /**
@@ -250,7 +250,7 @@ public final class Duties {
         }
         if (isBack(record) && guest.state().get() == GuestState.RUNNING) {
             return Optional.of(new Duty.Store(
-                    record.assignedTo(self).claimedBy(self, incarnation), "runs here again, and is wanted to"));
+                    record.assignedTo(self).claimedBy(self, incarnation), "runs here again, as desired"));
         }
         return switch (guest.state().get()) {
             case RUNNING, PAUSED ->

@@ -319,7 +319,7 @@ public final class NodeCore {
         if (!core.isFollowing) {
             return Optional.of("it has not read yet what it owns");
         }
-        return core.lease.isLeaving() ? Optional.of("it is about to join anew") : Optional.empty();
+        return core.lease.isLeaving() ? Optional.of("it is about to rejoin") : Optional.empty();
     }
 
     /** Whether the hypervisor has been looked at: before that, {@link #guests} says nothing. */

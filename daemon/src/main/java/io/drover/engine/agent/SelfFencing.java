@@ -64,10 +64,7 @@ final class SelfFencing {
         if (isOwn && !isBegun && vm.call == null && vm.cut == null) {
             vm.savingUntil = core.in(NodeCore.SAVING);
             actions.call(
-                    vm,
-                    PendingAction.Kind.SET_ASIDE,
-                    "is saved, since its lease has been gone for long,",
-                    Duration.ZERO);
+                    vm, PendingAction.Kind.SET_ASIDE, "is saved, because the lease expired long ago,", Duration.ZERO);
         }
         boolean isSaving =
                 vm.call != null && vm.call.kind() == PendingAction.Kind.SET_ASIDE && core.now.isBefore(vm.savingUntil);
@@ -89,7 +86,7 @@ final class SelfFencing {
     private void pause(TrackedVm vm) {
         if (vm.call == null && vm.cut == null && isDue(vm)) {
             core.markHold();
-            actions.call(vm, PendingAction.Kind.PAUSE, "is paused for the end of the lease", Duration.ZERO);
+            actions.call(vm, PendingAction.Kind.PAUSE, "is paused because the lease is expiring", Duration.ZERO);
         }
     }
 

@@ -281,7 +281,7 @@ public final class LeaseVoter {
         boolean isLate = announced.version() <= refused;
         if (known.version() == 0 && isMember && (!isAdded || isLate)) {
             refused = Math.max(refused, announced.version());
-            return Optional.of(self + " has lost what it had on disk as a voter");
+            return Optional.of(self + " has lost its saved voter state");
         }
         revoked.forEach(this::revoke);
         know(announced);

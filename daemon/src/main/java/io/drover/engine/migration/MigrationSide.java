@@ -138,7 +138,7 @@ abstract class MigrationSide {
     final AttemptFailure leaseLost() {
         return AttemptFailure.failed(
                 "node " + attempt.self() + " is about to lose its lease",
-                "see whether it is in contact with a majority of the voters");
+                "check whether it is in contact with a majority of the voters");
     }
 
     final AttemptFailure endingOr(String reason) {

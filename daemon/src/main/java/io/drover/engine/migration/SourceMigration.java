@@ -243,7 +243,7 @@ public final class SourceMigration extends SourceSettlement {
         isStreamOpen = false;
         AttemptFailure broken = AttemptFailure.failed(
                 "the stream to node " + attempt.migrating().target() + " broke: " + text,
-                "see whether that node and the network between the two are well");
+                "check that node and the network between the two");
         if (state == State.OFFERED) {
             takeBack(true, broken);
         } else if (state == State.SENDING || state == State.LOOKING) {
@@ -273,7 +273,7 @@ public final class SourceMigration extends SourceSettlement {
                     + terms.offerTimeout().toSeconds() + " s";
             act(new MigrationAction.CutStream(text));
             isStreamOpen = false;
-            takeBack(true, AttemptFailure.failed(text, "see whether that node is overloaded"));
+            takeBack(true, AttemptFailure.failed(text, "check whether that node is overloaded"));
             return;
         }
         if (state == State.SENDING && isOverdue()) {

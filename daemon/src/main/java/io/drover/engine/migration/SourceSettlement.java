@@ -148,7 +148,7 @@ abstract sealed class SourceSettlement extends MigrationSide permits SourceMigra
             handedBack(new AttemptFailure(note.outcome(), note.reason(), note.remedy(), note.retryable()));
         } else if (attempt.isWon(record)) {
             // Not by this session, which has given up its right: whoever wrote it resumes the guest, by a commit.
-            String text = "the record names " + attempt.self() + " again, by another's write";
+            String text = "the record names " + attempt.self() + " again, written by another node";
             tell(Severity.WARNING, text);
             finish(attempt.notMoved(AttemptFailure.failed(text, "")));
         } else if (!attempt.isCurrent(record)) {

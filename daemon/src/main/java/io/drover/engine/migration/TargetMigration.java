@@ -222,7 +222,7 @@ public final class TargetMigration extends TargetSettlement {
         isStreamOpen = false;
         ending = ending.or(() -> Optional.of(AttemptFailure.failed(
                 "the stream from node " + attempt.migrating().source() + " broke: " + text,
-                "see whether that node and the network between the two are well")));
+                "check that node and the network between the two")));
         if (state == State.RECEIVING) {
             tell(
                     Severity.WARNING,
@@ -237,8 +237,7 @@ public final class TargetMigration extends TargetSettlement {
         if (state == State.RECEIVING && isExpired()) {
             String text = "nothing heard from node " + attempt.migrating().source() + " for "
                     + terms.promiseExpiry().toSeconds() + " s";
-            ending = ending.or(
-                    () -> Optional.of(AttemptFailure.failed(text, "see whether its migration network is well")));
+            ending = ending.or(() -> Optional.of(AttemptFailure.failed(text, "check its migration network")));
             tell(Severity.WARNING, text + ": the promise ends");
             endWaiting();
         }

@@ -210,7 +210,7 @@ public final class Placement {
 
     private static String why(Party party, Host host, int candidates, boolean asked) {
         if (asked) {
-            return "as asked";
+            return "as requested";
         }
         boolean preferred =
                 party.movers().stream().anyMatch(vm -> vm.preferredOwners().contains(host.id()));

@@ -52,7 +52,8 @@ public final class FenceAgentDevice implements FencingDevice {
         spare = new SpareAgent(config.program());
         if (config.options().keySet().stream().anyMatch(FenceAgentDevice::isMissingAsOff)) {
             LOG.warn(
-                    "{}: option {} is not passed on, for a machine that is not found may run (expected: without it)",
+                    "{}: option {} is not passed on, because a machine that is not found may run (expected:"
+                            + " without it)",
                     name(),
                     MISSING_AS_OFF);
         }

@@ -121,7 +121,7 @@ final class Session implements AutoCloseable {
             try {
                 connection.send("DELETE", path, token, null, FencingDeadline.after(LOGOUT_TIMEOUT));
             } catch (FencingException e) {
-                LOG.debug("{}: the session is left to end by itself: {}", connection, e.getMessage());
+                LOG.debug("{}: the session is left to expire: {}", connection, e.getMessage());
             }
         });
     }

@@ -63,7 +63,7 @@ final class CompatibilityVectors {
      * @throws io.drover.hypervisor.HypervisorException if the host does not tell them
      */
     static List<Vector> read(HostCalls calls, CimReference system) {
-        String what = "cannot read what is to be compared of processors";
+        String what = "cannot read the processor compatibility vectors";
         CimResult result = calls.call(
                 what,
                 CimInvocation.of(HostCalls.migrations(), "GetSystemCompatibilityVectors")

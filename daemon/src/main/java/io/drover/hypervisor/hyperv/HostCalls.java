@@ -213,7 +213,7 @@ final class HostCalls {
 
     static void pause(String what, long end) {
         if (System.nanoTime() > end) {
-            String text = what + ": it takes longer than it may";
+            String text = what + ": it exceeded its time limit";
             throw new HypervisorException(
                     Kind.TIMEOUT, text, HypervProblem.TIMEOUT.remedy(), new TimeoutException(text));
         }

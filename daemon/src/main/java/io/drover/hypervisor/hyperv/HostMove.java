@@ -31,7 +31,7 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
     private static final Duration CHECK = Duration.ofMinutes(2);
     private static final long POLL_NANOS = Duration.ofMillis(250).toNanos();
     private static final int PERCENT = 100;
-    private static final String LET_GO = "this agent has let go of it, its host goes on with the move";
+    private static final String LET_GO = "this agent has stopped following it, its host goes on with the move";
 
     final Source source;
     final VmId vm;

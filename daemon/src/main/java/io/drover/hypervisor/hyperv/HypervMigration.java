@@ -189,7 +189,7 @@ final class HypervMigration implements LiveMigration {
     @Override
     public void fit(VmSpec vm) {
         if (!awaited.containsKey(vm.id())) {
-            throw HypervHypervisor.refused("fit", vm.id(), "it is not awaited here", "begin the move anew");
+            throw HypervHypervisor.refused("fit", vm.id(), "it is not awaited here", "start the move again");
         }
         registration.connectPlanned(vm.id(), vm.hypervisorId());
     }
@@ -216,7 +216,7 @@ final class HypervMigration implements LiveMigration {
                 .orElseThrow(
                         () -> HypervHypervisor.refused("send", vm, "it does not run here", "send a guest that runs"));
         if (isUnderWay(vm) || now.isMigrating()) {
-            throw HypervHypervisor.refused("send", vm, "it is being sent already", "wait for the end of that");
+            throw HypervHypervisor.refused("send", vm, "it is being sent already", "wait for that to finish");
         }
         return begin(vm, new HypervSending(source(), vm, now, target, options, listener));
     }
@@ -229,7 +229,7 @@ final class HypervMigration implements LiveMigration {
                         "move the files of", vm, "it does not run here", "start it, or move them by hand"));
         if (now.isMigrating() || isUnderWay(vm)) {
             throw HypervHypervisor.refused(
-                    "move the files of", vm, "it is being moved already", "wait for the end of that");
+                    "move the files of", vm, "it is being moved already", "wait for that to finish");
         }
         checkStorageSlot(vm);
         definitions.forget(now.guid());

@@ -29,14 +29,15 @@ public enum HypervProblem {
     /** 0x8007274C, 0x8007274D, 0x80072746, 0x8007271D: TCP port 6600. */
     NETWORK(
             Kind.UNREACHABLE,
-            "the migration network does not carry",
+            "the migration network is not usable",
             "open TCP port 6600 between the hosts and check the addresses of their migration networks"),
     /** 0x8007000E, 0x800705AA. */
-    NO_RESOURCES(Kind.OUT_OF_MEMORY, "the host has not enough memory", "free memory on that host or choose another"),
+    NO_RESOURCES(
+            Kind.OUT_OF_MEMORY, "the host does not have enough memory", "free memory on that host or choose another"),
     /** Event 21501 without a code: too many migrations at a time. */
     BUSY_RETRY(
             Kind.REFUSED,
-            "the host migrates as many virtual machines as it may",
+            "the host has reached its limit of simultaneous migrations",
             "try again when another migration has ended, or raise the limit with: Set-VMHost"
                     + " -MaximumVirtualMachineMigrations"),
     /** Live migration is off on a side. */
@@ -93,7 +94,7 @@ public enum HypervProblem {
     INVALID_STATE(
             Kind.REFUSED,
             "the virtual machine is in a state in which this cannot be done",
-            "wait for the end of what is being done to it, and look at its state"),
+            "wait for its current operation to finish, and check its state"),
     /** 0x8004100E: no namespace of Hyper-V. */
     NOT_HYPERV(Kind.FAILED, "the host has no Hyper-V", "install the role Hyper-V, or correct hypervisor.address"),
     /** 0x800706BA, and whatever keeps a call from being answered. */
@@ -104,12 +105,12 @@ public enum HypervProblem {
     /** 0x80041002: it is not there (any more). */
     NOT_FOUND(Kind.NO_SUCH_GUEST, "there is no such virtual machine here", "look for it on the other hosts"),
     /** A call or job that took too long. */
-    TIMEOUT(Kind.TIMEOUT, "it took longer than it may", "see what the host is busy with, and try again"),
+    TIMEOUT(Kind.TIMEOUT, "it timed out", "see what the host is busy with, and try again"),
     /** ReturnValue 32773, a schema fault: a defect of ours, or a Windows that is not known yet. */
     INVALID_CALL(
             Kind.FAILED,
             "the host did not accept the call",
-            "report this as a defect of Drover, with the version of Windows"),
+            "report this as a bug in Drover, with the version of Windows"),
     /** Settings that were accepted and not kept. */
     NOT_KEPT(
             Kind.FAILED,
@@ -119,7 +120,7 @@ public enum HypervProblem {
     LONG_BLACKOUT(
             Kind.TIMEOUT,
             "the blackout was unexpectedly long",
-            "give migrations a faster network, or move the virtual machine when it does less"),
+            "give migrations a faster network, or move the virtual machine when it is less busy"),
     /** No number that is known. */
     UNKNOWN(
             Kind.FAILED,

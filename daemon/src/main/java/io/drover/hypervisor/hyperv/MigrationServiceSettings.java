@@ -76,7 +76,7 @@ final class MigrationServiceSettings {
 
     private List<CimInstance> networks(CimInstance settings) {
         CimReference from = settings.reference(List.of("InstanceID"));
-        return calls.list("the networks of migrations", CimQuery.associators(from, COMPONENT, NETWORK));
+        return calls.list("the migration networks", CimQuery.associators(from, COMPONENT, NETWORK));
     }
 
     private static MigrationNetwork network(CimInstance network) {
@@ -190,7 +190,7 @@ final class MigrationServiceSettings {
         change("ModifyNetworkSettings", changed);
         if (!removed.isEmpty()) {
             calls.run(
-                    "cannot remove networks of migrations",
+                    "cannot remove migration networks",
                     CimInvocation.of(HostCalls.migrations(), "RemoveNetworkSettings")
                             .references("NetworkSettings", removed)
                             .build(),
@@ -201,7 +201,7 @@ final class MigrationServiceSettings {
     private void change(String method, List<InstanceText> networks) {
         if (!networks.isEmpty()) {
             calls.run(
-                    "cannot change the networks of migrations",
+                    "cannot change the migration networks",
                     CimInvocation.of(HostCalls.migrations(), method)
                             .instances("NetworkSettings", networks)
                             .build(),

@@ -128,8 +128,7 @@ final class MoveCheck {
         } catch (CimException e) {
             HypervProblem problem = ErrorCodes.of(e);
             return List.of(Objection.notKnown(
-                    "the host does not take the question: " + e.getMessage(),
-                    e.remedy().orElse(problem.remedy())));
+                    "the host rejects the check: " + e.getMessage(), e.remedy().orElse(problem.remedy())));
         }
         if (result.returnValue() == HostCalls.DONE) {
             return List.of();

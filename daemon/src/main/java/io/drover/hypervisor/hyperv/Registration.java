@@ -107,7 +107,7 @@ final class Registration {
 
     private void checkPlace(VmSpec vm, String place) {
         String now =
-                systemSettings(vm.hypervisorId()).flatMap(Definitions::file).orElse("a place that is not told");
+                systemSettings(vm.hypervisorId()).flatMap(Definitions::file).orElse("an unknown place");
         if (!now.equalsIgnoreCase(place)) {
             throw new HypervisorException(
                     Kind.FAILED,

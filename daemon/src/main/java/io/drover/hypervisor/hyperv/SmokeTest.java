@@ -111,13 +111,13 @@ public final class SmokeTest implements AutoCloseable {
         SYSTEM_CLASSES.forEach(each -> ask("A", each, () -> count(CimNamespace.CIMV2, each)));
         CLASSES.forEach(each -> ask("C", each, () -> count(CimNamespace.VIRTUALIZATION, each)));
         ask("C", "GetSummaryInformation", () -> new Inventory(calls).systems().size() + " VMs");
-        ask("C", "networks of migrations", () -> settings.read().networks().size() + " networks");
+        ask("C", "migration networks", () -> settings.read().networks().size() + " networks");
         ask("C", "a VM by its identifier", this::oneVm);
         ask("C", "an identifier that no VM has", this::noVm);
-        ask("C", "a class that there is not", this::noClass);
+        ask("C", "a class that does not exist", this::noClass);
         ask("G", "GetSystemCompatibilityVectors", this::vectors);
         if (changesSettings) {
-            ask("E", "limit of migrations, changed and put back", this::limit);
+            ask("E", "migration limit, changed and put back", this::limit);
         }
     }
 
@@ -177,7 +177,7 @@ public final class SmokeTest implements AutoCloseable {
             question.run();
         } catch (CimException e) {
             if (List.of(expected).contains(e.kind())) {
-                return "refused, as it has to be: " + e.kind();
+                return "refused, as expected: " + e.kind();
             }
             throw new Unexpected(
                     "refused as " + e.kind() + " (expected: one of " + List.of(expected) + "): " + e.getMessage());

@@ -93,7 +93,7 @@ record SystemFacts(
         if (!illness.isEmpty()) {
             return illness;
         } else if (state() == GuestState.RUNNING && heartbeat == NO_HEARTBEAT) {
-            return "its guest has stopped beating";
+            return "its guest's heartbeat has stopped";
         }
         return "";
     }

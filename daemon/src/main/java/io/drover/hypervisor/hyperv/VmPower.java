@@ -223,7 +223,7 @@ final class VmPower {
         String what = "cannot set the automatic start action of VM '" + vm + "' to nothing";
         if (here.isStorageLost()) {
             throw ErrorCodes.exception(
-                    what + ", it is left as it is, for another host may have its definition",
+                    what + ", it is left as it is, because another host may have its definition",
                     HypervProblem.STORAGE,
                     "");
         }

@@ -101,7 +101,7 @@ final class QemuGuest {
      */
     synchronized QmpConnection connection() {
         if (closed) {
-            throw unreachable(new IllegalStateException("this agent has let go of it"));
+            throw unreachable(new IllegalStateException("this agent has stopped following it"));
         }
         if (connection == null || !connection.isOpen()) {
             connection = QmpConnection.open(vm.value(), folder.socket());
@@ -247,7 +247,7 @@ final class QemuGuest {
         return new HypervisorException(
                 Kind.UNREACHABLE,
                 "QEMU of VM '" + vm + "' does not answer",
-                "see whether its process hangs on its storage",
+                "check whether its process hangs on its storage",
                 cause);
     }
 }

@@ -48,7 +48,7 @@ final class QemuProcess {
                 throw new HypervisorException(
                         Kind.TIMEOUT,
                         "cannot " + what + ": QEMU is not ready after " + START_DEADLINE.toSeconds() + " s",
-                        "see whether this host's storage or memory is exhausted");
+                        "check whether this host's storage or memory is exhausted");
             }
             if (process.exitValue() != 0) {
                 String said = Files.readString(log, StandardCharsets.UTF_8).strip();
@@ -98,7 +98,7 @@ final class QemuProcess {
                     Kind.TIMEOUT,
                     "cannot " + what + ": process " + process.pid() + " is still there " + KILL_DEADLINE.toSeconds()
                             + " s after it was killed",
-                    "see whether it hangs on its storage; its guest may still execute");
+                    "check whether it hangs on its storage; its guest may still execute");
         }
     }
 

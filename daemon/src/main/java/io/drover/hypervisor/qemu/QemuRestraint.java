@@ -72,7 +72,7 @@ public final class QemuRestraint implements Restraint {
         return new HypervisorException(
                 Kind.UNREACHABLE,
                 "QEMU of VM '" + vm + "' does not say whether it executes: " + cause,
-                "see whether its process hangs on its storage",
+                "check whether its process hangs on its storage",
                 cause);
     }
 

@@ -131,7 +131,7 @@ final class QmpConnection implements AutoCloseable {
             throw new HypervisorException(
                     Kind.UNREACHABLE,
                     "QEMU of VM '" + label + "' has not answered " + command + " for " + deadline.toMillis() + " ms",
-                    "see whether the process hangs on its storage",
+                    "check whether the process hangs on its storage",
                     e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -266,7 +266,7 @@ final class QmpConnection implements AutoCloseable {
         return new HypervisorException(
                 Kind.UNREACHABLE,
                 "QEMU of VM '" + label + "' cannot be asked to " + command + ": " + cause.getMessage(),
-                "see whether its process runs",
+                "check whether its process runs",
                 cause);
     }
 

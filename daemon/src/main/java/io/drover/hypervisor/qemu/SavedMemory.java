@@ -100,7 +100,7 @@ final class SavedMemory {
             folder.dropMemory();
             throw QemuFailure.refused(
                     "restore VM '" + guest.vm() + "'",
-                    "its disks have changed since it was saved, so it has been executed elsewhere",
+                    "its disks have changed since it was saved, so it has run elsewhere",
                     "start it from its disks");
         }
         guest.launch(spec, true);

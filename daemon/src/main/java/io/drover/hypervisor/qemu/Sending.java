@@ -191,7 +191,7 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
         long end = System.nanoTime() + SETTLE_DEADLINE.toNanos();
         while (!isOver) {
             if (guest.isClosed()) {
-                over(() -> listener.unclear("this agent has let go of it, its QEMU goes on sending"));
+                over(() -> listener.unclear("this agent has stopped following it, its QEMU goes on sending"));
                 return;
             }
             try {

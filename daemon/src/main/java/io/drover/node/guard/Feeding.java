@@ -72,7 +72,7 @@ final class Feeding {
         try {
             watchdog.release();
         } catch (IOException e) {
-            tell.accept(Severity.WARNING, "the watchdog could not be stood down: " + e);
+            tell.accept(Severity.WARNING, "the watchdog could not be disarmed: " + e);
         }
     }
 }

@@ -140,9 +140,9 @@ public final class Guard {
 
     private void tell(Duty duty) {
         switch (duty) {
-            case NONE -> tell(Severity.INFO, "the lease lives again");
-            case HOLD -> tell(Severity.WARNING, "the lease is about to end: guests that execute are held");
-            case KILL -> tell(Severity.WARNING, "the lease has ended: guests that still execute are turned off");
+            case NONE -> tell(Severity.INFO, "the lease is valid again");
+            case HOLD -> tell(Severity.WARNING, "the lease is about to end: running guests are paused");
+            case KILL -> tell(Severity.WARNING, "the lease has ended: guests that still run are turned off");
             case CLEAR -> tell(Severity.WARNING, "the lease has ended long ago: all guests are turned off");
         }
     }
@@ -234,7 +234,7 @@ public final class Guard {
         holding.done(vm::equals, loop.nanos());
         tell(
                 Severity.WARNING,
-                "vm " + vm + " is held, for the node's lease is about to end and the agent has not held it");
+                "vm " + vm + " is held paused, because the node's lease is expiring and the agent has not paused it");
     }
 
     private void ended(VmId vm, String why, Optional<Throwable> failure) {

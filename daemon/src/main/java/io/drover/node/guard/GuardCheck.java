@@ -43,7 +43,7 @@ public final class GuardCheck {
     /** Why the node should be given no VMs; goes after its name. Empty if its guard is well. */
     public Optional<String> trouble() {
         if (isSilentFor(SILENCE, page.beat())) {
-            return Optional.of("has no guard to hold its VMs if its agent hangs");
+            return Optional.of("has no guard to pause its VMs if its agent hangs");
         }
         return page.isGuardOf(version)
                 ? Optional.empty()
@@ -64,7 +64,7 @@ public final class GuardCheck {
         long beat = page.beat();
         Optional<String> reason = Optional.empty();
         if (!isSilentFor(SILENCE, beat) && !page.isGuardOf(version)) {
-            reason = Optional.of("it is of another version than the agent");
+            reason = Optional.of("its version differs from that of the agent");
         } else if (isSilentFor(PATIENCE, beat) && nanos.getAsLong() - patientSince > PATIENCE.toNanos()) {
             reason = Optional.of("it has not looked at the deadlines for " + PATIENCE.toSeconds() + " s");
         }

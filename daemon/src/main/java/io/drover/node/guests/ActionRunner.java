@@ -184,7 +184,7 @@ final class ActionRunner {
     private void look(long id) {
         loop.when(guests.look(), (found, failure) -> {
             if (failure != null) {
-                log.detail(() -> "the hypervisor could not be looked at: " + failure.getMessage());
+                log.detail(() -> "the hypervisor could not be queried: " + failure.getMessage());
                 back.accept(new NodeEvent.LookFailed(id, String.valueOf(failure.getMessage())));
             } else {
                 back.accept(new NodeEvent.Looked(id, List.copyOf(found)));
@@ -245,6 +245,6 @@ final class ActionRunner {
             return new NodeEvent.Failed(vm, id, kind, text, known.remedy());
         }
         log.defect("vm " + vm + ": a call of the hypervisor failed unexpectedly", cause);
-        return new NodeEvent.Failed(vm, id, FailureKind.OTHER, text, "report this as a defect of Drover");
+        return new NodeEvent.Failed(vm, id, FailureKind.OTHER, text, "report this as a bug in Drover");
     }
 }

@@ -185,7 +185,7 @@ public final class LeaseKeeper {
 
     /** Why this node should be given no more guests: letting go of those that it has takes longer than a lease leaves. */
     public Optional<String> tooSlowToLetGo() {
-        return isSlow ? Optional.of("needs longer to let go of its VMs than lease.duration leaves") : Optional.empty();
+        return isSlow ? Optional.of("needs longer to pause its VMs than lease.duration allows") : Optional.empty();
     }
 
     /**

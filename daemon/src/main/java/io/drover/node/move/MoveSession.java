@@ -246,10 +246,10 @@ abstract class MoveSession {
             return new MigrationEvent.ActFailed(
                     act,
                     "VM '" + vm + "' may not execute on '" + ports.self() + "': the lease has ended",
-                    "see whether that node is in contact with a majority of the voters");
+                    "check whether that node is in contact with a majority of the voters");
         }
         ports.log().defect("vm " + vm + ": " + act + " failed unexpectedly", cause);
-        return new MigrationEvent.ActFailed(act, textOf(cause), "report this as a defect of Drover");
+        return new MigrationEvent.ActFailed(act, textOf(cause), "report this as a bug in Drover");
     }
 
     static CompletionStage<MigrationEvent> done(GuestAct act, CompletionStage<Void> call) {

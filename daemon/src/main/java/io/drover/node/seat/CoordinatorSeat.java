@@ -189,7 +189,7 @@ public final class CoordinatorSeat implements Election.Listener {
                 Severity.INFO,
                 Topic.LEADERSHIP,
                 lost.coordinator(),
-                "coordinates no more, epoch " + lost.number() + ": " + why));
+                "no longer coordinates, epoch " + lost.number() + ": " + why));
         requests.refuseAll(WaitingRequests.noCoordinator(why));
         tellListeners();
     }
@@ -212,9 +212,9 @@ public final class CoordinatorSeat implements Election.Listener {
                 Severity.WARNING,
                 Topic.LEADERSHIP,
                 mine.coordinator(),
-                "goes by a clock that is off by "
+                "uses a clock that is off by "
                         + found.minus(clockAhead).abs().toSeconds()
-                        + " s; the next coordinator goes by that of most voters")));
+                        + " s; the next coordinator uses the time of most voters")));
         election.ifPresent(anew -> {
             anew.close();
             anew.campaign(this);
@@ -354,7 +354,7 @@ public final class CoordinatorSeat implements Election.Listener {
     /** It is proposed again and again. */
     private void tellTooLarge(CommitOutcome outcome) {
         if (outcome instanceof CommitOutcome.TooLarge tooLarge && refused.add(tooLarge.text())) {
-            log.tell(Reason.of(Severity.ERROR, Topic.OPERATION, "cluster", "cannot go on: " + tooLarge.text()));
+            log.tell(Reason.of(Severity.ERROR, Topic.OPERATION, "cluster", "cannot continue: " + tooLarge.text()));
         }
     }
 

@@ -135,8 +135,8 @@ public final class FencingRunner {
         CompletionStage<Duration> answer = voters.revoke(voter, duty.node(), duty.incarnation(), epoch, VOTER_PATIENCE);
         when(question, () -> VOTER_PAUSE, answer.thenApply(left -> new Timed<>(left, time.instant())), timed -> {
             asking.revoked(voter, duty.node(), duty.incarnation(), sentAt, timed.at, timed.value);
-            log.detail(() -> "fencing " + duty.node() + ": " + voter + " promises nothing more to incarnation "
-                    + duty.incarnation() + "; its last promise ends in " + timed.value.toMillis() + " ms");
+            log.detail(() -> "fencing " + duty.node() + ": " + voter + " has revoked incarnation " + duty.incarnation()
+                    + "; its last promise ends in " + timed.value.toMillis() + " ms");
         });
     }
 

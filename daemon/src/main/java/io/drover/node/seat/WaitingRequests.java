@@ -109,7 +109,7 @@ final class WaitingRequests {
     static ProblemException noCoordinator(String why) {
         return new ProblemException(Problem.of(
                 ProblemKind.NO_COORDINATOR,
-                "nobody can decide now",
+                "the cluster cannot take requests now",
                 why,
                 "try again in a few seconds",
                 "drover status"));
@@ -126,7 +126,7 @@ final class WaitingRequests {
                             ProblemKind.USAGE, "the request is refused", tooLarge.text(), "ask for less at once")));
         } else if (outcome instanceof CommitOutcome.Unknown unknown) {
             waiting.answer()
-                    .completeExceptionally(noCoordinator("it cannot be said whether the request was stored ("
+                    .completeExceptionally(noCoordinator("it is unknown whether the request was stored ("
                             + unknown.text() + "); repeating it is safe"));
         } else {
             waiting.answer().completeExceptionally(noCoordinator("another node has become the coordinator"));

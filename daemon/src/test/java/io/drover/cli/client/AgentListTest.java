@@ -44,7 +44,7 @@ class AgentListTest {
         Path file = write(".drover/client.yaml", "agents: []\n");
         refused("no agents are listed in " + file);
         write(".drover/client.yaml", "agents: [hv1:0]\n");
-        refused("agent address 'hv1:0' makes no sense");
+        refused("agent address 'hv1:0' is not valid");
         write(".drover/client.yaml", "agent: hv1\n");
         refused(file + ":1:1: unknown key 'agent' (known: agents, directory)");
         environment.put(AgentList.FILE_VARIABLE, home.resolve("gone.yaml").toString());

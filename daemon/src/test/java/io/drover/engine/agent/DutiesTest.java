@@ -469,7 +469,7 @@ class DutiesTest {
 
         assertThat(next(stopped, running))
                 .contains(new Duty.Store(
-                        stopped.assignedTo(SELF).claimedBy(SELF, INCARNATION), "runs here again, and is wanted to"));
+                        stopped.assignedTo(SELF).claimedBy(SELF, INCARNATION), "runs here again, as desired"));
         assertThat(name(next(stopped, running.withLateStart(NOW.plusSeconds(60)))))
                 .isEqualTo("TurnOffCopy");
     }

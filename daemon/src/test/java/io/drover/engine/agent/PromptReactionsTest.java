@@ -141,7 +141,7 @@ class PromptReactionsTest {
         world.started().joinElsewhere();
         world.give(new NodeEvent.Revoked());
         world.settle();
-        assertThat(world.core.notReceiving()).contains("it is about to join anew");
+        assertThat(world.core.notReceiving()).contains("it is about to rejoin");
     }
 
     @Test

@@ -112,6 +112,6 @@ class TakingOverTest {
 
         world.give(new NodeEvent.Revoked());
         world.settle();
-        assertThat(world.core.notReceiving()).contains("it is about to join anew");
+        assertThat(world.core.notReceiving()).contains("it is about to rejoin");
     }
 }

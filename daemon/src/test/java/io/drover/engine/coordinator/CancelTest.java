@@ -36,7 +36,7 @@ class CancelTest {
         assertThat(cluster.nodeOf("vm1")).isNotEqualTo(first).isNotEqualTo("hv1");
         assertThat(cluster.step(drain, "vm1").attempts()).isEqualTo(2);
         assertThat(cluster.step(drain, "vm2").attempts()).isEqualTo(1);
-        assertThat(cluster.told()).contains("vm1 its move is to be cancelled");
+        assertThat(cluster.told()).contains("vm1 its move will be cancelled");
     }
 
     @Test
@@ -94,7 +94,7 @@ class CancelTest {
 
         assertThat(cluster.operation(drain).state()).isEqualTo(OperationState.CANCELLED);
         assertThat(cluster.step(drain, "vm1").message())
-                .isEqualTo("hv1 is out of contact, so nobody can say whether it still moves");
+                .isEqualTo("hv1 is out of contact, so it is unknown whether the VM is still moving");
     }
 
     @Test

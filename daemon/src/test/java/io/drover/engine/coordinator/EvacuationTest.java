@@ -53,7 +53,7 @@ class EvacuationTest {
         assertThat(ended.actor()).isEqualTo(Operation.SELF);
         String why = "probe disk is " + level.name().toLowerCase(Locale.ROOT) + ": disk is at 99 %";
         assertThat(ended.reason()).isEqualTo(why);
-        assertThat(cluster.told()).contains("hv1 is emptied of its 2 VMs: " + why);
+        assertThat(cluster.told()).contains("hv1 is evacuating its 2 VMs: " + why);
         assertThat(cluster.reasons().get(0).severity()).isEqualTo(Severity.WARNING);
         assertThat(List.of("vm1", "vm2")).noneMatch(vm -> cluster.nodeOf(vm).equals("hv1"));
         assertThat(cluster.node("hv1").mode()).isEqualTo(NodeMode.ACTIVE);
@@ -222,7 +222,7 @@ class EvacuationTest {
         assertThat(ended.state()).isEqualTo(OperationState.COMPLETED);
         assertThat(ended.actor()).isEqualTo("admin");
         assertThat(cluster.node("hv1").mode()).isEqualTo(NodeMode.ACTIVE);
-        assertThat(cluster.told()).contains("hv1 is emptied as asked (maintenance)");
+        assertThat(cluster.told()).contains("hv1 is evacuated as requested (maintenance)");
         assertThat(cluster.end(cluster.begin(Requests.migrateTo("vm3", "hv1"))).state())
                 .isEqualTo(OperationState.COMPLETED);
     }
@@ -256,7 +256,7 @@ class EvacuationTest {
         Problem problem = cluster.refused(Requests.evacuate("hv1"));
         assertThat(problem.kind()).isEqualTo(ProblemKind.REFUSED);
         assertThat(problem.what()).isEqualTo("node 'hv1' is not evacuated");
-        assertThat(problem.why()).isEqualTo("it is being emptied already");
+        assertThat(problem.why()).isEqualTo("it is already being drained or evacuated");
     }
 
     @Test

@@ -299,7 +299,7 @@ class FailedMovesTest {
         OperationId drain = cluster.begin(Requests.drain("hv1"));
         cluster.tick();
         OperationStep step = cluster.step(drain, "vm1");
-        assertThat(cluster.refused(Requests.remove("vm1")).why()).isEqualTo("operation " + drain + " has it in hand");
+        assertThat(cluster.refused(Requests.remove("vm1")).why()).isEqualTo("operation " + drain + " is working on it");
         cluster.end(drain);
 
         assertThat(step.state()).isEqualTo(StepState.WAITING);

@@ -194,7 +194,7 @@ class FailoverTest {
         assertThat(cluster.vm("vm1").phase()).isEqualTo(new Phase.Stopped(Optional.of(HV3)));
         assertThat(cluster.vm("vm2").phase()).isEqualTo(new Phase.Stopped(Optional.of(HV3)));
         assertThat(VmStates.of(cluster.vm("vm2"), cluster.view()).waits()).isTrue();
-        assertThat(cluster.told()).contains("vm2 is nobody's, and started only by an operator: hv3 is gone");
+        assertThat(cluster.told()).contains("vm2 has no owner, and only an operator starts it: hv3 is gone");
     }
 
     @Test
@@ -264,7 +264,7 @@ class FailoverTest {
                 .findFirst()
                 .orElseThrow();
         assertThat(VmStates.of(waiting, cluster.view()).message())
-                .startsWith("waiting for a slot: 4 of 4 VMs that may start at a time do so on hv1");
+                .startsWith("waiting for a slot: 4 of 4 start slots are in use on hv1");
         cluster.until(
                 () -> cluster.vms().values().stream().allMatch(vm -> vm.phase() instanceof Phase.Placed),
                 Duration.ofSeconds(10));
@@ -283,7 +283,7 @@ class FailoverTest {
         cluster.round();
         assertThat(cluster.vms().values()).extracting(VmRecord::phase).containsOnly(new Phase.Assigned(HV1));
         assertThat(VmStates.of(cluster.vm("vm9"), cluster.view()).message())
-                .isEqualTo("waiting for a slot: 4 of 4 VMs that may start at a time do so on hv1");
+                .isEqualTo("waiting for a slot: 4 of 4 start slots are in use on hv1");
     }
 
     @Test

@@ -551,7 +551,7 @@ final class FakeHost {
                 || target.guests.get(vm) != GuestState.INCOMING
                 || guests.get(vm) != GuestState.RUNNING;
         if (cluster.isToBeCancelled(migration, vm)) {
-            takeBack(record.get(), migration, MigrationResult.Outcome.CANCELLED, "cancelled as asked", true);
+            takeBack(record.get(), migration, MigrationResult.Outcome.CANCELLED, "cancelled as requested", true);
         } else if (broken) {
             takeBack(record.get(), migration, MigrationResult.Outcome.FAILED, target.id() + " went away", true);
         } else if (sending.end != MoveScript.End.HANGS && --sending.left <= 0) {

@@ -65,11 +65,11 @@ class FencingRequestsTest {
     void confirmingNeedsAReasonAndASilentNode() {
         ClusterModel cluster = ClusterModel.of(3).running("vm1", "hv3", 4).ticks(2);
         assertThat(cluster.refused(Requests.confirmDead("hv3", true)).why())
-                .startsWith("it lives: it reported or renewed its lease 0.0 s ago");
+                .startsWith("it is alive: it reported or renewed its lease 0.0 s ago");
         cluster.host("hv3").inContact(false);
         cluster.ticks(10);
         // It renews its lease.
-        assertThat(cluster.refused(Requests.confirmDead("hv3", true)).why()).startsWith("it lives: ");
+        assertThat(cluster.refused(Requests.confirmDead("hv3", true)).why()).startsWith("it is alive: ");
         cluster.host("hv3").powerOff();
         cluster.ticks(4);
         Request.Context wordless = new Request.Context("admin", " ", false, "");
@@ -100,7 +100,7 @@ class FencingRequestsTest {
         cluster.host("hv3").powerOff();
         cluster.ticks(10);
         assertThat(cluster.refused(Requests.confirmDead("hv3", false)).why())
-                .contains("hears too few voters to see whether the node renews its lease: 1 of 3, 2 needed");
+                .contains("hears too few voters to check whether the node renews its lease: 1 of 3, 2 needed");
         cluster.ask(Requests.confirmDead("hv3", true));
         assertThat(fencing(cluster, "hv3")).isEqualTo(FencingState.FENCED);
     }
@@ -111,7 +111,7 @@ class FencingRequestsTest {
         cluster.host("hv3").powerOff();
         cluster.ticks(15);
         cluster.host("hv3").powerOn();
-        assertThat(cluster.refused(Requests.confirmDead("hv3", true)).why()).startsWith("it joined anew");
+        assertThat(cluster.refused(Requests.confirmDead("hv3", true)).why()).startsWith("it rejoined");
     }
 
     @Test
@@ -143,7 +143,7 @@ class FencingRequestsTest {
                 .isEqualTo("quorum would be lost: of 2 voters left (hv1, hv3) 1 answer, 2 are needed");
         cluster.ask(Requests.removeVoter("hv3", false));
         cluster.until(() -> cluster.voters().members().size() == 2, PATIENCE);
-        assertThat(cluster.refused(Requests.removeVoter("hv3", false)).why()).isEqualTo("it is no voter");
+        assertThat(cluster.refused(Requests.removeVoter("hv3", false)).why()).isEqualTo("it is not a voter");
         cluster.ask(Requests.removeNode("hv3"));
         assertThat(cluster.nodes()).doesNotContainKey(new NodeId("hv3"));
     }
@@ -153,7 +153,7 @@ class FencingRequestsTest {
         ClusterModel cluster = ClusterModel.of(5).ticks(2);
         cluster.host("hv6", 16).ticks(2);
         assertThat(cluster.refused(Requests.addVoter("hv6")).why())
-                .isEqualTo("5 nodes are to vote already, which is the most");
+                .isEqualTo("5 nodes are configured to vote already, which is the limit");
         assertThat(cluster.refused(Requests.addVoter("hv1")).why()).isEqualTo("it is one");
         cluster.ask(Requests.removeVoter("hv5", false));
         cluster.host("hv6").inContact(false);
@@ -165,7 +165,7 @@ class FencingRequestsTest {
     void theLastVoterStays() {
         ClusterModel cluster = ClusterModel.of(1).ticks(2);
         assertThat(cluster.refused(Requests.removeVoter("hv1", true)).why())
-                .isEqualTo("it is the only one that is to vote");
+                .isEqualTo("it is the only configured voter");
     }
 
     @Test

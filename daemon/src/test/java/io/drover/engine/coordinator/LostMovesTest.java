@@ -39,8 +39,7 @@ class LostMovesTest {
 
         assertThat(ended.state()).isEqualTo(OperationState.FAILED);
         assertThat(ended.message())
-                .isEqualTo(
-                        "it was lost on its way from hv1 to hv2 and starts anew from its disks: neither host has it");
+                .isEqualTo("it was lost on its way from hv1 to hv2 and restarts from its disks: neither host has it");
         OperationStep step = ended.steps().get(0);
         assertThat(step.attempts()).isEqualTo(1);
         assertThat(step.remedy()).isEqualTo("look at the target");
@@ -55,7 +54,7 @@ class LostMovesTest {
 
         assertThat(ended.state()).isEqualTo(OperationState.FAILED);
         assertThat(ended.message())
-                .isEqualTo("1 of 2 moved; left: vm1 (it was lost on its way from hv1 to hv2 and starts anew from its"
+                .isEqualTo("1 of 2 moved; left: vm1 (it was lost on its way from hv1 to hv2 and restarts from its"
                         + " disks: neither host has it)");
         assertThat(cluster.node("hv1").drainStatus()).isEqualTo(DrainStatus.FAILED);
         isOnlyStartedAgain(cluster, "vm1", "hv1");
@@ -95,7 +94,7 @@ class LostMovesTest {
         OperationStep step = ended.step(new VmId("vm1")).orElseThrow();
         assertThat(step.state()).isEqualTo(StepState.FAILED);
         assertThat(step.message())
-                .isEqualTo("it is not moved unasked: it was lost in a move to hv2 less than 24 h ago");
+                .isEqualTo("it is not moved automatically: it was lost in a move to hv2 less than 24 h ago");
         assertThat(step.remedy()).startsWith("drover vm migrate vm1");
         assertThat(cluster.nodeOf("vm2")).isNotEqualTo("hv1");
         isOnlyStartedAgain(cluster, "vm1", "hv1");

@@ -39,7 +39,7 @@ class PolicyRequestsTest {
         assertThat(cluster.nodeOf("vm1")).isEqualTo("hv3");
         assertThat(cluster.host("hv3").guest("vm1")).contains(GuestState.RUNNING);
         assertThat(cluster.movesBegun()).isZero();
-        assertThat(cluster.told()).contains("vm1 is stopped on hv1 to be started on another node, as asked");
+        assertThat(cluster.told()).contains("vm1 is stopped on hv1 to be started on another node, as requested");
     }
 
     @Test
@@ -49,7 +49,7 @@ class PolicyRequestsTest {
 
         assertThat(cluster.end(move).state()).isEqualTo(OperationState.COMPLETED);
         assertThat(cluster.step(move, "vm1").kind()).isEqualTo(MoveKind.QUICK);
-        assertThat(cluster.told()).contains("vm1 is saved on hv1 to be restored on another node, as asked");
+        assertThat(cluster.told()).contains("vm1 is saved on hv1 to be restored on another node, as requested");
         assertThat(cluster.nodeOf("vm1")).isEqualTo("hv2");
     }
 
@@ -94,7 +94,7 @@ class PolicyRequestsTest {
         assertThat(spec.maxRelocates()).isEqualTo(5);
         assertThat(spec.failback()).isEqualTo(FailbackMode.IMMEDIATE);
         assertThat(spec.liveMigratable()).isFalse();
-        assertThat(cluster.told().get(0)).startsWith("vm1 is treated otherwise: failback=immediate, ");
+        assertThat(cluster.told().get(0)).startsWith("vm1 has new settings: failback=immediate, ");
     }
 
     @ParameterizedTest
@@ -136,8 +136,7 @@ class PolicyRequestsTest {
         assertThat(condition.waits()).isTrue();
         assertThat(condition.message()).isEqualTo("waiting for an operator: the cluster is disarmed (network work)");
         assertThat(cluster.told())
-                .containsExactly("cluster is disarmed: it fences nobody, and starts and moves nothing unasked "
-                        + "(network work)");
+                .containsExactly("cluster is disarmed: automatic fencing, starts and moves are off (network work)");
         // What an operator asks for is done.
         cluster.end(cluster.begin(Requests.start("vm3")));
         assertThat(cluster.end(cluster.begin(Requests.migrateTo("vm1", "hv2"))).state())
@@ -159,7 +158,7 @@ class PolicyRequestsTest {
         assertThat(cluster.settings().failover().armed()).isTrue();
         assertThat(cluster.settings().failover().armedAgainAt()).isEmpty();
         assertThat(cluster.host("hv1").guest("vm1")).contains(GuestState.RUNNING);
-        assertThat(cluster.told()).contains("cluster is armed again: the time for which it was disarmed is over");
+        assertThat(cluster.told()).contains("cluster is armed again: the disarm period has ended");
     }
 
     @Test

@@ -158,7 +158,7 @@ class RelocationTest {
                 .count();
         assertThat(assigned).isEqualTo(4);
         assertThat(VmStates.of(cluster.vm("vm9"), cluster.view()).message())
-                .isEqualTo("waiting for a slot: 4 of 4 VMs that may start at a time do so on hv1");
+                .isEqualTo("waiting for a slot: 4 of 4 start slots are in use on hv1");
         cluster.ticks(10);
         assertThat(cluster.vms().values()).allMatch(vm -> runs(cluster, vm.id().value()));
     }

@@ -201,8 +201,7 @@ class RulesTest {
         List<RuleStates.Broken> broken = RuleStates.broken(cluster.view());
         assertThat(broken).hasSize(1);
         assertThat(broken.get(0).where()).isEqualTo("vm1 on hv1; vm2 on hv2");
-        assertThat(broken.get(0).why())
-                .isEqualTo("no way to place its VMs is found that keeps it: they stay where they are");
+        assertThat(broken.get(0).why()).isEqualTo("no placement satisfies it, so its VMs stay where they are");
     }
 
     @Test
@@ -357,7 +356,7 @@ class RulesTest {
         }
         OperationId first = cluster.begin(Requests.migrateTo("vm3", "hv2"));
         cluster.ticks(3);
-        assertThat(cluster.refused(Requests.migrateTo("vm9", "hv3")).why()).contains("has it in hand");
+        assertThat(cluster.refused(Requests.migrateTo("vm9", "hv3")).why()).contains("is working on it");
 
         assertThat(cluster.end(first).state()).isEqualTo(OperationState.COMPLETED);
         assertThat(nodesOf(cluster, all)).containsExactly("hv2");

@@ -48,7 +48,7 @@ class ShutdownDrainTest {
 
         assertThat(cluster.node("hv1").mode()).isEqualTo(NodeMode.LEAVING);
         assertThat(cluster.node("hv1").actor()).isEqualTo("drover");
-        assertThat(cluster.told()).contains("hv1 shuts down and is emptied of 2 VMs");
+        assertThat(cluster.told()).contains("hv1 is shutting down and is drained of 2 VMs");
         assertThat(runs(cluster, "vm1") && runs(cluster, "vm2")).isTrue();
         cluster.ticks(60);
         cluster.host("hv1").back();
@@ -98,7 +98,7 @@ class ShutdownDrainTest {
         assertThat(cluster.nodeOf("vm1")).isEqualTo("hv2");
         assertThat(runs(cluster, "vm1")).isTrue();
         assertThat(cluster.told())
-                .contains("vm1 is stopped on hv1 to be started on another node, for its host shuts down");
+                .contains("vm1 is stopped on hv1 to be started on another node, because its host is shutting down");
     }
 
     @Test

@@ -174,12 +174,12 @@ class VmAdditionsTest {
 
         assertThat(AwaitedReports.isAwaited(cluster.newCoordinator().view(), request))
                 .isTrue();
-        assertThat(cluster.refused(request).why()).contains("hv3", "joined anew");
+        assertThat(cluster.refused(request).why()).contains("hv3", "rejoined");
 
         cluster.put(cluster.node("hv3").withFencing(FencingState.FENCING, ""));
         assertThat(cluster.refused(request).why())
                 .as("it is not proved gone yet")
-                .contains("hv3", "joined anew");
+                .contains("hv3", "rejoined");
     }
 
     /** It was added there a moment before, and the note on its host's record is older than that. */

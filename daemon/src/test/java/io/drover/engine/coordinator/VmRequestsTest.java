@@ -147,7 +147,7 @@ class VmRequestsTest {
         Problem busy = cluster.refused(Requests.remove("vm1"));
         assertThat(busy.kind()).isEqualTo(ProblemKind.REFUSED);
         assertThat(busy.what()).isEqualTo("VM 'vm1' is not removed");
-        assertThat(busy.why()).isEqualTo("operation " + move + " has it in hand");
+        assertThat(busy.why()).isEqualTo("operation " + move + " is working on it");
         assertThat(cluster.refused(Requests.remove("vm9")).kind()).isEqualTo(ProblemKind.USAGE);
     }
 
@@ -169,7 +169,7 @@ class VmRequestsTest {
         cluster.end(cluster.begin(Requests.migrateTo("vm1", "hv2")));
 
         assertThat(cluster.nodeOf("vm1")).isEqualTo("hv2");
-        assertThat(cluster.told()).contains("vm1 moves live from hv1 to hv2 (as asked)");
+        assertThat(cluster.told()).contains("vm1 moves live from hv1 to hv2 (as requested)");
     }
 
     @Test
@@ -243,7 +243,7 @@ class VmRequestsTest {
         OperationId stop = cluster.begin(Requests.stop("vm1"));
 
         Problem problem = cluster.refused(Requests.migrate("vm1"));
-        assertThat(problem.why()).isEqualTo("operation " + stop + " has it in hand");
+        assertThat(problem.why()).isEqualTo("operation " + stop + " is working on it");
         assertThat(problem.remedies()).containsExactly("drover op watch " + stop);
     }
 

@@ -26,8 +26,7 @@ class VoterAnswersTest {
 
         cluster.until(() -> !cluster.voters().members().contains(VOTER), Duration.ofMinutes(1));
 
-        assertThat(cluster.told())
-                .contains("voters hv2 votes no more, it has lost what it had on disk as a voter: hv1, hv3");
+        assertThat(cluster.told()).contains("voters hv2 no longer votes, it has lost its saved voter state: hv1, hv3");
     }
 
     @Test

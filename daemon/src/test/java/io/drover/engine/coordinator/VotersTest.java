@@ -82,7 +82,7 @@ class VotersTest {
         isStopped(cluster, "hv2");
 
         cluster.until(() -> isSettled(cluster, "hv3"), PATIENCE);
-        assertThat(cluster.told()).contains("voters hv2 votes no more, it is about to leave: hv3");
+        assertThat(cluster.told()).contains("voters hv2 no longer votes, it is about to leave: hv3");
     }
 
     @Test
@@ -104,8 +104,8 @@ class VotersTest {
         cluster.host("hv2").powerOff();
         cluster.until(() -> isSettled(cluster, "hv1", "hv3", "hv4"), PATIENCE);
         assertThat(cluster.told())
-                .anyMatch(
-                        text -> text.equals("voters hv2 votes no more, it is down; hv4 votes in its place: hv1, hv3"));
+                .anyMatch(text ->
+                        text.equals("voters hv2 no longer votes, it is down; hv4 votes in its place: hv1, hv3"));
         cluster.host("hv2").powerOn();
         cluster.until(() -> isSettled(cluster, "hv1", "hv2", "hv3"), PATIENCE);
     }
@@ -155,8 +155,7 @@ class VotersTest {
         cluster.host("hv2").lease().loseDisk();
         cluster.host("hv2").restartAgent();
         cluster.until(() -> members(cluster).size() == 2, PATIENCE);
-        assertThat(cluster.told())
-                .contains("voters hv2 votes no more, it has lost what it had on disk as a voter: hv1, hv3");
+        assertThat(cluster.told()).contains("voters hv2 no longer votes, it has lost its saved voter state: hv1, hv3");
         cluster.until(() -> isSettled(cluster, "hv1", "hv2", "hv3"), PATIENCE);
         assertThat(cluster.voters().version()).isEqualTo(before + 2);
         assertThat(cluster.host("hv2").lease().votersVersion()).isEqualTo(before + 2);

@@ -119,7 +119,7 @@ class PlacementTest {
         assertThat(Placement.choose(vm(4, "", "a", ""), hosts, Set.of(), Optional.empty()))
                 .isEqualTo(new Choice.Chosen(new NodeId("a"), "a preferred owner, best of 2, 20 GiB free"));
         assertThat(Placement.choose(vm(4, "", "", ""), hosts, Set.of(), Optional.of(new NodeId("a"))))
-                .isEqualTo(new Choice.Chosen(new NodeId("a"), "as asked"));
+                .isEqualTo(new Choice.Chosen(new NodeId("a"), "as requested"));
     }
 
     @Test

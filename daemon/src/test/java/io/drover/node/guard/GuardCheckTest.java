@@ -33,7 +33,7 @@ class GuardCheckTest {
 
     @Test
     void missingGuardIsTroubleFromTheBeginningAndHasItsTimeToCome() {
-        assertThat(check.trouble()).contains("has no guard to hold its VMs if its agent hangs");
+        assertThat(check.trouble()).contains("has no guard to pause its VMs if its agent hangs");
         pass(GuardCheck.PATIENCE);
         assertThat(check.reasonToReplace()).isEmpty();
 
@@ -76,7 +76,7 @@ class GuardCheckTest {
         looks("0.1", Duration.ofSeconds(1));
 
         assertThat(check.trouble()).contains("has a guard of another version than its agent");
-        assertThat(check.reasonToReplace()).contains("it is of another version than the agent");
+        assertThat(check.reasonToReplace()).contains("its version differs from that of the agent");
         looks(MINE, Duration.ofSeconds(1));
         assertThat(check.trouble()).isEmpty();
         assertThat(check.reasonToReplace()).isEmpty();
@@ -87,6 +87,6 @@ class GuardCheckTest {
         looks(MINE, Duration.ofSeconds(1));
 
         assertThat(new GuardCheck(page, MINE, () -> now).trouble())
-                .contains("has no guard to hold its VMs if its agent hangs");
+                .contains("has no guard to pause its VMs if its agent hangs");
     }
 }

@@ -344,13 +344,15 @@ class GuardTest {
 
         assertThat(log.texts().stream().distinct())
                 .containsExactly(
-                        "the lease is about to end: guests that execute are held",
-                        "vm one is held, for the node's lease is about to end and the agent has not held it",
-                        "vm two is held, for the node's lease is about to end and the agent has not held it",
-                        "the lease has ended: guests that still execute are turned off",
+                        "the lease is about to end: running guests are paused",
+                        "vm one is held paused, because the node's lease is expiring and the agent has not paused"
+                                + " it",
+                        "vm two is held paused, because the node's lease is expiring and the agent has not paused"
+                                + " it",
+                        "the lease has ended: guests that still run are turned off",
                         "vm two is turned off: the lease has ended",
                         "the lease has ended long ago: all guests are turned off",
                         "vm one is turned off: the lease ended long ago; another node may have it by now",
-                        "the lease lives again");
+                        "the lease is valid again");
     }
 }

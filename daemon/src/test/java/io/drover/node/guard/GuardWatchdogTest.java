@@ -126,7 +126,7 @@ class GuardWatchdogTest {
 
         guard.release();
 
-        assertThat(log.texts()).singleElement().asString().contains("could not be stood down", "gone");
+        assertThat(log.texts()).singleElement().asString().contains("could not be disarmed", "gone");
     }
 
     private final class Dog implements Watchdog {

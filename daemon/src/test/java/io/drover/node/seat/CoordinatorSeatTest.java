@@ -245,7 +245,7 @@ class CoordinatorSeatTest {
         assertThat(answer).isCompleted();
         assertThat(vm().spec().priority()).isEqualTo(Priority.HIGH);
         assertThat(seat.isIdle()).isTrue();
-        assertThat(log.says("is treated otherwise: priority=high")).isTrue();
+        assertThat(log.says("has new settings: priority=high")).isTrue();
     }
 
     @Test

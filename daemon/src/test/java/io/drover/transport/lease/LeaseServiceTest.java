@@ -94,7 +94,7 @@ class LeaseServiceTest {
     void voterThatHasLostItsDiskSaysSo() throws Exception {
         VoterSet later = FIRST.nowKnown().with(B);
         assertThat(get(client.announce(address(), later, Map.of(), 1, DEADLINE)).refusal())
-                .contains("has lost what it had on disk");
+                .contains("has lost its saved voter state");
     }
 
     @Test

@@ -48,7 +48,7 @@ final class Parameters {
                 values.addAll(values(parameter, each));
             }
             if (!parameter.isArray() && values.size() > 1) {
-                throw WsmanFault.schema("The parameter " + parameter.name() + " is no array and is there twice.");
+                throw WsmanFault.schema("The parameter " + parameter.name() + " is no array and appears twice.");
             }
         }
         Map<String, Object> inputs = new TreeMap<>();

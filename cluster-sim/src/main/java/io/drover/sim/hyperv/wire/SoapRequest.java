@@ -126,7 +126,7 @@ record SoapRequest(
                 throw WsmanFault.schema("A selector has no name.");
             }
             if (!name.equals("__cimnamespace") && selectors.put(name, Xml.text(each)) != null) {
-                throw WsmanFault.selectors("The selector '" + name + "' is there twice.");
+                throw WsmanFault.selectors("The selector '" + name + "' appears twice.");
             }
         }
         return selectors;

@@ -103,7 +103,7 @@ public final class Failover {
         boolean isManual = vm.spec().priority() == Priority.NO_AUTO_START;
         String what = vm.desired() == DesiredState.OFF
                 ? "is off"
-                : isManual ? "is nobody's, and started only by an operator" : "is nobody's";
+                : isManual ? "has no owner, and only an operator starts it" : "is nobody's";
         round.put(free, standsOn, Reason.of(Severity.WARNING, Topic.VM, vm.id(), what + ": " + why));
     }
 }

@@ -86,9 +86,9 @@ public final class Fencing {
                 .toList();
         return voters.size() + " of " + view.voters().members().size() + " voters ("
                 + voters.stream().map(NodeId::value).collect(Collectors.joining(", "))
-                + ") promise nothing more to incarnation " + evidence.incarnation()
-                + ", and the last of their promises ended so long ago, " + Suspicion.seconds(lease.killTime())
-                + " for the hardest kill and the margin of the clocks included, that it has let go since " + time(at);
+                + ") have revoked incarnation " + evidence.incarnation()
+                + ", and its last lease has expired; allowing " + Suspicion.seconds(lease.killTime())
+                + " to turn VMs off and a margin for clocks, it has run no VM since " + time(at);
     }
 
     private static void prove(Round round, NodeRecord node, String proof) {

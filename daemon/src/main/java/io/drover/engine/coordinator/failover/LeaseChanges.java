@@ -45,12 +45,13 @@ public final class LeaseChanges {
                 .findings()
                 .leaseKnownSince()
                 .filter(since -> Duration.between(since, now).compareTo(rest) >= 0)
-                .ifPresent(since -> round.put(
-                        settings.leaseKnown(),
-                        Reason.of(
-                                Severity.INFO,
-                                Topic.OPERATION,
-                                Reason.CLUSTER,
-                                "all nodes go by the present leases; nobody waits for longer ones any more")));
+                .ifPresent(
+                        since -> round.put(
+                                settings.leaseKnown(),
+                                Reason.of(
+                                        Severity.INFO,
+                                        Topic.OPERATION,
+                                        Reason.CLUSTER,
+                                        "all nodes use the current lease length; failover no longer waits for the earlier one")));
     }
 }

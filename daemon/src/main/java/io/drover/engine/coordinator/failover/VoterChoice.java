@@ -46,7 +46,7 @@ public final class VoterChoice {
         VoterSet voters = view.voters();
         Optional<NodeId> lost = member(view, node -> Voters.isLost(node, view) && isAlive(node, view));
         if (lost.isPresent()) {
-            return without(view, lost.get(), "has lost what it had on disk as a voter");
+            return without(view, lost.get(), "has lost its saved voter state");
         }
         Optional<NodeId> unknown = member(view, node -> !view.nodes().containsKey(node) && !view.isUnreadable(node));
         if (unknown.isPresent()) {
@@ -135,7 +135,7 @@ public final class VoterChoice {
         Optional<NodeId> leaving = member(view, node -> !wishes(node, view) && isDead(node, view))
                 .or(() -> member(view, node -> !wishes(node, view)))
                 .or(() -> member(view, node -> isDead(node, view)));
-        return leaving.flatMap(node -> without(view, node, "is not wanted as a voter any more"));
+        return leaving.flatMap(node -> without(view, node, "is no longer wanted as a voter"));
     }
 
     /** A living node that does not vote: best one that wishes to. */
@@ -184,7 +184,7 @@ public final class VoterChoice {
 
     private static Optional<Voters.Change> without(ClusterView view, NodeId node, String why) {
         VoterSet next = view.voters().without(node);
-        return checked(view, next, node + " votes no more, it " + why + ": " + Voters.names(next.members()));
+        return checked(view, next, node + " no longer votes, it " + why + ": " + Voters.names(next.members()));
     }
 
     /**

@@ -34,7 +34,7 @@ public final class Arming {
                                     Severity.INFO,
                                     Topic.OPERATION,
                                     Reason.CLUSTER,
-                                    "is armed again: the time for which it was disarmed is over")
+                                    "is armed again: the disarm period has ended")
                             .by(Operation.SELF));
         }
     }
@@ -57,7 +57,7 @@ public final class Arming {
                 next,
                 Severity.WARNING,
                 "is disarmed" + until.map(Arming::until).orElse("")
-                        + ": it fences nobody, and starts and moves nothing unasked"
+                        + ": automatic fencing, starts and moves are off"
                         + (reason.isEmpty() ? "" : " (" + reason + ")"));
     }
 

@@ -39,7 +39,7 @@ final class CancelRequests {
         }
         round.put(
                 operation.vm().isPresent() ? operation.cancelling() : cancelStep(operation, request),
-                Reason.of(Severity.INFO, Topic.MIGRATION, request.vm(), "its move is to be cancelled")
+                Reason.of(Severity.INFO, Topic.MIGRATION, request.vm(), "its move will be cancelled")
                         .in(operation.id())
                         .by(request.context().actor()));
         return Verdicts.accepted(round, operation, Plan.EMPTY);
@@ -97,7 +97,7 @@ final class CancelRequests {
         }
         round.put(
                 operation.cancelling(),
-                Reason.of(Severity.INFO, Topic.OPERATION, operation.id(), "is to be cancelled")
+                Reason.of(Severity.INFO, Topic.OPERATION, operation.id(), "will be cancelled")
                         .in(operation.id())
                         .by(request.context().actor()));
         return Verdicts.accepted(round, operation, Plan.EMPTY);

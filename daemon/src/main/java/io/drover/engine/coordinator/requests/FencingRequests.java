@@ -73,7 +73,7 @@ final class FencingRequests {
         return lives && !view.findings().fenceable().contains(id)
                 ? Optional.of(Verdicts.refused(
                         what,
-                        "it reports, and has no fencing device: nothing would make it stop, it would only join anew",
+                        "it reports, and has no fencing device: nothing would make it stop, it would only rejoin",
                         "drover node drain " + id,
                         "switch the host off, then ask again"))
                 : Optional.empty();
@@ -118,8 +118,8 @@ final class FencingRequests {
         if (age.compareTo(lease) < 0) {
             // Not even by force: an incarnation that has just joined may be starting VMs now.
             String sign = SignsOfLife.last(node, view).isPresent()
-                    ? "it lives: it reported or renewed its lease "
-                    : "it joined anew, or this coordinator took over, ";
+                    ? "it is alive: it reported or renewed its lease "
+                    : "it rejoined, or this coordinator took over, ";
             return Optional.of(Verdicts.refused(
                     what,
                     sign + Suspicion.seconds(age) + " ago",
@@ -137,7 +137,7 @@ final class FencingRequests {
     private static Optional<String> doubt(ClusterView view, NodeView node) {
         Duration lease = view.settings().lease().duration();
         if (SignsOfLife.silence(node, view).compareTo(lease) < 0) {
-            return Optional.of("the coordinator hears too few voters to see whether the node renews its lease: "
+            return Optional.of("the coordinator hears too few voters to check whether the node renews its lease: "
                     + SignsOfLife.heardVoters(view).size() + " of "
                     + view.voters().members().size() + ", " + view.voters().majority() + " needed for one lease");
         }
@@ -155,7 +155,7 @@ final class FencingRequests {
         if (!NodeStates.isQuarantined(record, view.now())) {
             return Verdicts.refused(
                     "node '" + record.id() + "' is not taken out of quarantine",
-                    "it is not quarantined; it was lost " + record.departures().size() + " times lately",
+                    "it is not quarantined; it was lost " + record.departures().size() + " times recently",
                     "drover node show " + record.id());
         }
         return Verdicts.put(
@@ -166,6 +166,6 @@ final class FencingRequests {
                         Severity.INFO,
                         Topic.NODE,
                         record.id(),
-                        "is taken out of quarantine as asked" + Verdicts.because(request.context())));
+                        "is taken out of quarantine as requested" + Verdicts.because(request.context())));
     }
 }

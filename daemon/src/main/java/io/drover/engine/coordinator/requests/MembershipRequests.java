@@ -92,7 +92,7 @@ final class MembershipRequests {
         if (VoterChoice.wanted(view) >= VoterChoice.MOST) {
             return Verdicts.refused(
                     what,
-                    VoterChoice.MOST + " nodes are to vote already, which is the most",
+                    VoterChoice.MOST + " nodes are configured to vote already, which is the limit",
                     "drover quorum remove-voter NODE, then ask again");
         }
         if (!VoterChoice.isAlive(record.id(), view)) {
@@ -107,7 +107,7 @@ final class MembershipRequests {
                         Severity.INFO,
                         Topic.QUORUM,
                         record.id(),
-                        "is to vote, as asked" + Verdicts.because(request.context())));
+                        "will vote, as requested" + Verdicts.because(request.context())));
     }
 
     static Verdict removeVoter(ClusterView view, Request.RemoveVoter request) {
@@ -116,10 +116,10 @@ final class MembershipRequests {
             return Verdicts.unknownNode(view, request.node());
         }
         NodeRecord record = found.get().record();
-        String what = "node '" + record.id() + "' goes on voting";
+        String what = "node '" + record.id() + "' remains a voter";
         boolean isMember = view.voters().members().contains(record.id());
         if (!record.voter()) {
-            String why = isMember ? "it does so in the place of another, until that one is back" : "it is no voter";
+            String why = isMember ? "it does so in the place of another, until that one is back" : "it is not a voter";
             return isMember
                     ? Verdicts.refused(what, why, "drover quorum show")
                     : Verdicts.refused(
@@ -130,7 +130,7 @@ final class MembershipRequests {
         if (isLast || (loss.isPresent() && !request.force())) {
             return Verdicts.refused(
                     what,
-                    isLast ? "it is the only one that is to vote" : loss.get(),
+                    isLast ? "it is the only configured voter" : loss.get(),
                     "drover quorum add-voter NODE, for a node that is up, first");
         }
         return Verdicts.put(
@@ -141,7 +141,7 @@ final class MembershipRequests {
                         Severity.INFO,
                         Topic.QUORUM,
                         record.id(),
-                        "is to vote no more, as asked" + Verdicts.because(request.context())));
+                        "will stop voting, as requested" + Verdicts.because(request.context())));
     }
 
     /** How quorum would be lost without a voter, with figures; empty if it would not. */

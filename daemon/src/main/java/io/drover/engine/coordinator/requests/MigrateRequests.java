@@ -135,8 +135,8 @@ final class MigrateRequests {
         }
         Phase.Placed placed = (Phase.Placed) vm.phase();
         if (!request.storage().isEmpty() && request.kind() != MoveKind.LIVE) {
-            return Optional.of(Verdicts.refused(
-                    what(vm), "files move only while it runs", "leave --type away, or say --type live"));
+            return Optional.of(
+                    Verdicts.refused(what(vm), "files move only while it runs", "omit --type, or say --type live"));
         }
         return request.target().equals(Optional.of(placed.owner()))
                         && request.storage().isEmpty()
@@ -159,7 +159,7 @@ final class MigrateRequests {
         }
         Optional<Operation> busy = new Round(view).operationOn(vm.id());
         if (busy.isPresent()) {
-            return Optional.of("operation " + busy.get().id() + " has it in hand");
+            return Optional.of("operation " + busy.get().id() + " is working on it");
         }
         if (vm.desired() == DesiredState.OFF) {
             return Optional.of("it is being shut down");

@@ -202,7 +202,7 @@ final class NodeRequests {
                         && operation.node().equals(Optional.of(request.node()))
                         && operation.kind() != OperationKind.RESUME);
         if (already) {
-            return Verdicts.refused(what, "it is being emptied already", "drover op list");
+            return Verdicts.refused(what, "it is already being drained or evacuated", "drover op list");
         }
         Round round = new Round(view);
 
@@ -217,7 +217,9 @@ final class NodeRequests {
         if (request.context().dryRun()) {
             return new Verdict.Planned(plan);
         }
-        round.put(operation, reason(Topic.EVACUATION, operation, "is emptied as asked" + because(request.context())));
+        round.put(
+                operation,
+                reason(Topic.EVACUATION, operation, "is evacuated as requested" + because(request.context())));
         return Verdicts.accepted(round, operation, plan);
     }
 

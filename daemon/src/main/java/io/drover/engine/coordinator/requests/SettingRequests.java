@@ -95,8 +95,9 @@ final class SettingRequests {
                     && node.record().incarnation() > 0
                     && !NodeStates.isHeard(node, view.now());
             if (mayHold) {
-                return Optional.of("leases are not made shorter while a node is out of contact, for it would not learn"
-                        + " of that: " + node.id());
+                return Optional.of(
+                        "leases are not made shorter while a node is out of contact, because it would miss the"
+                                + " change: " + node.id());
             }
         }
         return view.voters().known()

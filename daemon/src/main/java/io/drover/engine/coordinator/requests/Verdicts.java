@@ -35,8 +35,7 @@ final class Verdicts {
 
     /** What cannot be read is left alone. */
     static Verdict unreadable(String what) {
-        return refused(
-                "nothing is done with " + what, ClusterView.TOO_OLD, "update Drover on all nodes", "drover status");
+        return refused("cannot act on " + what, ClusterView.TOO_OLD, "update Drover on all nodes", "drover status");
     }
 
     static Verdict unknownVm(ClusterView view, VmId vm) {
@@ -56,7 +55,7 @@ final class Verdicts {
         return new Verdict.Refused(Problem.of(
                 ProblemKind.USAGE,
                 "there is no operation '" + operation + "'",
-                "it never was, or it ended too long ago",
+                "it never existed, or it ended too long ago",
                 "drover op list"));
     }
 

@@ -47,7 +47,7 @@ final class VmRequests {
         if (busy.isPresent() || found.get().phase() instanceof Phase.Migrating) {
             return Verdicts.refused(
                     "VM '" + request.vm() + "' is not removed",
-                    busy.map(operation -> "operation " + operation.id() + " has it in hand")
+                    busy.map(operation -> "operation " + operation.id() + " is working on it")
                             .orElse("it is on its way to another node"),
                     "wait for its end, or cancel it with 'drover vm cancel " + request.vm() + "'");
         }
@@ -159,7 +159,7 @@ final class VmRequests {
         if (request.context().dryRun()) {
             return new Verdict.Planned(Plan.EMPTY);
         }
-        round.put(wanted, standsOn, reason(Topic.VM, operation, "is started as asked" + where));
+        round.put(wanted, standsOn, reason(Topic.VM, operation, "is started as requested" + where));
         round.put(operation);
         return Verdicts.accepted(round, operation, Plan.EMPTY);
     }
@@ -218,7 +218,10 @@ final class VmRequests {
         round.put(
                 next,
                 standsOn,
-                reason(Topic.VM, operation, request.turnOff() ? "is turned off as asked" : "is shut down as asked"));
+                reason(
+                        Topic.VM,
+                        operation,
+                        request.turnOff() ? "is turned off as requested" : "is shut down as requested"));
         round.put(operation);
         return Verdicts.accepted(round, operation, Plan.EMPTY);
     }

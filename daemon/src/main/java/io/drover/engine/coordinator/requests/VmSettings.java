@@ -80,7 +80,7 @@ public final class VmSettings {
         Round round = new Round(view);
         round.put(
                 vm.withSpec(next),
-                Reason.of(Severity.INFO, Topic.VM, vm.id(), "is treated otherwise: " + changes)
+                Reason.of(Severity.INFO, Topic.VM, vm.id(), "has new settings: " + changes)
                         .by(request.context().actor()));
         return new Verdict.Accepted(round.together(Optional.empty()), Optional.empty(), Plan.EMPTY);
     }

@@ -14,7 +14,7 @@ import java.util.Optional;
 public final class CheckedPlan {
     /** What an operator can do about a plan that the checker does not agree with. */
     public static final String DISAGREEMENT =
-            "this is a defect of Drover: report it with the output of 'drover status -o json'";
+            "this is a bug in Drover: report it with the output of 'drover status -o json'";
 
     private CheckedPlan() {}
 

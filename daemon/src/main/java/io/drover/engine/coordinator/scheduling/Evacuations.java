@@ -65,7 +65,7 @@ public final class Evacuations {
         Operation evacuation = operation(round.view(), round.nextOperation(), node, Operation.SELF, why, "");
         round.put(
                 evacuation,
-                Reason.of(Severity.WARNING, Topic.EVACUATION, node, "is emptied of its " + here.size() + " VMs: " + why)
+                Reason.of(Severity.WARNING, Topic.EVACUATION, node, "is evacuating its " + here.size() + " VMs: " + why)
                         .in(evacuation.id()));
     }
 
@@ -78,7 +78,7 @@ public final class Evacuations {
             if (isMeant && !operation.cancelRequested()) {
                 round.put(
                         operation.cancelling(),
-                        Reason.of(Severity.INFO, Topic.EVACUATION, node, "is well again and keeps its VMs")
+                        Reason.of(Severity.INFO, Topic.EVACUATION, node, "is healthy again and keeps its VMs")
                                 .in(operation.id()));
             }
         }

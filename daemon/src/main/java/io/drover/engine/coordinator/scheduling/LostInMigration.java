@@ -33,7 +33,7 @@ public final class LostInMigration {
         Optional<NodeId> owner =
                 vm.phase() instanceof Phase.Placed placed ? Optional.of(placed.owner()) : Optional.empty();
         String text = "it was lost on its way from " + ended.source() + " to " + ended.target()
-                + " and starts anew from its disks: " + ended.reason();
+                + " and restarts from its disks: " + ended.reason();
         String remedy = ended.remedy().isEmpty() ? REMEDY : ended.remedy();
         if (ShutdownDrain.isOfShutdown(operation) && !operation.cancelRequested()) {
             // Its host goes in any case. Stopped here it starts elsewhere, which is no more than another such move may
@@ -65,14 +65,14 @@ public final class LostInMigration {
         if (ShutdownDrain.isOfShutdown(operation)) {
             return RestartSteps.start(round, operation, step.by(MoveKind.RESTART), vm, placed);
         }
-        String text = "it is not moved unasked: it was lost in a move to "
+        String text = "it is not moved automatically: it was lost in a move to "
                 + vm.lastMigration().map(MigrationResult::target).orElseThrow() + " less than " + REMEMBERED.toHours()
                 + " h ago";
         return step.ended(
                 StepState.FAILED,
                 round.view().now(),
                 text,
-                "drover vm migrate " + vm.id() + ", once both hosts are found to be well",
+                "drover vm migrate " + vm.id() + ", after checking both hosts",
                 Optional.empty());
     }
 }

@@ -172,7 +172,7 @@ public final class MoveSteps {
             return step.waitingFor("waiting for the move that is under way", remedy(vm));
         }
         if (vm.storageMove().isPresent() && !StorageSteps.isAsked(operation, vm)) {
-            return step.waitingFor("waiting for the end of the move of its files", "drover vm cancel " + vm.id());
+            return step.waitingFor("waiting for its storage migration to end", "drover vm cancel " + vm.id());
         }
         boolean isStorageOnly = StorageSteps.isMeant(step, placed.owner(), wanted);
         Optional<String> there = isStorageOnly ? Optional.empty() : isThere(operation, step, placed, wanted);

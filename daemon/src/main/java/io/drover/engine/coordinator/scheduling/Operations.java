@@ -167,7 +167,7 @@ public final class Operations {
         if (silent.isEmpty()) {
             return step.cancelling();
         }
-        String text = silent.get() + " is out of contact, so nobody can say whether it still moves";
+        String text = silent.get() + " is out of contact, so it is unknown whether the VM is still moving";
         return step.cancelling()
                 .ended(
                         end,

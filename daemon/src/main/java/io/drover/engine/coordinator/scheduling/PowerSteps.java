@@ -23,7 +23,7 @@ final class PowerSteps {
             return step;
         }
         if (found.isEmpty() || found.get().desired() == DesiredState.OFF) {
-            return step.ended(StepState.CANCELLED, now, "it is not wanted to run any more", "", Optional.empty());
+            return step.ended(StepState.CANCELLED, now, "it is no longer meant to run", "", Optional.empty());
         }
         VmRecord vm = found.get();
         if (vm.failed()) {
@@ -54,7 +54,7 @@ final class PowerSteps {
             return step;
         }
         if (found.isEmpty() || found.get().desired() == DesiredState.RUNNING) {
-            return step.ended(StepState.CANCELLED, now, "it is wanted to run again", "", Optional.empty());
+            return step.ended(StepState.CANCELLED, now, "it is meant to run again", "", Optional.empty());
         }
         if (found.get().phase() instanceof Phase.Stopped) {
             return step.ended(StepState.DONE, now, "it is off", "", Optional.empty());

@@ -34,7 +34,7 @@ final class RestartSteps {
         if (!(decision instanceof MovePlanner.Target chosen)) {
             return waitOrShutDown(round, operation, step, vm, owner, (MovePlanner.Blocked) decision);
         }
-        String how = operation.force() ? ", as forced" : ", as asked";
+        String how = operation.force() ? ", as forced" : ", as requested";
         boolean isSaved = step.kind() == MoveKind.QUICK;
         StopRequest.Way way = isSaved ? StopRequest.Way.SAVE : StopRequest.Way.SHUT_DOWN;
         round.put(
@@ -46,7 +46,9 @@ final class RestartSteps {
                                 vm.id(),
                                 (isSaved ? "is saved on " : "is stopped on ") + owner + " to be "
                                         + (isSaved ? "restored" : "started") + " on another node"
-                                        + (ShutdownDrain.isOfShutdown(operation) ? ", for its host shuts down" : how))
+                                        + (ShutdownDrain.isOfShutdown(operation)
+                                                ? ", because its host is shutting down"
+                                                : how))
                         .in(operation.id()));
         round.keepMemory(vm.id(), chosen.node());
         return step.begun(chosen.node(), round.view().now());

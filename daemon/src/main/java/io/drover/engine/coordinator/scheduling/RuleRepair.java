@@ -131,7 +131,7 @@ public final class RuleRepair {
     private static void repair(Round round, List<Host> hosts, SortedSet<VmId> component) {
         List<Repair.Step> steps = steps(round, hosts, component);
         if (!steps.isEmpty() && !AutoMoves.rest(round, component)) {
-            AutoMoves.begin(round, steps.get(0).moves(), Topic.MIGRATION, "the rules of the cluster want it so");
+            AutoMoves.begin(round, steps.get(0).moves(), Topic.MIGRATION, "the cluster's rules require it");
         }
     }
 

@@ -76,12 +76,16 @@ public final class ShutdownDrain {
                             mode == NodeMode.LEAVING ? WHY : node.reason(),
                             mode == NodeMode.LEAVING ? Operation.SELF : node.actor()),
                     drain,
-                    Reason.of(Severity.INFO, Topic.DRAIN, id, "shuts down and is emptied of " + here.size() + " VMs")
+                    Reason.of(
+                                    Severity.INFO,
+                                    Topic.DRAIN,
+                                    id,
+                                    "is shutting down and is drained of " + here.size() + " VMs")
                             .in(drain.id()));
         } else if (mode != node.mode()) {
             round.put(
                     node.withMode(mode, DrainStatus.NOT_INITIATED, Optional.empty(), WHY, Operation.SELF),
-                    Reason.of(Severity.INFO, Topic.NODE, id, "shuts down and is given nothing any more"));
+                    Reason.of(Severity.INFO, Topic.NODE, id, "is shutting down and takes no more VMs"));
         }
     }
 

@@ -173,7 +173,7 @@ public final class Starts {
     /** As many VMs are starting on a node as may. */
     public static String forSlot(ClusterView view, NodeId node) {
         int most = view.settings().failover().startsPerNode();
-        return "waiting for a slot: " + most + " of " + most + " VMs that may start at a time do so on " + node;
+        return "waiting for a slot: " + most + " of " + most + " start slots are in use on " + node;
     }
 
     private static Choice place(Round round, VmRecord vm, Set<NodeId> barred, Optional<NodeId> intended) {

@@ -30,7 +30,7 @@ public final class StopRequests {
                     && !isNeeded(round, vm, request.get(), placed.owner())) {
                 round.put(
                         vm.withoutStopRequest(),
-                        Reason.of(Severity.INFO, Topic.VM, vm.id(), "is not to be stopped any more")
+                        Reason.of(Severity.INFO, Topic.VM, vm.id(), "no longer has to be stopped")
                                 .in(request.get().operation()));
             }
         }

@@ -60,7 +60,7 @@ public record Explanation(List<String> sentences, List<Candidate> candidates) {
                     + failure.reason());
         }
         if (!view.settings().failover().isArmed(view.now())) {
-            sentences.add("the cluster is disarmed: it starts and moves nothing unasked");
+            sentences.add("the cluster is disarmed: automatic starts and moves are off");
         }
         view.operations().values().stream()
                 .filter(operation -> !operation.state().isFinal())
@@ -69,7 +69,7 @@ public record Explanation(List<String> sentences, List<Candidate> candidates) {
                         .filter(step -> !step.state().isFinal())
                         .isPresent())
                 .findFirst()
-                .ifPresent(operation -> sentences.add("operation " + operation.id() + " has it in hand: "
+                .ifPresent(operation -> sentences.add("operation " + operation.id() + " is working on it: "
                         + operation.step(vm.id()).orElseThrow().message()));
         return new Explanation(sentences, candidates(vm, view));
     }
@@ -93,7 +93,7 @@ public record Explanation(List<String> sentences, List<Candidate> candidates) {
             return "that it moves from " + migrating.source() + " to " + migrating.target() + ", try "
                     + migrating.attempt() + " of operation " + migrating.operation();
         }
-        return "that nobody has it";
+        return "that it has no owner";
     }
 
     private static List<Candidate> candidates(VmRecord vm, ClusterView view) {

@@ -76,7 +76,7 @@ public final class RuleStates {
 
     private static String why(AffinityRule rule, Round round) {
         if (!rule.enforced()) {
-            return "it is a wish: VMs are placed by it, and not moved for it";
+            return "it is not enforced: it guides placement, but moves no VM";
         }
         if (!round.isArmed()) {
             return "the cluster is disarmed";
@@ -97,8 +97,8 @@ public final class RuleStates {
         }
         List<Host> hosts = round.hosts();
         return RuleRepair.hasAnswer(round, hosts, named)
-                ? AutoMoves.rest(round, named) ? "the last try to put it right failed; another follows" : ""
-                : "no way to place its VMs is found that keeps it: they stay where they are";
+                ? AutoMoves.rest(round, named) ? "the last attempt to repair it failed; another follows" : ""
+                : "no placement satisfies it, so its VMs stay where they are";
     }
 
     /** Returns, by VM, a message about the first enforced rule that names it and does not hold. */

@@ -165,7 +165,7 @@ public final class NodeStates {
         if (node.record().fencing() == FencingState.FENCING) {
             return "is being fenced";
         } else if (node.record().isExpectedBack(view.now())) {
-            return "is without an agent, which was stopped in order";
+            return "has no agent after a clean stop";
         } else if (Suspicion.of(node, view).isPresent()) {
             return "is suspected to be dead";
         }
@@ -180,8 +180,7 @@ public final class NodeStates {
         if (node.record().isExpectedBack(view.now())) {
             Duration left =
                     Duration.between(view.now(), node.record().expectedBack().orElseThrow());
-            return "is without an agent, which was stopped in order: the next one is waited for " + left.toSeconds()
-                    + " s more";
+            return "has no agent after a clean stop: the cluster waits " + left.toSeconds() + " s more";
         }
         Optional<Suspicion> suspicion = Suspicion.of(node, view);
         if (suspicion.isPresent()) {

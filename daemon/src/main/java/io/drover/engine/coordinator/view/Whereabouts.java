@@ -125,7 +125,7 @@ public sealed interface Whereabouts {
         boolean mayLive = record.fencing() == FencingState.CLEAR || record.fencing() == FencingState.FENCING;
         boolean hasSpoken = record.strangers().incarnation() == record.incarnation();
         return isNew && mayLive && !hasSpoken
-                ? Optional.of(new Unsure(node.id(), "has joined anew and not said yet what it runs", true))
+                ? Optional.of(new Unsure(node.id(), "has rejoined and not said yet what it runs", true))
                 : Optional.empty();
     }
 }
