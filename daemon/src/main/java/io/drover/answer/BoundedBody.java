@@ -11,9 +11,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
 
-/** Collects an answer up to a size; one that is larger ends the connection instead of filling the memory. */
+/** Collects a response body up to a size limit. A larger body ends the connection instead of filling memory. */
 public final class BoundedBody implements BodySubscriber<byte[]> {
-    /** An answer that is larger than may be. */
+    /** The response exceeds the size limit. */
     public static final class TooLarge extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -28,7 +28,7 @@ public final class BoundedBody implements BodySubscriber<byte[]> {
     private Flow.@Nullable Subscription source;
 
     /**
-     * Of an answer of at most so many bytes; the body of a larger one fails with {@link TooLarge}.
+     * Sets the size limit. A larger body fails with {@link TooLarge}.
      *
      * @param bytesMax at least 0
      */

@@ -1,12 +1,12 @@
 package io.drover.answer;
 
-/** Text from the net made fit for a line of ours. */
+/** Sanitizes text from the network for use in a one-line message. */
 public final class RemoteText {
     private static final int LENGTH_MAX = 300;
 
     private RemoteText() {}
 
-    /** The first 300 characters, without line breaks and other control characters. */
+    /** Returns the first 300 characters, without line breaks or other control characters. */
     public static String of(String text) {
         StringBuilder line = new StringBuilder();
         text.codePoints()

@@ -1,4 +1,4 @@
-/** What others answer over the net: no larger than it may be, and fit for a line of ours. Used by whoever asks them. */
+/** Helps network clients limit the size of responses and sanitize their text for one-line messages. */
 @NullMarked
 package io.drover.answer;
 

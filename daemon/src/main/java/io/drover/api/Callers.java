@@ -12,7 +12,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
 
-/** Tells calls that come from this very host from those of others. */
+/** Distinguishes calls made on this host from remote calls. */
 public final class Callers {
     private static final Context.Key<Boolean> OF_THIS_HOST = Context.keyWithDefault("of-this-host", false);
 
@@ -23,7 +23,7 @@ public final class Callers {
         return OF_THIS_HOST.get();
     }
 
-    /** For servers: notices where calls come from. */
+    /** Returns a server interceptor that records where each call comes from. */
     public static ServerInterceptor noticing() {
         return new ServerInterceptor() {
             @Override

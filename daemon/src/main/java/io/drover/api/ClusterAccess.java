@@ -18,23 +18,22 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
- * What the API asks of the agent. Safe for any thread. Stages fail with {@link io.drover.model.ProblemException}; those
- * that only a coordinator can answer fail with {@code NO_COORDINATOR} on other nodes.
+ * The API's view of the agent. Thread-safe. Stages fail with {@link io.drover.model.ProblemException}; calls that only
+ * the coordinator can answer fail with {@code NO_COORDINATOR} on other nodes.
  */
 public interface ClusterAccess {
-    /** This node. */
     NodeId self();
 
-    /** Whether this node coordinates and is ready to answer. */
+    /** Whether this node is the coordinator and is ready to answer. */
     boolean coordinates();
 
     /** The channel to the coordinator, if there is one and it is another node. */
     Optional<Channel> coordinator();
 
-    /** The coordinator's picture. */
+    /** Returns the cluster status as the coordinator sees it. */
     CompletionStage<GetStatusResponse> status();
 
-    /** What is stored, without a coordinator's judgement; at worst what was read last. */
+    /** Returns the stored state without a coordinator's assessment, falling back to the last read. */
     CompletionStage<GetStatusResponse> lastKnown();
 
     /** Carries out a request, as the coordinator. */
@@ -43,47 +42,45 @@ public interface ClusterAccess {
     /** A VM as the coordinator sees it. */
     CompletionStage<Optional<VmStatus>> vm(String name);
 
-    /** Why a VM is where it is. */
+    /** Explains a VM's placement. */
     CompletionStage<ExplainVmResponse> explain(String vm);
 
-    /** The cluster's settings, and its rules with how they stand. */
+    /** Returns the cluster's settings, its rules and the status of each rule. */
     CompletionStage<GetConfigResponse> config();
 
-    /** All operations that are kept, newest first. */
+    /** Returns all retained operations, newest first. */
     CompletionStage<List<OperationRecord>> operations();
 
-    /** One operation. */
     CompletionStage<Optional<OperationRecord>> operation(OperationId id);
 
     /**
-     * Follows an operation: its state at once and after each change, until it has ended or the subscription is closed.
+     * Reports an operation's state immediately and after each change, until it ends or the subscription is closed.
      *
-     * @param listener told each change, on the event loop; must not block
-     * @param end told once that nothing more comes; with the failure if the coordinator stopped coordinating
+     * @param listener called on the event loop for each change; must not block
+     * @param end called once when the updates end, with the failure if the coordinator lost its role
      */
     Subscription watch(OperationId id, Consumer<WatchOperationResponse> listener, Consumer<Optional<Throwable>> end);
 
-    /** The channel to a node's agent, this one's too; empty if it has no session. */
+    /** Returns the channel to any node's agent, including this one; empty if the node has no session. */
     Optional<Channel> agent(NodeId node);
 
     /** Channels to the other live agents, by name. */
     Map<NodeId, Channel> peers();
 
     /**
-     * What became of a request.
+     * The result of a request.
      *
-     * @param operation the operation, if it became one
-     * @param plan what it is about to do
-     * @param effects what was changed, in words
+     * @param operation the operation it started, if any
+     * @param plan the work it is about to do
+     * @param effects descriptions of the changes made
      */
     record Submitted(Optional<OperationRecord> operation, Plan plan, List<String> effects) {
-        /** Copies the list. */
         public Submitted {
             effects = List.copyOf(effects);
         }
     }
 
-    /** Something that can be ended. */
+    /** A handle that ends a watch. */
     interface Subscription extends AutoCloseable {
         @Override
         void close();

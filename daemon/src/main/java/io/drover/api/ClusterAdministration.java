@@ -48,8 +48,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * What operators ask about the cluster as a whole: fencing, voters, settings. What only the coordinator can answer is
- * passed on to it, once. Any thread.
+ * Serves cluster-wide operator requests: fencing, voters and settings. Requests that only the coordinator can answer
+ * are forwarded to it, at most once. Thread-safe.
  */
 abstract class ClusterAdministration extends ClusterServiceGrpc.ClusterServiceImplBase {
     private static final long FORWARD_SECONDS = 30;
@@ -224,7 +224,7 @@ abstract class ClusterAdministration extends ClusterServiceGrpc.ClusterServiceIm
         coordinate(out, () -> cluster.submit(request.get()).thenApply(result), there);
     }
 
-    /** Answers here if this node coordinates, else has the coordinator answer. */
+    /** Answers locally if this node is the coordinator; otherwise forwards the call. */
     final <R> void coordinate(
             StreamObserver<R> out,
             Supplier<CompletionStage<R>> here,
@@ -267,7 +267,7 @@ abstract class ClusterAdministration extends ClusterServiceGrpc.ClusterServiceIm
         });
     }
 
-    /** Passes on what another agent answers. */
+    /** Relays another agent's response. */
     static class Passing<R> implements StreamObserver<R> {
         private final StreamObserver<R> out;
 

@@ -44,14 +44,13 @@ import io.grpc.stub.StreamObserver;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The operators' service. What only the coordinator can answer is passed on to it, once; a status is answered even
- * without one. Any thread.
+ * The operator service. Requests that only the coordinator can answer are forwarded to it, at most once. Status
+ * requests work even without a coordinator. Thread-safe.
  */
 public final class ClusterServiceServer extends ClusterAdministration {
     private final ClusterAccess cluster;
     private final EventFeed events;
 
-    /** With what the agent knows and what it remembers. */
     public ClusterServiceServer(ClusterAccess cluster, EventFeed events) {
         super(cluster);
         this.cluster = cluster;
@@ -256,7 +255,7 @@ public final class ClusterServiceServer extends ClusterAdministration {
         stream.onEnd(subscription::close);
     }
 
-    /** Passes on what another agent says of an operation, and ends with it. */
+    /** Relays another agent's updates on an operation until they end. */
     private static final class PassingLatest<R> implements StreamObserver<R> {
         private final PacedStream<R> out;
 

@@ -24,14 +24,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * What the hosts have against a plan, gathered from the agents of its sources. Nothing is decided by it, and an agent that
- * does not answer is an objection, not a failure. Any thread.
+ * Collects the hosts' objections to a plan from the source nodes' agents. The report is advisory, and an unresponsive
+ * agent counts as an objection, not a failure. Thread-safe.
  */
 final class CompatibilityReports {
-    /** Below the time after which a caller's patience, and that of an agent that passes its call on, ends. */
+    /** Shorter than the timeouts of the caller and of a forwarding agent. */
     static final Duration LIMIT = Duration.ofSeconds(18);
 
-    /** Moves of one plan about which the hosts are asked: they are asked at the same time. */
+    /** The most moves checked per plan. They are checked concurrently. */
     static final int ASKED_MAX = 32;
 
     private static final int RESPONSE_BYTES_MAX = 256 << 10;
@@ -40,17 +40,17 @@ final class CompatibilityReports {
     private CompatibilityReports() {}
 
     /**
-     * What the hosts say of the live moves of a plan; empty if it has none. The stage never fails.
+     * Returns the hosts' report on a plan's live migrations; empty if it has none. The stage never fails.
      *
-     * @param request for whose VM the files move where it says
-     * @param agents the channels to nodes' agents
+     * @param request gives the storage destination for the VM it names
+     * @param agents the channels to the nodes' agents
      */
     static CompletionStage<Optional<CompatibilityReport>> of(
             Plan plan, MigrateVmRequest request, Function<NodeId, Optional<Channel>> agents) {
         return of(plan, request, agents, LIMIT);
     }
 
-    /** With another time that agents have. */
+    /** Takes a custom timeout for the agents. */
     static CompletionStage<Optional<CompatibilityReport>> of(
             Plan plan, MigrateVmRequest request, Function<NodeId, Optional<Channel>> agents, Duration limit) {
         List<PlannedMove> live = plan.getMovesList().stream()
@@ -116,7 +116,7 @@ final class CompatibilityReports {
                 .build();
     }
 
-    /** One agent's. */
+    /** One agent's response. */
     private static final class Answer implements StreamObserver<CheckMigrationResponse> {
         final CompletableFuture<List<Objection>> said = new CompletableFuture<>();
         private final PlannedMove move;

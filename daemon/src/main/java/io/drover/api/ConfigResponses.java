@@ -10,11 +10,10 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Draws the cluster's settings, and its rules with how they stand, as the answer that operators get. Pure. */
+/** Builds the response that lists the cluster's settings, its rules and the status of each rule. Pure. */
 public final class ConfigResponses {
     private ConfigResponses() {}
 
-    /** Of everything known. */
     public static GetConfigResponse of(ClusterView view) {
         Map<String, RuleStates.Broken> broken = RuleStates.broken(view).stream()
                 .collect(Collectors.toMap(each -> each.rule().name(), Function.identity(), (one, same) -> one));

@@ -29,8 +29,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events of the whole cluster, gathered from the agents that recorded them when somebody asks: each keeps its own,
- * and the coordination service is not burdened with them. Any thread.
+ * Collects the cluster's events on demand. Each agent stores its own events, which keeps that load off the coordination
+ * service. Thread-safe.
  */
 public final class EventFeed {
     private static final int LIMIT_DEFAULT = 100;
@@ -49,12 +49,11 @@ public final class EventFeed {
     private final Turns longOwn = new Turns();
     private final Turns longGathered = new Turns();
 
-    /** With this node's own events. */
     public EventFeed(NodeId self, EventJournal journal, InstantSource clock) {
         this(self, journal, clock, PacedStream.PATIENCE);
     }
 
-    /** The same, with another patience for watchers that read nothing. */
+    /** Takes a custom timeout for watchers that stop reading. */
     EventFeed(NodeId self, EventJournal journal, InstantSource clock, Duration patience) {
         this.self = self;
         this.journal = journal;
@@ -62,7 +61,7 @@ public final class EventFeed {
         this.patience = patience;
     }
 
-    /** The newest events of all nodes that answer. */
+    /** Returns the newest events from all nodes that respond. */
     CompletionStage<ListEventsResponse> list(ListEventsRequest request, Map<NodeId, Channel> peers) {
         int limit = request.getLimit() == 0 ? LIMIT_DEFAULT : Math.min(LIMIT_MOST, Math.max(1, request.getLimit()));
         boolean isOwnOnly = request.getLocalOnly() || Forwarding.isForwarded();
@@ -73,7 +72,7 @@ public final class EventFeed {
         if (limit <= EventJournal.IN_MEMORY) {
             return answer.get();
         }
-        // Apart from each other: two agents that ask each other would wait for each other.
+        // The queues are separate, or two agents that query each other would deadlock.
         return (isOwnOnly ? longOwn : longGathered).next(answer);
     }
 
@@ -87,7 +86,7 @@ public final class EventFeed {
                 .setLimit(limit)
                 .setLocalOnly(true)
                 .build();
-        // Each answer is merged as it comes, so that only the newest events are held, however many nodes there are.
+        // Merge each response on arrival, so that only the newest events stay in memory at any cluster size.
         PriorityQueue<Event> newest = new PriorityQueue<>(OLDEST_FIRST);
         newest.addAll(own(limit));
         Set<String> silent = new ConcurrentSkipListSet<>();
@@ -113,7 +112,7 @@ public final class EventFeed {
                         .build());
     }
 
-    /** One node's answer; null if it does not answer in time. */
+    /** Returns one node's response; null if it does not respond in time. */
     private static CompletionStage<@Nullable ListEventsResponse> ask(Channel peer, ListEventsRequest question) {
         CompletableFuture<@Nullable ListEventsResponse> answer = new CompletableFuture<>();
         ClusterServiceGrpc.newStub(peer)
@@ -137,7 +136,7 @@ public final class EventFeed {
         return answer;
     }
 
-    /** New events of all nodes that answer now, until the caller ends it or reads nothing for too long. */
+    /** Streams new events from all currently reachable nodes until the caller cancels or stalls for too long. */
     void watch(
             WatchEventsRequest request,
             Supplier<Map<NodeId, Channel>> peers,
@@ -150,7 +149,7 @@ public final class EventFeed {
         watch.begin(journal, backlog);
     }
 
-    /** Says in the place of events that they are missing. */
+    /** Returns a placeholder for dropped events. */
     private Event missing(long events) {
         return Event.newBuilder()
                 .setAt(Times.toProto(clock.instant()))

@@ -18,11 +18,11 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One watcher of the events: a follower of this node's journal, and a stream from each other agent. Events are taken from
- * them only as the watcher takes them, so that one who reads nothing costs next to nothing anywhere. Any thread.
+ * Feeds one event watcher from this node's journal and a stream from each other agent. Events are pulled only as the
+ * watcher reads them, so a stalled watcher costs almost nothing on any node. Thread-safe.
  */
 final class EventWatch {
-    /** Events that each other agent may send before the watcher has taken them. */
+    /** How many events each other agent may send ahead of the watcher. */
     private static final int AHEAD = 16;
 
     private final PacedStream<WatchEventsResponse> out;
@@ -32,13 +32,13 @@ final class EventWatch {
     private volatile @Nullable EventFollower own;
     private boolean ended;
 
-    /** An event of another agent, and the stream on which it came. */
+    /** An event from another agent, and the stream it arrived on. */
     private record Theirs(Event event, ClientCallStreamObserver<WatchEventsRequest> from) {}
 
     /**
-     * For a watcher that has been told nothing yet.
+     * Creates a watch that has sent nothing yet.
      *
-     * @param missing what is said in the place of so many events
+     * @param missing builds the placeholder for a number of dropped events
      */
     EventWatch(PacedStream<WatchEventsResponse> out, LongFunction<Event> missing) {
         this.out = out;
@@ -47,7 +47,7 @@ final class EventWatch {
         out.onEnd(this::end);
     }
 
-    /** Takes in what another agent records. */
+    /** Subscribes to another agent's events. */
     void add(Channel peer, int backlog) {
         WatchEventsRequest question = WatchEventsRequest.newBuilder()
                 .setBacklog(backlog)
@@ -56,7 +56,7 @@ final class EventWatch {
         ClusterServiceGrpc.newStub(peer).watchEvents(question, new Peer());
     }
 
-    /** Begins with this node's own. */
+    /** Starts following this node's journal. */
     void begin(EventJournal journal, int backlog) {
         try {
             own = journal.follow(backlog, this::happened);
@@ -68,7 +68,7 @@ final class EventWatch {
         drain();
     }
 
-    /** On the thread that records the event: it is not to wait for the disk, nor for somebody who does. */
+    /** Runs on the thread that records the event, which must not wait for the disk, even indirectly. */
     private void happened() {
         EventFollower follower = own;
         if (follower != null && follower.isInMemory()) {
@@ -129,7 +129,7 @@ final class EventWatch {
 
         @Override
         public void onError(Throwable failure) {
-            // A node that goes silent is no reason to end what the others say.
+            // If one node goes silent, keep streaming from the others.
         }
 
         @Override

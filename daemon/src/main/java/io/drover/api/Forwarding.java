@@ -16,7 +16,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 
-/** Marks calls that one agent passes on to another, so that none is passed on twice. */
+/** Marks calls that one agent forwards to another, so that no call is forwarded twice. */
 public final class Forwarding {
     private static final Metadata.Key<String> HEADER =
             Metadata.Key.of("drover-forwarded", Metadata.ASCII_STRING_MARSHALLER);
@@ -25,12 +25,12 @@ public final class Forwarding {
 
     private Forwarding() {}
 
-    /** Whether the call being served was passed on by another agent. */
+    /** Whether another agent forwarded the current call. */
     static boolean isForwarded() {
         return FORWARDED.get();
     }
 
-    /** For servers: notices the mark. */
+    /** Returns a server interceptor that detects the mark. */
     public static ServerInterceptor noticing() {
         return new ServerInterceptor() {
             @Override
@@ -42,7 +42,7 @@ public final class Forwarding {
         };
     }
 
-    /** For clients: sets the mark. */
+    /** Returns a client interceptor that sets the mark. */
     static ClientInterceptor marking() {
         return new ClientInterceptor() {
             @Override
@@ -59,7 +59,7 @@ public final class Forwarding {
         };
     }
 
-    /** What a client is told when the coordinator did not answer: its own problem, or that there is none. */
+    /** Returns the error for a failed forwarded call: the coordinator's own problem, or "no coordinator". */
     static Throwable translated(Throwable failure) {
         boolean gone = Status.fromThrowable(failure).getCode() == Status.Code.UNAVAILABLE
                 && ProblemTrailer.of(failure).isEmpty();

@@ -11,34 +11,31 @@ import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** Takes what this host itself says to its agent, and refuses what others say in its name. Any thread. */
+/** Accepts notices from this host to its agent, and refuses those sent from other hosts. Thread-safe. */
 public final class HostServer extends HostServiceGrpc.HostServiceImplBase {
     private final Host host;
 
-    /** With whoever acts on it. */
     public HostServer(Host host) {
         this.host = host;
     }
 
-    /** Acts on what its host says. */
+    /** Handles the host's notices. */
     public interface Host {
         /**
-         * The host shuts down, or does not after all.
+         * Announces or cancels a host shutdown.
          *
-         * @return what is left here now
+         * @return what currently remains on the host
          */
         CompletionStage<Left> leave(boolean leaves);
     }
 
     /**
-     * What is left on a host that shuts down.
+     * What remains on a host that is shutting down.
      *
-     * @param node its node
-     * @param vms VMs that are in its memory
-     * @param noted whether it is on record that the node is given none any more
+     * @param vms the VMs in its memory
+     * @param noted whether it has been recorded that the node gets no more VMs
      */
     public record Left(NodeId node, List<VmId> vms, boolean noted) {
-        /** Copies the list. */
         public Left {
             vms = List.copyOf(vms);
         }

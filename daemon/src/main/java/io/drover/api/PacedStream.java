@@ -10,11 +10,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream to a client that may be slow, or not read at all. Next to nothing is kept for it: whoever writes waits until it
- * is ready, or has it told the latest only. One that takes nothing for {@link #PATIENCE} is let go. Safe for any thread.
+ * A stream to a client that may be slow or stalled. Almost nothing is buffered: a writer either waits until the client
+ * is ready or sends only the latest message. A client that reads nothing for {@link #PATIENCE} is dropped. Thread-safe.
  */
 final class PacedStream<T> {
-    /** The command opens its streams anew more often than this: it is not let go while somebody pages through them. */
+    /** The CLI reopens its streams more often than this, so it is not dropped while a user pages through output. */
     static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final ServerCallStreamObserver<T> out;
@@ -22,16 +22,16 @@ final class PacedStream<T> {
     private Runnable onReady = () -> {};
     private Runnable onEnd = () -> {};
 
-    /** What the client is told as soon as it is ready. */
+    /** The message to send as soon as the client is ready. */
     private @Nullable T latest;
 
-    /** How often it was ready again. */
+    /** How many times the client has become ready again. */
     private long taken;
 
     private boolean isWatched;
     private boolean isOver;
 
-    /** To be made before the method of the service returns. */
+    /** Must be called before the service method returns. */
     PacedStream(ServerCallStreamObserver<T> out, Duration patience) {
         this.out = out;
         this.patience = patience;
@@ -39,22 +39,22 @@ final class PacedStream<T> {
         out.setOnCancelHandler(this::over);
     }
 
-    /** Calls back when it is ready again, on a thread that may wait. Set before anything is sent. */
+    /** Sets the callback for when the client is ready again; it may block. Set it before sending. */
     void onReady(Runnable next) {
         onReady = next;
     }
 
-    /** Calls back at least once when nothing can be sent any more. Set before anything is sent. */
+    /** Sets a callback that runs at least once when no more can be sent. Set it before sending. */
     void onEnd(Runnable next) {
         onEnd = next;
     }
 
-    /** Whether the client takes what it is sent. */
+    /** Whether the client can accept a message. */
     synchronized boolean isReady() {
         return !isOver && out.isReady();
     }
 
-    /** Sends one of many messages, all of which count: only to a client that is ready. */
+    /** Sends a message that must not be skipped. Call only when the client is ready. */
     synchronized void send(T message) {
         if (!isOver) {
             out.onNext(message);
@@ -62,7 +62,7 @@ final class PacedStream<T> {
         }
     }
 
-    /** Sends a message that makes those before it needless: a client that is not ready is told the last one later. */
+    /** Sends a message that supersedes earlier ones. A client that is not ready gets the last one later. */
     synchronized void latest(T message) {
         if (isReady()) {
             send(message);
@@ -71,7 +71,7 @@ final class PacedStream<T> {
         }
     }
 
-    /** Ends it after what is still to be told. */
+    /** Sends any pending message and ends the stream. */
     synchronized void end() {
         if (!isOver) {
             tellLatest();
@@ -80,7 +80,7 @@ final class PacedStream<T> {
         }
     }
 
-    /** Ends it with a failure. */
+    /** Ends the stream with a failure. */
     synchronized void fail(Throwable failure) {
         if (!isOver) {
             isOver = true;
@@ -112,7 +112,7 @@ final class PacedStream<T> {
         onEnd.run();
     }
 
-    /** One look at a time is due while the client takes nothing. */
+    /** Keeps one stall check scheduled while the client is not reading. */
     private void watch() {
         if (isWatched || isOver || out.isReady()) {
             return;

@@ -32,7 +32,7 @@ record Paging(int size, String token) {
     /** A page ends once its items have this many bytes. gRPC clients take 4 MiB by default. */
     private static final int BYTES = 1 << 20;
 
-    /** The nodes and VMs that have problems say so themselves. */
+    /** The most problems listed per page. Affected nodes and VMs also report their own. */
     private static final int PROBLEMS = 100;
 
     /** A repeated field of an answer, and the key by which its items are sorted. */
@@ -83,7 +83,7 @@ record Paging(int size, String token) {
         return size == 0 && token.isEmpty();
     }
 
-    /** Leaves the items of this page in an answer, and returns the token of the next one. */
+    /** Trims a response to this page's items and returns the next page's token. */
     private Optional<String> cut(Message.Builder answer, List<Section> sections) {
         if (isWhole()) {
             return Optional.empty();

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries problems to clients: as a gRPC status for any client, and whole in a trailer for ours. */
+/** Sends problems to clients: as a gRPC status for any client, and in full in a trailer for Drover's own. */
 public final class ProblemTrailer {
     /** The trailer's name on the wire. */
     public static final Metadata.Key<io.drover.proto.v1.Problem> KEY = Metadata.Key.of(
@@ -57,7 +57,7 @@ public final class ProblemTrailer {
                 .asRuntimeException(trailers);
     }
 
-    /** The problem that a call to another agent ended with. */
+    /** Returns the problem that a call to another agent failed with. */
     public static Optional<io.drover.proto.v1.Problem> of(Throwable failure) {
         return Optional.ofNullable(Status.trailersFromThrowable(failure))
                 .flatMap(trailers -> Optional.ofNullable(trailers.get(KEY)));

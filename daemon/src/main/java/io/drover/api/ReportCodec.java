@@ -21,7 +21,7 @@ import io.drover.proto.v1.ReportResponse;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Turns reports of agents into messages and back. */
+/** Converts agent reports to and from messages. */
 public final class ReportCodec {
     private ReportCodec() {}
 
@@ -55,7 +55,6 @@ public final class ReportCodec {
                 new VmId(order.getVm()), new OperationId(order.getOperation()), order.getAttempt(), order.getReason());
     }
 
-    /** The wire's form of a report. */
     public static ReportRequest toProto(NodeReport report) {
         ReportRequest.Builder message = ReportRequest.newBuilder()
                 .setNode(report.node().value())
@@ -113,7 +112,6 @@ public final class ReportCodec {
         return message.build();
     }
 
-    /** The wire's form of a probe's verdict. */
     public static io.drover.proto.v1.ProbeStatus toProto(ProbeStatus probe) {
         return io.drover.proto.v1.ProbeStatus.newBuilder()
                 .setName(probe.name())
@@ -124,9 +122,9 @@ public final class ReportCodec {
     }
 
     /**
-     * The model's form of a report.
+     * Decodes a report.
      *
-     * @throws IllegalArgumentException if a name or a state is not legal
+     * @throws IllegalArgumentException if a name or a state is invalid
      */
     public static NodeReport fromProto(ReportRequest message) {
         return new NodeReport(

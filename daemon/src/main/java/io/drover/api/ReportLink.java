@@ -14,15 +14,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's stream of reports to the coordinator. A broken stream is opened again by the next report; a report that
- * cannot be sent is dropped, for the next one says everything anew. Any thread.
+ * This node's report stream to the coordinator. The next report reopens a broken stream. A report that cannot be sent
+ * is dropped, because the next one carries the full state. Thread-safe.
  */
 public final class ReportLink implements ReportLine, AutoCloseable {
     private final Function<String, Channel> channels;
     private String address = "";
     private @Nullable Stream stream;
 
-    /** Over channels to addresses. */
     public ReportLink(Function<String, Channel> channels) {
         this.channels = channels;
     }
@@ -33,8 +32,7 @@ public final class ReportLink implements ReportLine, AutoCloseable {
             drop();
             address = coordinator;
         }
-        // Asked for each time: a stream that waits for its connection would also wait through the pauses between
-        // attempts.
+        // Fetch the channel every time, or a stream waiting to connect would also sit out the reconnect backoff.
         Channel channel = channels.apply(address);
         if (stream == null) {
             stream = new Stream(orders);
@@ -76,7 +74,7 @@ public final class ReportLink implements ReportLine, AutoCloseable {
             requestStream.setOnReadyHandler(this::flush);
         }
 
-        /** Only the latest report is of interest: one that could not be sent yet is replaced. */
+        /** Replaces any unsent report, because only the latest matters. */
         synchronized void send(ReportRequest report) {
             latest = report;
             flush();

@@ -12,18 +12,17 @@ import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** Takes the agents' reports while this node coordinates. Any thread. */
+/** Receives the agents' reports while this node is the coordinator. Thread-safe. */
 public final class ReportServer extends ReportServiceGrpc.ReportServiceImplBase {
     private final Receiver receiver;
 
-    /** With whoever reads the reports. */
     public ReportServer(Receiver receiver) {
         this.receiver = receiver;
     }
 
     /** Reads reports. */
     public interface Receiver {
-        /** Takes one report; the stage ends with what to answer, or with nothing if this node does not coordinate. */
+        /** Handles one report. The stage yields the answer, or empty if this node is not the coordinator. */
         CompletionStage<Optional<Answer>> report(NodeReport report);
     }
 
@@ -40,7 +39,7 @@ public final class ReportServer extends ReportServiceGrpc.ReportServiceImplBase 
         return new Incoming((ServerCallStreamObserver<ReportResponse>) out);
     }
 
-    /** Takes the next report once the one before has been answered, and the answer has been taken. */
+    /** Requests the next report once the previous one has been answered and the answer consumed. */
     private final class Incoming implements StreamObserver<ReportRequest> {
         private final ServerCallStreamObserver<ReportResponse> out;
         private boolean isAnswered = true;

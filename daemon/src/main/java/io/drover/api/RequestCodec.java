@@ -52,7 +52,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Turns operators' messages into requests: what is wrong in one is found here, before anything is decided. */
+/** Converts operator messages to requests, and rejects invalid ones before any decision is made. */
 final class RequestCodec {
     private RequestCodec() {}
 
@@ -225,7 +225,7 @@ final class RequestCodec {
                 () -> new Request.CancelOperation(context(message.getContext()), new OperationId(message.getId())));
     }
 
-    /** A name from a message that is not a request. */
+    /** Parses an operation ID from a message that is not a request. */
     static OperationId operation(String name) {
         return checked(() -> new OperationId(name));
     }

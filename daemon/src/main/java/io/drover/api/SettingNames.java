@@ -18,14 +18,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The cluster's settings by their names, each as text. A name is the path to its field in the message of the settings. */
+/** Reads and writes cluster settings as text, by name. A name is the field's path in the settings message. */
 public final class SettingNames {
-    /** By name: what it means and may be. */
+    /** Each setting's meaning and allowed values, by name. */
     private static final Map<String, String> MEANINGS = meanings();
 
     private SettingNames() {}
 
-    /** All settings as they stand; each value is a text by which it can be set again. */
+    /** Returns all current settings. Each value is text that is also valid as input. */
     public static List<Setting> of(ClusterSettings settings) {
         ClusterSettingsRecord now = SettingsCodec.toProto(settings);
         ClusterSettingsRecord usual = SettingsCodec.toProto(ClusterSettings.DEFAULTS);
@@ -40,10 +40,10 @@ public final class SettingNames {
     }
 
     /**
-     * The settings with some of them changed.
+     * Returns the settings with the given changes.
      *
-     * @param values by name; an empty value stands for the default
-     * @throws IllegalArgumentException if there is no such setting, or it cannot have that value
+     * @param values the new values by name; an empty value means the default
+     * @throws IllegalArgumentException if a setting is unknown or its value is invalid
      */
     static ClusterSettings with(ClusterSettings settings, Map<String, String> values) {
         ClusterSettingsRecord usual = SettingsCodec.toProto(ClusterSettings.DEFAULTS);
@@ -66,7 +66,7 @@ public final class SettingNames {
         return taken;
     }
 
-    /** What is stored is brought into its limits when it is read; what is asked for has to be within them. */
+    /** Stored values are clamped when read, but requested values must already be in range. */
     private static void checkLimits(ClusterSettingsRecord asked, ClusterSettingsRecord taken) {
         MEANINGS.forEach((name, meaning) -> {
             if (!get(asked, name).equals(get(taken, name))) {
@@ -157,7 +157,7 @@ public final class SettingNames {
         return Integer.parseInt(text);
     }
 
-    /** For people where that says it all: what is shown can be set again. */
+    /** Uses the human-readable form only if it is exact, so that the output can be set again. */
     private static String exact(long bytes) {
         if (bytes == 0) {
             return "0";
@@ -166,7 +166,7 @@ public final class SettingNames {
         return SizeText.parse(text) == bytes ? text : bytes + " B";
     }
 
-    /** The first of the words stands for an absent value. */
+    /** Parses an enum value. The first constant means "absent" and is skipped. */
     private static EnumValueDescriptor word(List<EnumValueDescriptor> words, String text) {
         List<EnumValueDescriptor> real = words.subList(1, words.size());
         return real.stream()
@@ -176,7 +176,7 @@ public final class SettingNames {
                         + real.stream().map(SettingNames::text).collect(Collectors.joining(", "))));
     }
 
-    /** A word without the name of its kind: {@code drain} is SHUTDOWN_POLICY_DRAIN. */
+    /** Strips the enum's prefix: SHUTDOWN_POLICY_DRAIN becomes {@code drain}. */
     private static String text(EnumValueDescriptor word) {
         String absent = word.getType().getValues().get(0).getName();
         return word.getName()

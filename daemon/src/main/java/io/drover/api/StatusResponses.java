@@ -48,18 +48,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Draws what the coordinator knows as the answer that operators get. Pure. */
+/** Builds status responses from the coordinator's view. Pure. */
 public final class StatusResponses {
-    /** Finished operations that a status shows. */
+    /** How many finished operations a status shows. */
     private static final int RECENT = 10;
 
     private StatusResponses() {}
 
     /**
-     * The whole picture.
+     * Builds the full status.
      *
-     * @param view what is known
-     * @param since when a node or VM came to its present state, by kind and name
+     * @param since when a node or VM entered its current state, by kind and name
      */
     public static GetStatusResponse.Builder of(ClusterView view, Function<String, Optional<java.time.Instant>> since) {
         GetStatusResponse.Builder answer = GetStatusResponse.newBuilder()
@@ -149,7 +148,7 @@ public final class StatusResponses {
         return status.build();
     }
 
-    /** Why a VM is where it is. */
+    /** Explains a VM's placement. */
     public static ExplainVmResponse explanation(VmRecord vm, ClusterView view) {
         Explanation explanation = Explanation.of(vm, view);
         ExplainVmResponse.Builder answer =
@@ -178,7 +177,6 @@ public final class StatusResponses {
         return shown;
     }
 
-    /** One node. */
     static NodeStatus.Builder node(NodeView node, ClusterView view) {
         NodeState state = NodeStates.of(node, view);
         NodeStatus.Builder status = NodeStatus.newBuilder()
@@ -277,7 +275,7 @@ public final class StatusResponses {
         return node.fencing() == FencingState.LEFT ? "has left" : "is proved down";
     }
 
-    /** How far an operation is, in words. */
+    /** Describes an operation's progress. */
     static String progress(Operation operation) {
         long done = operation.steps().stream()
                 .filter(step -> step.state().isFinal())
@@ -321,7 +319,6 @@ public final class StatusResponses {
         return Optional.empty();
     }
 
-    /** One VM. */
     public static VmStatus.Builder vm(VmRecord vm, ClusterView view) {
         return vm(vm, VmStates.of(vm, view), view);
     }

@@ -6,13 +6,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/**
- * Answers that take much memory, one after the other. Whoever has given up waiting loses the turn. Any thread.
- */
+/** Builds memory-heavy responses one at a time, skipping cancelled calls. Thread-safe. */
 final class Turns {
     private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
 
-    /** Begins with an answer to the present call once the one before has ended, on another thread. */
+    /** Starts answering the current call on another thread once the previous answer has finished. */
     <T> CompletionStage<T> next(Supplier<CompletionStage<T>> answer) {
         Context call = Context.current();
         CompletableFuture<Void> mine = new CompletableFuture<>();

@@ -20,8 +20,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * Answers requests to move a VM, as the coordinator. The plan is made without the hosts; they are asked about it after
- * that, for a dry run and for a move whose kind is to be found out. Any thread.
+ * Handles VM move requests on the coordinator. The plan is made without consulting the hosts. They check it afterwards,
+ * for dry runs and for moves whose kind is chosen automatically. Thread-safe.
  */
 final class VmMoves {
     private final ClusterAccess cluster;
@@ -31,9 +31,9 @@ final class VmMoves {
     }
 
     /**
-     * Plans a move, or begins it.
+     * Plans or starts a move.
      *
-     * @throws ProblemException if the request makes no sense
+     * @throws ProblemException if the request is invalid
      */
     CompletionStage<MigrateVmResponse> migrate(MigrateVmRequest request) {
         if (request.getAutomatic()) {
@@ -53,7 +53,7 @@ final class VmMoves {
         return answer.build();
     }
 
-    /** A plan, with what the hosts say of it. */
+    /** Adds the hosts' report to a plan. */
     private CompletionStage<MigrateVmResponse> asked(MigrateVmRequest request, Submitted planned) {
         MigrateVmResponse answer = answer(planned);
         return CompatibilityReports.of(answer.getPlan(), request, cluster::agent)
@@ -78,7 +78,7 @@ final class VmMoves {
         return request.toBuilder().setAutomatic(false).setKind(kind);
     }
 
-    /** The records do not let it move live: the hosts need not be asked. */
+    /** The records already rule out a live migration, so the hosts need not be asked. */
     private CompletionStage<MigrateVmResponse> unplanned(MigrateVmRequest request, Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
@@ -95,7 +95,7 @@ final class VmMoves {
 
     private CompletionStage<MigrateVmResponse> planned(
             MigrateVmRequest request, MigrateVmRequest question, Submitted planned) {
-        // With an operation, this is a copy of a request whose answer was lost: it is decided.
+        // An operation means this is a retry of an already decided request whose answer was lost.
         return planned.operation().isPresent()
                 ? CompletableFuture.completedFuture(answer(planned))
                 : asked(question, planned).thenCompose(said -> decided(request, question, said));
@@ -120,7 +120,7 @@ final class VmMoves {
         return cluster.submit(RequestCodec.migrate(live.build())).thenApply(VmMoves::answer);
     }
 
-    /** By which a move of a VM would fail, in the order in which they were told. */
+    /** Returns the objections that would make a VM's move fail, in the order reported. */
     static List<Objection> objections(String vm, CompatibilityReport report) {
         return report.getObjectionsList().stream()
                 .filter(each -> each.getVm().equals(vm) && each.getSeverity() == Severity.SEVERITY_ERROR)
@@ -147,7 +147,7 @@ final class VmMoves {
                 "or say how it may move instead: --otherwise restart"));
     }
 
-    /** Moves it as the operator permits, and says in the plan why not live. */
+    /** Uses the operator's fallback kind of move, and notes in the plan why it is not live. */
     private CompletionStage<MigrateVmResponse> otherwise(MigrateVmRequest request, String why) {
         MigrateVmRequest next = as(request, request.getOtherwise()).build();
         return cluster.submit(RequestCodec.migrate(next)).thenApply(submitted -> {

@@ -1,4 +1,4 @@
-/** What people and programs see: gRPC services, pages, JSON, events. */
+/** The external interface: gRPC services, HTTP pages, JSON and events. */
 @NullMarked
 package io.drover.api;
 

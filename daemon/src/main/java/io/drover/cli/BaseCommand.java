@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** What every command can reach. */
+/** Shared helpers for commands. */
 abstract class BaseCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
@@ -18,7 +18,7 @@ abstract class BaseCommand implements Callable<Integer> {
         return (Drover) spec().root().userObject();
     }
 
-    /** Its description, as parsed. */
+    /** Returns the parsed command spec. */
     CommandSpec spec() {
         CommandSpec set = spec;
         if (set == null) {
@@ -32,23 +32,22 @@ abstract class BaseCommand implements Callable<Integer> {
         return run().number();
     }
 
-    /** Does it. */
     abstract ExitCode run();
 
-    /** Asks whether to go on; says that nothing was changed if not. */
+    /** Asks for confirmation. If declined, prints that nothing was changed. */
     final boolean confirmed() {
         String answer = answerTo("do it? [y/N] ").toLowerCase(Locale.ROOT);
         return agreed(answer.equals("y") || answer.equals("yes"));
     }
 
-    /** What the operator types after a question. */
+    /** Prompts the operator and returns the reply. */
     final String answerTo(String question) {
         program().surroundings().err().print(question);
         program().surroundings().err().flush();
         return program().surroundings().answers().get().orElse("").strip();
     }
 
-    /** The answer to a question; says that nothing was changed if it was no. */
+    /** Returns {@code yes}, first printing that nothing was changed if it is false. */
     final boolean agreed(boolean yes) {
         if (!yes) {
             program().note("nothing was changed");
@@ -56,7 +55,7 @@ abstract class BaseCommand implements Callable<Integer> {
         return yes;
     }
 
-    /** A command that asks the cluster. */
+    /** A command that talks to the cluster. */
     abstract static class Client extends BaseCommand {
         @Override
         final ExitCode run() {
@@ -65,7 +64,6 @@ abstract class BaseCommand implements Callable<Integer> {
             }
         }
 
-        /** Does it. */
         abstract ExitCode run(ClusterClient client);
     }
 }

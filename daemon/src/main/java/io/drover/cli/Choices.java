@@ -14,7 +14,7 @@ import java.util.Set;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Values of options that are one of a few words. */
+/** Converters for options with a fixed set of values. */
 final class Choices {
     private static final Set<String> DISK_FORMATS = Set.of("raw", "qcow2", "vhdx");
 
@@ -50,7 +50,7 @@ final class Choices {
         }
     }
 
-    /** What a VM should be doing. */
+    /** A VM's desired state. */
     static final class State implements ITypeConverter<DesiredState> {
         @Override
         public DesiredState convert(String text) {
@@ -62,7 +62,7 @@ final class Choices {
         }
     }
 
-    /** The kind that stands for one which is found out. */
+    /** Means that the kind is chosen automatically. */
     static final MoveKind AUTO = MoveKind.MOVE_KIND_UNSPECIFIED;
 
     /** How a VM moves. */
@@ -80,14 +80,14 @@ final class Choices {
         }
     }
 
-    /** The words of {@link MoveType}, for completion. */
+    /** Completions for {@link MoveType}. */
     static final class MoveTypes extends Words {
         MoveTypes() {
             super("live", "quick", "restart", "auto");
         }
     }
 
-    /** How a VM moves that does not move live. */
+    /** The fallback when a VM cannot migrate live. */
     static final class OtherwiseType implements ITypeConverter<MoveKind> {
         @Override
         public MoveKind convert(String text) {
@@ -99,14 +99,14 @@ final class Choices {
         }
     }
 
-    /** The words of {@link OtherwiseType}, for completion. */
+    /** Completions for {@link OtherwiseType}. */
     static final class OtherwiseTypes extends Words {
         OtherwiseTypes() {
             super("quick", "restart");
         }
     }
 
-    /** What a rule asks for. */
+    /** The kind of affinity rule. */
     static final class RuleKind implements ITypeConverter<AffinityKind> {
         @Override
         public AffinityKind convert(String text) {
@@ -118,14 +118,14 @@ final class Choices {
         }
     }
 
-    /** The words of {@link RuleKind}, for completion. */
+    /** Completions for {@link RuleKind}. */
     static final class RuleKinds extends Words {
         RuleKinds() {
             super("together", "separate");
         }
     }
 
-    /** Words that a shell offers. */
+    /** Shell completion candidates. */
     abstract static class Words implements Iterable<String> {
         private final List<String> words;
 
@@ -155,7 +155,7 @@ final class Choices {
         }
     }
 
-    /** A disk: {@code PATH} or {@code PATH:FORMAT}. A path of Windows has a colon of its own. */
+    /** A disk: {@code PATH} or {@code PATH:FORMAT}. A Windows path also contains a colon. */
     static final class DiskOption implements ITypeConverter<Disk> {
         @Override
         public Disk convert(String text) {

@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 
-/** All commands. Reading their annotations takes longer than most of them run, so only what is asked for is read. */
+/** Loads commands on demand, because reading all their annotations takes longer than most of them run. */
 final class CommandTree {
     private CommandTree() {}
 
-    /** The program with the command that the first argument names, or with all if it names none. */
+    /** Builds a parser for the command named by the first argument, or for all commands if it names none. */
     static CommandLine of(Drover program, String... args) {
         Map<String, Supplier<Object>> commands = commands();
         String first = args.length == 0 ? "" : args[0];
@@ -21,7 +21,7 @@ final class CommandTree {
         return root;
     }
 
-    /** The program with all commands. */
+    /** Builds a parser for all commands. */
     static CommandLine whole(Drover program) {
         CommandLine root = new CommandLine(program);
         commands().forEach((name, command) -> root.addSubcommand(name, command.get()));

@@ -22,11 +22,11 @@ import picocli.CommandLine.Parameters;
                     + " | Invoke-Expression."
         })
 final class CompletionCommand extends BaseCommand {
-    /** Shells that completion is written for. */
+    /** The supported shells. */
     enum Shell {
         /** The GNU shell. */
         bash,
-        /** The Z shell, by way of its emulation of bash's completion. */
+        /** The Z shell, through its bash completion emulation. */
         zsh,
         /** PowerShell, on any system. */
         powershell

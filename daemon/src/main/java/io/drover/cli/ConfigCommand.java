@@ -71,7 +71,7 @@ final class ConfigCommand {
         @Override
         ExitCode run(ClusterClient client) {
             Map<String, String> values = SettingArguments.of(assignments);
-            // Asked as patiently as what follows: the cluster may be electing a coordinator just now.
+            // Retry for as long as the write below does, because a coordinator election may be in progress.
             GetConfigResponse now = client.write(stub -> stub.getConfig(GetConfigRequest.getDefaultInstance()));
             return carryOutChange(
                     client,

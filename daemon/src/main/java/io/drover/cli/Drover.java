@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 
-/** The program. Holds the options that every command takes, and what every command works with. */
+/** The CLI entry point. Holds the global options and the state that all commands share. */
 @Command(
         name = "drover",
         description = "Keeps the virtual machines of a cluster of hosts running.",
@@ -82,7 +82,6 @@ public final class Drover {
             description = "No colours and no live display; the environment variable NO_COLOR does the same.")
     private boolean noColour;
 
-    /** The program in these surroundings. */
     public Drover(Surroundings surroundings) {
         this.surroundings = surroundings;
     }
@@ -94,7 +93,7 @@ public final class Drover {
                 .orElseGet(() -> run(Surroundings.ofProcess(), args)));
     }
 
-    /** Runs a command in these surroundings and returns the exit code. */
+    /** Runs a command in the given environment and returns its exit code. */
     public static int run(Surroundings surroundings, String... args) {
         Drover program = new Drover(surroundings);
         CommandLine commandLine = CommandTree.of(program, args);
@@ -107,34 +106,32 @@ public final class Drover {
         return commandLine.execute(args);
     }
 
-    /** The world of the command. */
     Surroundings surroundings() {
         return surroundings;
     }
 
-    /** Prints data to standard output. */
+    /** Returns a printer for standard output. */
     Printer printer() {
         return new Printer(surroundings.out(), format, colours());
     }
 
-    /** A client of the agents that the options, the environment or a file name. */
+    /** Returns a client for the agents named by the options, the environment or a file. */
     ClusterClient client() {
         Quiet.libraries(surroundings);
         return client(AgentList.find(Optional.ofNullable(agents), surroundings));
     }
 
-    /** A client of these agents. */
     ClusterClient client(AgentList list) {
         return new ClusterClient(list, timeout, this::note);
     }
 
-    /** Tells the operator something that is not data. */
+    /** Prints a message for the operator to standard error. */
     void note(String text) {
         surroundings.err().println(text);
         surroundings.err().flush();
     }
 
-    /** Why the operator wants it; empty if not said. */
+    /** The operator's reason; empty if none was given. */
     String reason() {
         return reason;
     }
@@ -144,19 +141,18 @@ public final class Drover {
         return surroundings.interactive() && !yes;
     }
 
-    /** Whether somebody answers for the change: by {@code --yes}, or at the terminal. */
+    /** Whether the change can be confirmed, by {@code --yes} or at the terminal. */
     boolean isAnsweredFor() {
         return yes || surroundings.interactive();
     }
 
-    /** Whether the terminal may be coloured and drawn upon. */
+    /** Whether colours and live redrawing are allowed. */
     boolean colours() {
         return surroundings.ansi()
                 && !noColour
                 && surroundings.variable("NO_COLOR").isEmpty();
     }
 
-    /** The services of this program. */
     static Services services() {
         return ServiceLoader.load(Services.class)
                 .findFirst()
@@ -167,7 +163,6 @@ public final class Drover {
                         "reinstall Drover"));
     }
 
-    /** What this program does with Hyper-V hosts. */
     static HostServices hostServices() {
         return ServiceLoader.load(HostServices.class)
                 .findFirst()
@@ -216,7 +211,7 @@ public final class Drover {
         return failure.code().number();
     }
 
-    /** The version from the program's own archive. */
+    /** Reads the version from the JAR's manifest. */
     static final class Version implements IVersionProvider {
         @Override
         public String[] getVersion() {

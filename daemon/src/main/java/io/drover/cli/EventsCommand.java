@@ -60,7 +60,7 @@ final class EventsCommand extends BaseCommand.Client {
     private ExitCode follow(ClusterClient client) {
         Printer printer = program().printer();
         ZoneId zone = program().surroundings().zone();
-        // The stream is opened anew from time to time; what came before is recognised by its origin's own numbering.
+        // The stream is reopened periodically, so skip duplicates by each origin's sequence number.
         Map<String, Long> seen = new HashMap<>();
         WatchEventsRequest request =
                 WatchEventsRequest.newBuilder().setBacklog(limit).build();

@@ -17,7 +17,7 @@ import io.drover.proto.v1.RemoveNodeResponse;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The commands of {@code drover node} for nodes that are dead, or are to be. */
+/** The {@code drover node} commands for nodes that are dead or need fencing. */
 final class FencingCommands {
     private FencingCommands() {}
 

@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
             HostCommand.SmokeTest.class
         })
 final class HostCommand {
-    /** One about how hosts take part in live migrations. */
+    /** A command about the hosts' live migration settings. */
     abstract static class OfSettings extends BaseCommand {
         @Mixin
         HostOptions.Access access = new HostOptions.Access();

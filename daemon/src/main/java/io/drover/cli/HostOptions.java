@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What the commands about Hyper-V hosts have in common. */
+/** Options and helpers shared by the Hyper-V host commands. */
 final class HostOptions {
     private HostOptions() {}
 
-    /** Runs something that refuses what makes no sense. */
+    /** Runs the work and reports invalid arguments as a usage error. */
     static <T> T checked(Supplier<T> work) {
         try {
             return work.get();
@@ -27,7 +27,7 @@ final class HostOptions {
         }
     }
 
-    /** Which hosts. */
+    /** Selects the hosts. */
     static final class Access {
         @Parameters(
                 paramLabel = "HOST",
@@ -59,7 +59,7 @@ final class HostOptions {
         }
     }
 
-    /** What is wanted of them. */
+    /** The desired host settings. */
     static final class Wanted {
         @Option(
                 names = "--authentication",
@@ -117,7 +117,7 @@ final class HostOptions {
         }
     }
 
-    /** The request, with the cluster's VMs as far as an agent names them. */
+    /** Builds the request, including the cluster's VMs if an agent can list them. */
     static HostRequest request(Drover program, Access access, Wanted wanted) {
         HostRequest.Builder request =
                 HostRequest.newBuilder().setAccess(access.form()).setWanted(wanted.form());

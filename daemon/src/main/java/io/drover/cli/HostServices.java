@@ -11,32 +11,32 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * What the program does with Hyper-V hosts themselves. Found through {@link java.util.ServiceLoader}, as {@link Services}.
- * All methods throw {@link IllegalArgumentException} if a configuration, an address or a wanted setting is not accepted; the
- * message says why. A host that does not answer is told of in the result.
+ * Direct operations on Hyper-V hosts. Loaded through {@link java.util.ServiceLoader}, like {@link Services}. All
+ * methods throw {@link IllegalArgumentException}, with the reason, if a configuration, address or desired setting is
+ * invalid. An unresponsive host is reported in the result.
  */
 public interface HostServices {
-    /** How hosts take part in migrations, and how that differs from what is wanted. */
+    /** Returns the hosts' migration settings and how they differ from the desired ones. */
     HostStates settings(HostRequest request);
 
-    /** Brings hosts to what is wanted, one after the other, and reads them again. */
+    /** Applies the desired settings to each host in turn and reads them back. */
     HostStates setUp(HostRequest request);
 
-    /** What stands in the way of moves between hosts. */
+    /** Finds what would block migrations between the hosts. */
     HostVerification verify(HostRequest request);
 
     /**
-     * Asks a host everything that an agent asks, and records it.
+     * Sends a host every query that an agent uses and records the answers.
      *
-     * @param progress is given each step when it is done
+     * @param progress receives each finished step
      * @throws IOException if the records cannot be written
      */
     SmokeTestResult smokeTest(SmokeTestRequest request, Consumer<SmokeTestStep> progress) throws IOException;
 
     /**
-     * The PowerShell by which a domain administrator lets hosts move VMs to each other.
+     * Returns the PowerShell script that a domain administrator runs to allow migration between the hosts.
      *
-     * @param hosts their full names, perhaps with ports
+     * @param hosts their full names, optionally with ports
      */
     String delegationScript(List<String> hosts);
 }

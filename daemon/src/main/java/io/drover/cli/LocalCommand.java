@@ -43,7 +43,7 @@ final class LocalCommand {
         private static final long DEFAULT_GUEST_MEMORY = 64L << 20;
         private static final int GREATEST_GUESTS = 1000;
 
-        /** Three or more nodes have a majority without one. */
+        /** Three or more nodes keep a majority without a witness. */
         private static final int WITNESSED_NODES = 2;
 
         private static final int LEAST_PORT = 1024;

@@ -7,13 +7,12 @@ import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.VmStatus;
 import java.util.List;
 
-/** Finds by name what a status shows. */
+/** Finds nodes and VMs in a status by name. */
 final class Lookup {
     private static final int GREATEST_LIST = 20;
 
     private Lookup() {}
 
-    /** The node of this name. */
     static NodeStatus node(GetStatusResponse status, String name) {
         return status.getNodesList().stream()
                 .filter(node -> node.getName().equals(name))
@@ -24,7 +23,6 @@ final class Lookup {
                         status.getNodesList().stream().map(NodeStatus::getName).toList()));
     }
 
-    /** The VM of this name. */
     static VmStatus vm(GetStatusResponse status, String name) {
         return status.getVmsList().stream()
                 .filter(vm -> vm.getName().equals(name))

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 final class NodeLeaveCommand extends BaseCommand {
     private static final Duration ASK_EVERY = Duration.ofMillis(500);
 
-    /** An agent that has been silent for so long is not about to come back. */
+    /** An agent that has been silent this long is unlikely to return soon. */
     private static final Duration SILENCE = Duration.ofSeconds(20);
 
     @Option(
@@ -99,7 +99,7 @@ final class NodeLeaveCommand extends BaseCommand {
         }
     }
 
-    /** An agent that is being started again is waited for. */
+    /** Tolerates an agent that is restarting. */
     private Optional<LeaveResponse> tryAsk(ClusterClient client, long heard) {
         try {
             return Optional.of(ask(client));
@@ -131,7 +131,7 @@ final class NodeLeaveCommand extends BaseCommand {
 
     private LeaveResponse ask(ClusterClient client) {
         LeaveRequest request = LeaveRequest.newBuilder().setStays(stay).build();
-        // Only this host's agent is asked, but by the same rules as any other.
+        // Only this host's agent is called, but the usual client rules apply.
         return client.write(stub -> HostServiceGrpc.newBlockingStub(stub.getChannel())
                 .withDeadline(stub.getCallOptions().getDeadline())
                 .leave(request));
@@ -139,7 +139,7 @@ final class NodeLeaveCommand extends BaseCommand {
 
     private static void pause() {
         try {
-            // Nobody ends this wait but the time.
+            // Only the timeout ends this wait.
             boolean unused = new CountDownLatch(1).await(ASK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -19,7 +19,7 @@ import io.drover.proto.v1.WatchOperationResponse;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Watches an operation until it ends. Whoever stops the watching does not stop the operation, and is told so. */
+/** Watches an operation until it ends. If the user stops watching, prints that the operation continues. */
 final class OperationWatch {
     private final Drover program;
     private final ClusterClient client;
@@ -30,7 +30,7 @@ final class OperationWatch {
         this.client = client;
     }
 
-    /** Shows progress until the operation has ended, and returns it as it ended. */
+    /** Shows progress until the operation ends and returns its final record. */
     OperationRecord untilEnd(String id) {
         last = OperationRecord.newBuilder().setId(id).build();
         ProgressDisplay display = display();
@@ -50,7 +50,7 @@ final class OperationWatch {
         }
     }
 
-    /** The exit code for an operation that has ended; says on the error stream what is wrong if something is. */
+    /** Returns the exit code for a finished operation and prints any failure to standard error. */
     static ExitCode verdict(Drover program, OperationRecord operation) {
         ExitCode code = ExitCode.of(operation);
         String title = StateLabels.title(operation);

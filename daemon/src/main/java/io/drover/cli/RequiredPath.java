@@ -3,7 +3,7 @@ package io.drover.cli;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** An option that the parser has already insisted on. */
+/** Unwraps a path option that the parser has already required. */
 final class RequiredPath {
     private RequiredPath() {}
 

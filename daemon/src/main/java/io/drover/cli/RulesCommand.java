@@ -77,7 +77,7 @@ final class RulesCommand {
                     .addAllVms(vms)
                     .setEnforced(enforced)
                     .build();
-            // Asked as patiently as what follows: the cluster may be electing a coordinator just now.
+            // Retry for as long as the write below does, because a coordinator election may be in progress.
             String replaced =
                     client.write(stub -> stub.getConfig(GetConfigRequest.getDefaultInstance())).getRulesList().stream()
                             .map(RuleStatus::getRule)

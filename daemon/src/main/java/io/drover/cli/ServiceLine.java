@@ -6,18 +6,18 @@ import java.util.Optional;
 import java.util.function.ToIntFunction;
 
 /**
- * The command line with which service managers and agents start a service, {@code SERVICE --config FILE}, recognised
- * without the parser of all other command lines: its classes would stay in a process that runs for months. What is
- * written in any other way is left to that parser.
+ * Recognises {@code SERVICE --config FILE}, which service managers and agents use to start a service. This avoids the
+ * general parser, whose classes would stay loaded in a process that runs for months. Any other form goes to that
+ * parser.
  */
 final class ServiceLine {
     private ServiceLine() {}
 
     /**
-     * The service that a command line starts.
+     * Finds the service that a command line starts.
      *
-     * @return runs the service until it is told to stop, and returns the exit code of the process; empty if the command
-     *     line is another one
+     * @return a function that runs the service until it is stopped and returns the exit code; empty for any other
+     *     command line
      */
     static Optional<ToIntFunction<Services>> of(String... arguments) {
         List<String> line = List.of(arguments);

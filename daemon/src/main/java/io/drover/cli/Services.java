@@ -4,58 +4,39 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * What the program does besides asking agents. Found through {@link java.util.ServiceLoader}, so that the command need
- * not know the rooms that do it.
+ * The program's functions other than calling agents. Loaded through {@link java.util.ServiceLoader}, so that the CLI
+ * does not depend on the implementing packages.
  */
 public interface Services {
-    /**
-     * Runs the agent until it is told to stop.
-     *
-     * @param config its configuration file
-     * @return the exit code of the process
-     */
+    /** Runs the agent until it is stopped and returns the process exit code. */
     int agent(Path config);
 
-    /**
-     * Runs a witness until it is told to stop.
-     *
-     * @param config its configuration file
-     * @return the exit code of the process
-     */
+    /** Runs a witness until it is stopped and returns the process exit code. */
     int witness(Path config);
 
     /**
-     * Runs the guard of an agent's guests until it is told to stop, or has nothing to guard.
+     * Runs an agent's guard until it is stopped or has no guests to guard, and returns the process exit code.
      *
      * @param config the agent's configuration file
-     * @return the exit code of the process
      */
     int guard(Path config);
 
-    /**
-     * Runs one ZooKeeper server until it is told to stop.
-     *
-     * @param config its configuration file
-     * @return the exit code of the process
-     */
+    /** Runs one ZooKeeper server until it is stopped and returns the process exit code. */
     int zookeeper(Path config);
 
     /**
-     * Where the agent of this host is reached.
+     * Reads the address of this host's agent from its configuration file.
      *
-     * @param config its configuration file
-     * @return host:port; an IPv6 address in brackets
-     * @throws IllegalArgumentException if the file is not accepted; the message says why
+     * @return host:port, with an IPv6 address in brackets
+     * @throws IllegalArgumentException if the file is invalid; the message says why
      */
     String agentAddress(Path config);
 
     /**
-     * Makes what a small guest for trying Drover out boots from.
+     * Writes the boot image for a small demo guest and returns its path.
      *
-     * @param directory a folder of the guest's own; exists
-     * @param name the guest's name
-     * @return the boot image that was written
-     * @throws IOException if it cannot be written
+     * @param directory the guest's own folder, which must exist
+     * @throws IOException if the image cannot be written
      */
     Path prepareGuest(Path directory, String name) throws IOException;
 }

@@ -6,14 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Settings as they are given on a command line: {@code NAME=VALUE}. */
+/** Parses {@code NAME=VALUE} settings from the command line. */
 final class SettingArguments {
     private SettingArguments() {}
 
     /**
-     * The values by their names, in their order; a value may be empty.
+     * Returns the values by name, in order. A value may be empty.
      *
-     * @throws CommandException if one has no name or no {@code =}, or a name comes twice
+     * @throws CommandException if an argument lacks a name or {@code =}, or a name is repeated
      */
     static Map<String, String> of(List<String> texts) {
         Map<String, String> values = new LinkedHashMap<>();

@@ -52,7 +52,7 @@ final class StatusCommand extends BaseCommand.Client {
         PrintStream out = program().surroundings().out();
         boolean redraw = printer.forPeople() && program().colours();
         ExitCode verdict = ExitCode.DONE;
-        // A reader that went away (drover status --watch | head) shows as an error of the stream.
+        // A closed pipe (drover status --watch | head) shows up as a stream error.
         while (!out.checkError()) {
             try {
                 GetStatusResponse status = client.status();

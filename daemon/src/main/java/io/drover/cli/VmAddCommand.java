@@ -25,7 +25,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** {@code drover vm add}. An option takes the place of the same key in the file. */
+/** {@code drover vm add}. An option overrides the same key in the file. */
 @Command(
         name = "add",
         description = {

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
             "restartAfterShutdown: true or false. Unless it is true, a VM that is shut down from inside stays off."
         })
 final class VmSetCommand extends WriteCommand {
-    /** What can be set. */
+    /** The supported settings. */
     static final List<String> NAMES = List.of(
             "failback",
             "liveMigratable",
@@ -46,7 +46,7 @@ final class VmSetCommand extends WriteCommand {
             description = "A setting and its new value.")
     private List<String> assignments = List.of();
 
-    /** What a shell offers. */
+    /** Shell completions. */
     static final class Completions extends Choices.Words {
         Completions() {
             super(NAMES.stream().map(each -> each + "=").toArray(String[]::new));

@@ -25,31 +25,31 @@ import java.util.function.Function;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** A command that changes something: shows what it will do, asks on a terminal, does it, and says how to go on. */
+/** A command that makes a change: it shows the plan, asks on a terminal, applies it and suggests the next step. */
 abstract class WriteCommand extends BaseCommand.Client {
-    /** How long one agent has where hosts are asked, which take longer than a coordinator that only decides. */
+    /** The per-agent timeout for calls that query hosts, which is slower than a coordinator's decision alone. */
     static final Duration WITH_HOSTS = Duration.ofSeconds(25);
 
     @Option(names = "--dry-run", description = "Show what would be done and what stands in the way; change nothing.")
     private boolean dryRun;
 
-    /** One about a VM. */
+    /** A command that acts on a VM. */
     abstract static class OfVm extends WriteCommand {
         @Parameters(paramLabel = "VM", description = "Name of the VM.")
         String name = "";
     }
 
-    /** One about a node. */
+    /** A command that acts on a node. */
     abstract static class OfNode extends WriteCommand {
         @Parameters(paramLabel = "NODE", description = "Name of the node.")
         String name = "";
     }
 
     /**
-     * Carries out a change that is planned by the cluster; waits for its end if wanted.
+     * Applies a change that the cluster plans, and optionally waits for it to finish.
      *
-     * @param within how long one agent has for each call
-     * @param call makes the call; the answer has a plan, an operation, and perhaps a report of what the hosts say
+     * @param within the per-agent timeout for each call
+     * @param call makes the call; the response has a plan, an operation and possibly the hosts' report
      */
     final <T extends Message> ExitCode carryOut(
             ClusterClient client,
@@ -78,7 +78,7 @@ abstract class WriteCommand extends BaseCommand.Client {
         return follow(client, answer, wait);
     }
 
-    /** What is said before it is done. */
+    /** Returns the preview of a change. */
     private List<String> foreseen(String title, Message answer) {
         boolean colours = program().colours();
         List<String> lines = new ArrayList<>(PlanView.lines(title, plan(answer), colours));
@@ -101,7 +101,7 @@ abstract class WriteCommand extends BaseCommand.Client {
                 .map(type::cast);
     }
 
-    /** Carries out a change of one VM or operation that needs no plan; waits for its end if wanted. */
+    /** Applies a change to one VM or operation that needs no plan, and optionally waits for it to finish. */
     final <T extends Message> ExitCode carryOutOperation(
             ClusterClient client,
             String title,
@@ -111,7 +111,7 @@ abstract class WriteCommand extends BaseCommand.Client {
         return end.isPresent() ? end.get() : follow(client, write(client, call, false), wait);
     }
 
-    /** Carries out a change that is done when it is answered. */
+    /** Applies a change that is complete when the call returns. */
     final <T extends Message> ExitCode carryOutAtOnce(
             ClusterClient client,
             String title,
@@ -121,7 +121,7 @@ abstract class WriteCommand extends BaseCommand.Client {
         return end.isPresent() ? end.get() : atOnce(client, call, lines);
     }
 
-    /** How a change that needs no plan ends before it is made: it is only tried, or nobody agrees to it. */
+    /** Returns the exit code if a change without a plan stops early because it is a dry run or was declined. */
     private <T extends Message> Optional<ExitCode> endBefore(
             ClusterClient client, String title, BiFunction<ClusterServiceBlockingStub, RequestContext, T> call) {
         if (dryRun) {
@@ -144,7 +144,7 @@ abstract class WriteCommand extends BaseCommand.Client {
         return ExitCode.DONE;
     }
 
-    /** The same for a change of settings or membership, whose answer says what was changed. */
+    /** Applies a settings or membership change whose response lists its effects. */
     final <T extends Message> ExitCode carryOutChange(
             ClusterClient client,
             String title,
@@ -154,8 +154,8 @@ abstract class WriteCommand extends BaseCommand.Client {
     }
 
     /**
-     * The same for a change that ends VMs if it is a mistake: it always says what it will do, and is done only for
-     * somebody who types the name of the thing, or has said {@code --yes}.
+     * Applies a change that would kill VMs if made by mistake. Always prints what it will do, and proceeds only if the
+     * operator types the target's name or passed {@code --yes}.
      */
     final <T extends Message> ExitCode carryOutDanger(
             ClusterClient client,
@@ -182,7 +182,7 @@ abstract class WriteCommand extends BaseCommand.Client {
         return atOnce(client, call, answer -> told(effects.apply(answer)));
     }
 
-    /** Refuses a change for which nobody has said why. */
+    /** Refuses a change if no reason was given. */
     final void requireReason(String what) {
         if (program().reason().isBlank()) {
             throw CommandException.of(

@@ -1,7 +1,7 @@
 /**
- * The {@code drover} command. A client of the agents like any other: it knows the wire and the libraries, and of the
- * other rooms only {@code io.drover.api.json}, the JSON form of the wire. The services that the same program runs are
- * reached through {@link io.drover.cli.Services}.
+ * The {@code drover} command, an ordinary client of the agents. It depends only on the wire protocol, libraries and
+ * {@code io.drover.api.json}, the protocol's JSON form. It reaches the services in the same program through
+ * {@link io.drover.cli.Services}.
  */
 @NullMarked
 package io.drover.cli;

@@ -7,21 +7,20 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Everything that one agent is told by its configuration file.
+ * The contents of an agent's configuration file.
  *
- * @param cluster name of the cluster, the same on all its nodes
+ * @param cluster the cluster's name, the same on all nodes
  * @param node this node's name
- * @param dataDirectory where the agent keeps what must survive it; nobody else uses it
+ * @param dataDirectory holds the agent's persistent state; not shared
  * @param grpc where operators and agents connect
- * @param advertisedGrpc the same, as others reach it
+ * @param advertisedGrpc the gRPC address that others use
  * @param http where pages, metrics and health checks are served
- * @param advertisedHttp the same, as others reach it
- * @param zookeeper which coordination service
- * @param hypervisor which hypervisor; absent on a witness
- * @param memoryReserve bytes of the host's memory that VMs never get
- * @param probes the node's own health probes, the built-in ones included
- * @param fencing which devices can switch which node off
- * @param watchdog the timer that resets the host when its guard hangs; empty: none
+ * @param advertisedHttp the HTTP address that others use
+ * @param hypervisor absent on a witness
+ * @param memoryReserve bytes of host memory never given to VMs
+ * @param probes the node's health probes, including the built-in ones
+ * @param fencing which devices can power off which node
+ * @param watchdog the timer that resets the host when its guard hangs, if any
  */
 public record AgentConfig(
         String cluster,
@@ -37,15 +36,14 @@ public record AgentConfig(
         List<ProbeConfig> probes,
         FencingConfig fencing,
         Optional<WatchdogConfig> watchdog) {
-    /** Addresses that stand for all of a machine: others cannot connect to them. */
+    /** Wildcard listen addresses, which others cannot connect to. */
     public static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::", "0:0:0:0:0:0:0:0");
 
-    /** Copies the list. */
     public AgentConfig {
         probes = List.copyOf(probes);
     }
 
-    /** Whether it votes and runs no VMs. */
+    /** Whether this node votes but runs no VMs. */
     public boolean isWitness() {
         return hypervisor instanceof HypervisorConfig.Absent;
     }

@@ -33,7 +33,7 @@ final class AgentReader {
 
     private static final ValueKind<String> ROLE = ValueKind.oneOf("node", "witness");
 
-    /** What only makes sense where VMs run, or where a coordinator may be. */
+    /** Keys that apply only to nodes that run VMs or may become the coordinator. */
     private static final List<String> KEYS_OF_HOSTS = List.of("hypervisor", "memoryReserve", "fencing", "watchdog");
 
     private final Section root;
@@ -46,7 +46,7 @@ final class AgentReader {
         this.hostName = hostName;
     }
 
-    /** Reads everything. The result is worth something only if no problem was reported. */
+    /** Reads the whole file. The result is valid only if no problem was reported. */
     AgentConfig read() {
         String cluster = root.required("cluster", ValueKind.NAME_TEXT);
         NodeId node = root.required("node", ValueKind.NODE);
@@ -78,7 +78,7 @@ final class AgentReader {
                 host.watchdog);
     }
 
-    /** What an agent is told about the VMs of its host, and about those of others. */
+    /** The settings that concern the VMs on this host and on others. */
     private record Host(
             HypervisorConfig hypervisor,
             long memoryReserve,
@@ -97,10 +97,10 @@ final class AgentReader {
         return new Host(hypervisor, reserve, fencing, root.section("watchdog").map(this::watchdog));
     }
 
-    /** A file of a host that was copied is found out here, rather than half of it ignored. */
+    /** Rejects a file copied from a host instead of ignoring half of it. */
     private Host withoutVms(Optional<String> role) {
         for (String key : KEYS_OF_HOSTS) {
-            // Of an unknown role nobody can tell which keys it has.
+            // If the role is unknown, so are its valid keys.
             if (root.has(key) && role.isPresent()) {
                 root.reject(key, "a witness runs no VMs and fences nobody", "no such key, or role: node");
             }
@@ -116,7 +116,7 @@ final class AgentReader {
         return watchdog;
     }
 
-    /** Others cannot connect to a wildcard: it is replaced by the machine's own name. */
+    /** Replaces a wildcard, which others cannot connect to, with the machine's name. */
     private HostPort advertised(String key, HostPort listening) {
         Optional<HostPort> given = root.optional(key, ValueKind.HOST_PORT);
         if (given.isPresent()) {
@@ -136,7 +136,7 @@ final class AgentReader {
         return new HostPort(name.orElse("localhost"), listening.port());
     }
 
-    /** On one machine, agents may well know each other by its loopback address. */
+    /** Agents on a single machine may advertise its loopback address. */
     private void checkAnnounced(HostPort advertisedGrpc, ZooKeeperConfig zookeeper) {
         long machines = zookeeper
                 .embedded()
@@ -192,7 +192,7 @@ final class AgentReader {
         } else if (hypervisor instanceof HypervisorConfig.Qemu qemu) {
             memory = qemu.memory();
         }
-        // The stand-in of a missing size is the least one: its own mistake is reported already.
+        // A missing size is replaced by the minimum, and has already been reported.
         memory.filter(bytes -> bytes > HYPERVISOR_MEMORY_LEAST && reserve >= bytes)
                 .ifPresent(bytes -> root.reject(
                         "memoryReserve",

@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The configuration file of an agent: YAML, described key by key in {@code deploy/agent.example.yaml}. Every mistake in
- * it is found in one reading and reported with its line, its column and the path of its key.
+ * Reads an agent's YAML configuration, whose keys are documented in {@code deploy/agent.example.yaml}. All errors are
+ * found in one pass and reported with their line, column and key path.
  */
 public final class ConfigFile {
-    /** No honest file comes near this; a wrong path (a disk image, a log) is refused before it is read. */
+    /** Far larger than any real configuration. Rejects a wrong file (a disk image, a log) without reading it. */
     static final long BYTES_MAX = 1 << 20;
 
     /** Linux. */
@@ -25,21 +25,21 @@ public final class ConfigFile {
     private ConfigFile() {}
 
     /**
-     * Reads the file. Relative paths in it start from the folder that holds it.
+     * Reads the file. Relative paths resolve against the file's folder.
      *
-     * @throws ConfigException with every mistake, or with the reason why the file cannot be read
+     * @throws ConfigException with all errors, or the reason that the file is unreadable
      */
     public static AgentConfig read(Path file) {
         return read(file, ConfigFile::nameOfThisMachine);
     }
 
-    /** Reads the file; the machine's name is asked for only if an address of the file needs it. */
+    /** Reads the file, looking up the machine's name only if an address needs it. */
     static AgentConfig read(Path file, Supplier<Optional<String>> hostName) {
         ConfigProblems problems = new ConfigProblems(file);
         String text = text(file, problems);
         problems.throwIfAny();
         YamlNode root = YamlReader.read(text, problems);
-        // A malformed file has no keys to speak of: reporting them as missing would hide the one mistake.
+        // A malformed file has no usable keys, and reporting them as missing would bury the real error.
         problems.throwIfAny();
         Path folder = Optional.ofNullable(file.toAbsolutePath().normalize().getParent())
                 .orElseGet(file::toAbsolutePath);
@@ -69,12 +69,12 @@ public final class ConfigFile {
         try {
             return Optional.of(InetAddress.getLocalHost().getHostName());
         } catch (UnknownHostException e) {
-            // It has a name without an address, as at boot before the names of the network can be looked up.
+            // The name does not resolve, as happens at boot before name lookup is available.
             return nameByKernel();
         }
     }
 
-    /** Empty if the system does not say it there: the caller reports it at the key that would make the name unnecessary. */
+    /** Returns empty if the kernel gives no name. The caller reports that at the key that would replace it. */
     private static Optional<String> nameByKernel() {
         try {
             return Optional.of(Files.readString(KERNEL_NAME).strip()).filter(name -> !name.isEmpty());

@@ -6,25 +6,23 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Collects the mistakes of one file, so that all can be reported at once. */
+/** Collects a file's errors, so that they can be reported together. */
 public final class ConfigProblems {
     private final Path file;
     private final List<ConfigProblem> found = new ArrayList<>();
 
-    /** None found yet. */
     public ConfigProblems(Path file) {
         this.file = file;
     }
 
-    /** One more. */
     public void add(Place place, String key, String what, String expected) {
         found.add(new ConfigProblem(file, place.line(), place.column(), key, what, expected));
     }
 
     /**
-     * Ends the reading if there was any mistake.
+     * Aborts the read if there were errors.
      *
-     * @throws ConfigException with all of them, in the order of the file
+     * @throws ConfigException with all errors, in file order
      */
     public void throwIfAny() {
         if (!found.isEmpty()) {

@@ -9,10 +9,10 @@ import java.util.regex.Pattern;
  * {@code 6s} or {@code 1h30m}. Units: {@code ms}, {@code s}, {@code m} or {@code min}, {@code h}, {@code d} (24 hours).
  */
 public final class DurationText {
-    /** What a length of time looks like, for messages. */
+    /** Describes the duration syntax, for error messages. */
     public static final String EXPECTED = "a whole number and a unit (ms, s, m, h, d), such as 6s";
 
-    /** Ten years: nothing takes longer, and nanoseconds of it can be added up without overflow. */
+    /** Ten years: longer than anything takes, and safe to add up in nanoseconds without overflow. */
     private static final long MOST_MILLIS = 3660L * 86_400_000;
 
     private static final Pattern WHOLE = Pattern.compile(
@@ -23,9 +23,9 @@ public final class DurationText {
     private DurationText() {}
 
     /**
-     * Reads a length of time.
+     * Parses a duration.
      *
-     * @throws IllegalArgumentException if the text is not one, or one beyond ten years
+     * @throws IllegalArgumentException if it is malformed or longer than ten years
      */
     public static Duration parse(String text) {
         Matcher matcher = WHOLE.matcher(text);
@@ -44,7 +44,7 @@ public final class DurationText {
         return Duration.ofMillis(millis);
     }
 
-    /** The shortest text that {@link #parse} reads back; parts of a millisecond are cut off. */
+    /** Returns the shortest text that {@link #parse} reads back, truncated to milliseconds. */
     public static String format(Duration duration) {
         long left = duration.toMillis();
         if (left == 0) {

@@ -12,40 +12,38 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Which devices can switch which node off. It holds no secret, only the names of the files that do.
+ * Which devices can power off which node. Holds no secrets, only the names of the files that do.
  *
- * @param offTimeout how long the devices of one level may take to say that the node is off, before the next level is
- *     tried
- * @param nodes the devices of each node that has any, in the order of their levels
+ * @param offTimeout how long one level's devices have to report the node off before the next level is tried
+ * @param nodes the devices of each node that has any, ordered by level
  */
 public record FencingConfig(Duration offTimeout, SortedMap<NodeId, List<Device>> nodes) {
-    /** Copies the map and its lists. */
     public FencingConfig {
         TreeMap<NodeId, List<Device>> copy = new TreeMap<>();
         nodes.forEach((node, devices) -> copy.put(node, List.copyOf(devices)));
         nodes = Collections.unmodifiableSortedMap(copy);
     }
 
-    /** One device. */
+    /** A fencing device. */
     public sealed interface Device {
-        /** Its level, from 1: the devices of the lowest are used first, those of one level together. */
+        /** The fencing level, from 1. Lower levels go first; devices on one level are used together. */
         int level();
 
-        /** How long one request to it may take, from its begin to its answer. */
+        /** The timeout for one request, from start to response. */
         Duration timeout();
     }
 
     /**
-     * A service of the Redfish standard, as most baseboard controllers are.
+     * A Redfish service, which most BMCs provide.
      *
      * @param level see {@link Device}
      * @param timeout see {@link Device}
-     * @param url where the service is: https, a host and perhaps a port
-     * @param system the path of the node's system; empty: it is looked for by the identity
-     * @param identity what the system must say of itself before its state is believed or changed
-     * @param user who logs in
+     * @param url an https URL with a host and an optional port
+     * @param system the path of the node's system; if empty, it is found by its identity
+     * @param identity what the system must report before its state is trusted or changed
+     * @param user the login name
      * @param passwordFile the file whose only line is the password
-     * @param trust how the service proves that it is the one meant
+     * @param trust how the service is authenticated
      */
     public record Redfish(
             int level,
@@ -58,27 +56,22 @@ public record FencingConfig(Duration offTimeout, SortedMap<NodeId, List<Device>>
             Trust trust)
             implements Device {}
 
-    /**
-     * What tells a system from all others: at least one of the two, and all that are given must match.
-     *
-     * @param uuid the system's UUID
-     * @param serial its serial number
-     */
+    /** Identifies a system by UUID, serial number or both. At least one is required, and all given must match. */
     public record Identity(Optional<UUID> uuid, Optional<String> serial) {}
 
-    /** How a service proves who it is. */
+    /** How a service is authenticated. */
     public sealed interface Trust {
         /**
-         * By a certificate for its name that leads to one of these.
+         * Trusts a certificate for the service's name that chains to one of these.
          *
-         * @param file certificates in PEM
+         * @param file PEM certificates
          */
         record CaFile(Path file) implements Trust {}
 
         /**
-         * By one certificate and no other.
+         * Pins a single certificate.
          *
-         * @param sha256 the certificate's SHA-256, 64 hexadecimal digits in lower case
+         * @param sha256 the certificate's SHA-256, as 64 lower-case hex digits
          */
         record Fingerprint(String sha256) implements Trust {}
     }
@@ -87,15 +80,14 @@ public record FencingConfig(Duration offTimeout, SortedMap<NodeId, List<Device>>
      * A program that follows the contract of the fence-agents project.
      *
      * @param level see {@link Device}
-     * @param timeout see {@link Device}; the program and all that it has started are ended then
+     * @param timeout see {@link Device}; on expiry the program and its descendants are killed
      * @param program its absolute path
-     * @param options what it is given, besides the action and the password
-     * @param passwordFile the file whose only line is the password; empty: it is given none
+     * @param options its options other than the action and the password
+     * @param passwordFile the file whose only line is the password; if empty, none is passed
      */
     public record FenceAgent(
             int level, Duration timeout, Path program, SortedMap<String, String> options, Optional<Path> passwordFile)
             implements Device {
-        /** Copies the map. */
         public FenceAgent {
             options = Collections.unmodifiableSortedMap(new TreeMap<>(options));
         }

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 final class FencingReader {
     static final Duration DEFAULT_OFF_TIMEOUT = Duration.ofSeconds(30);
     static final Duration DEFAULT_REDFISH_TIMEOUT = Duration.ofSeconds(10);
-    // An agent asks, acts and asks again before it answers, and waits some seconds in between.
+    // A fence agent checks, acts and checks again before it answers, and waits a few seconds in between.
     static final Duration DEFAULT_AGENT_TIMEOUT = Duration.ofSeconds(30);
     static final FencingConfig NONE = new FencingConfig(DEFAULT_OFF_TIMEOUT, new TreeMap<>());
 
@@ -52,7 +52,7 @@ final class FencingReader {
             new ValueKind<>("the absolute path of a program", Path.of("x"), FencingReader::program);
 
     private static final Pattern OPTION_NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_-]{0,63}");
-    // These would say what the agent does, or put a secret into this file.
+    // These would choose the agent's action or put a secret in this file.
     private static final Set<String> RESERVED = Set.of("action", "option", "passwd", "password");
 
     private final Path folder;
@@ -105,7 +105,7 @@ final class FencingReader {
         Device device = switch (type) {
             case "redfish" -> redfish(section, level);
             case "fenceagent" -> fenceAgent(section, level);
-            // Reported already; reading goes on with something that nobody will use.
+            // Already reported. Continue with a placeholder that is never used.
             default ->
                 new FenceAgent(
                         level,
@@ -212,7 +212,7 @@ final class FencingReader {
     }
 
     private static UUID uuid(String text) {
-        // The JDK's own reader takes shorter groups for granted and pads them.
+        // The JDK's parser accepts short groups and pads them.
         if (!text.matches("[0-9A-Fa-f]{8}(-[0-9A-Fa-f]{4}){3}-[0-9A-Fa-f]{12}")) {
             throw new IllegalArgumentException("'" + text + "' is not a UUID");
         }

@@ -2,7 +2,7 @@ package io.drover.config;
 
 /** A host and a port as people write them: {@code name:port}, {@code 192.0.2.1:port} or {@code [v6 address]:port}. */
 public final class HostPortText {
-    /** What a host with its port looks like, for messages. */
+    /** Describes the syntax, for error messages. */
     public static final String EXPECTED = "host:port or [v6 address]:port";
 
     private static final int PORT_MAX = 65535;
@@ -10,9 +10,9 @@ public final class HostPortText {
     private HostPortText() {}
 
     /**
-     * Reads a host and its port. The host is not looked up.
+     * Parses a host and port without resolving the host.
      *
-     * @throws IllegalArgumentException if the text is not one
+     * @throws IllegalArgumentException if the text is malformed
      */
     public static HostPort parse(String text) {
         int colon = text.lastIndexOf(':');

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 
 /** Reads the section {@code hypervisor} of a Hyper-V host. */
 final class HypervReader {
-    /** All that may stand in the section besides its type. */
+    /** The section's valid keys, apart from its type. */
     static final Set<String> KEYS = Set.of(
             "address",
             "authentication",
@@ -52,7 +52,7 @@ final class HypervReader {
                 section.section("liveMigration").map(LiveMigrationReader::read));
     }
 
-    /** Plain HTTP is for tests on the same machine only: nothing protects what is sent. */
+    /** Plain HTTP is unprotected, so it is only for tests on the same machine. */
     private URI address(String authentication) {
         Optional<String> text = section.optional("address", ValueKind.TEXT);
         String expected = WinRmAddress.EXPECTED;

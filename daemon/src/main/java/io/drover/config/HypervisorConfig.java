@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Which hypervisor, and what is particular to it. */
+/** The hypervisor type and its settings. */
 public sealed interface HypervisorConfig {
     /**
-     * QEMU guests of this machine.
+     * QEMU guests on this machine.
      *
-     * @param binary the program, as a name on the path or an absolute path
-     * @param directory where the guests' sockets, logs and definitions of this node are kept
+     * @param binary the program, as a name on the PATH or an absolute path
+     * @param directory holds the sockets, logs and definitions of this node's guests
      * @param accelerator {@code tcg} or {@code kvm}
-     * @param migrationHost the address on which migrations arrive
-     * @param memory bytes that guests may have together; empty: those of the machine
+     * @param migrationHost the address for incoming migrations
+     * @param memory total bytes available to guests; empty for the machine's memory
      */
     record Qemu(String binary, Path directory, String accelerator, String migrationHost, Optional<Long> memory)
             implements HypervisorConfig {}
@@ -31,16 +31,15 @@ public sealed interface HypervisorConfig {
     record Simulated(Path directory, long memory, int cpus) implements HypervisorConfig {}
 
     /**
-     * The Hyper-V of a host, by WS-Management.
+     * A Hyper-V host, reached over WS-Management.
      *
-     * @param address of its WinRM, {@code https://NAME:5986/wsman}
-     * @param login who calls
-     * @param trustedCertificates authorities for the host's certificate, as PEM, in binary, or as PKCS12 without a
-     *     password; empty: those of the system
-     * @param migrationHost name by which other hosts reach this one; empty: its own full name
-     * @param folders where VMs that are not registered here are looked for, as the host sees them
-     * @param switches local names of virtual switches by those that a VM was connected to elsewhere
-     * @param liveMigration how the host is to take part in migrations; empty: nothing is said about it
+     * @param address its WinRM endpoint, {@code https://NAME:5986/wsman}
+     * @param trustedCertificates CAs for the host's certificate, as PEM, binary, or PKCS12 without a password; empty
+     *     for the system's CAs
+     * @param migrationHost the name that other hosts use for this one; empty for its own full name
+     * @param folders where to search for VMs that are not registered here, as the host sees the paths
+     * @param switches maps the virtual switch names that a VM used elsewhere to local names
+     * @param liveMigration the host's desired migration settings; empty if unspecified
      */
     record Hyperv(
             URI address,
@@ -51,23 +50,19 @@ public sealed interface HypervisorConfig {
             Map<String, String> switches,
             Optional<WantedSettings> liveMigration)
             implements HypervisorConfig {
-        /** Copies the collections. */
         public Hyperv {
             folders = List.copyOf(folders);
             switches = Map.copyOf(switches);
         }
 
-        /** Another host, reached in the same way. */
+        /** Returns a configuration that reaches another host in the same way. */
         public Hyperv at(URI other) {
             return new Hyperv(other, login, trustedCertificates, Optional.empty(), folders, switches, liveMigration);
         }
 
-        /** Who calls the host. */
+        /** The credentials used to call the host. */
         public sealed interface Login {
-            /**
-             * Kerberos with the tickets of the account that runs the process: on Windows the system's, elsewhere those that
-             * {@code kinit} fetched.
-             */
+            /** Kerberos with the process account's tickets: from the OS on Windows, from {@code kinit} elsewhere. */
             record OwnTickets() implements Login {}
 
             /** Kerberos with a key from a file. */
@@ -81,6 +76,6 @@ public sealed interface HypervisorConfig {
         }
     }
 
-    /** None at all: of a witness, which runs no VMs. */
+    /** No hypervisor. Used by a witness, which runs no VMs. */
     record Absent() implements HypervisorConfig {}
 }

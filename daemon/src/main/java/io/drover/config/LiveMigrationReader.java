@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Reads the section {@code hypervisor.liveMigration}: how the host is to take part in migrations. */
+/** Reads the section {@code hypervisor.liveMigration}: the host's desired migration settings. */
 final class LiveMigrationReader {
     private static final ValueKind<String> AUTHENTICATION = ValueKind.oneOf("kerberos", "credssp");
     private static final ValueKind<String> PERFORMANCE = ValueKind.oneOf("compression", "tcpip", "smb");

@@ -5,14 +5,14 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Finds the word that somebody probably meant. */
+/** Suggests a correction for a misspelled word. */
 public final class NearMiss {
-    /** Two slips of the finger; more would suggest words that nobody meant. */
+    /** Allowing more than two typos would suggest unrelated words. */
     private static final int DISTANCE_MAX = 2;
 
     private NearMiss() {}
 
-    /** The nearest of the known words, if it is at most two edits away, upper and lower case being one. */
+    /** Returns the nearest known word if it is at most two edits away, ignoring case. */
     public static Optional<String> of(String word, Collection<String> known) {
         return known.stream()
                 .min(Comparator.<String>comparingInt(candidate -> distance(word, candidate))
@@ -20,7 +20,7 @@ public final class NearMiss {
                 .filter(candidate -> distance(word, candidate) <= Math.min(DISTANCE_MAX, candidate.length() / 2));
     }
 
-    /** Levenshtein's distance with neighbours swapped counting as one edit. */
+    /** Levenshtein distance, with a swap of adjacent characters counted as one edit. */
     private static int distance(String left, String right) {
         String a = left.toLowerCase(Locale.ROOT);
         String b = right.toLowerCase(Locale.ROOT);

@@ -2,17 +2,17 @@ package io.drover.config;
 
 import io.drover.hostsetup.MigrationNetwork;
 
-/** A network of migrations as people write it: {@code SUBNET} or {@code SUBNET=PRIORITY}. */
+/** A migration network as text: {@code SUBNET} or {@code SUBNET=PRIORITY}. */
 public final class NetworkText {
-    /** What one looks like, for messages. */
+    /** Describes the syntax, for error messages. */
     public static final String EXPECTED = SubnetText.EXPECTED + ", with =PRIORITY if there are several; each once";
 
     private NetworkText() {}
 
     /**
-     * Reads one. Without a priority it has 0, the highest.
+     * Parses a network. The priority defaults to 0, the highest.
      *
-     * @throws IllegalArgumentException if it is none
+     * @throws IllegalArgumentException if the text is malformed
      */
     public static MigrationNetwork parse(String text) {
         int equals = text.indexOf('=');

@@ -5,27 +5,27 @@ import java.net.UnknownHostException;
 import java.util.regex.Pattern;
 
 /**
- * What a host finds behind the name by which others reach it. Debian and its kin have a machine's own name in its own
- * {@code /etc/hosts}, at 127.0.1.1: a server that listened at what the name stands for there would hear only this machine.
+ * Checks how a host's advertised name resolves locally. Debian and its derivatives map the machine's name to 127.0.1.1
+ * in {@code /etc/hosts}, so a server bound to that name would accept only local connections.
  */
 public final class OwnName {
     private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
 
-    /** What leads back to whatever machine hears it, and is meant to. */
+    /** Names and addresses that explicitly mean loopback. */
     private static final Pattern LOOPBACK =
             Pattern.compile("localhost(\\..*)?|127\\.[0-9.]+|::1", Pattern.CASE_INSENSITIVE);
 
     private OwnName() {}
 
-    /** How names are looked up. */
+    /** A name resolver. */
     @FunctionalInterface
     interface Lookup {
         InetAddress find(String host) throws UnknownHostException;
     }
 
     /**
-     * Whether a server that others reach by this host has to listen on all addresses, since the name stands for a loopback
-     * address here. Looks the name up, which may take a while.
+     * Whether the name resolves to loopback here, so that a server advertised under it must listen on all addresses.
+     * The lookup may be slow.
      */
     public static boolean isOnLoopback(String host) {
         return isOnLoopback(host, InetAddress::getByName);
@@ -38,17 +38,17 @@ public final class OwnName {
         try {
             return names.find(host).isLoopbackAddress();
         } catch (UnknownHostException e) {
-            // Whoever then listens there says so.
+            // The later attempt to listen reports the error.
             return false;
         }
     }
 
-    /** The host to listen at, so that others get through who go by the given one. */
+    /** Returns the address to bind so that others can connect through the given host. */
     public static String listeningFor(String host) {
         return isOnLoopback(host) ? "0.0.0.0" : host;
     }
 
-    /** Whether a host leads everybody back to their own machine. Looks nothing up. */
+    /** Whether a host means loopback on every machine. Does no lookup. */
     static boolean isLoopback(String host) {
         return LOOPBACK.matcher(host).matches();
     }

@@ -7,63 +7,54 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A health probe of the node.
+ * A node health probe.
  *
  * @param name unique on the node
- * @param check what it looks at
- * @param interval from the begin of one check to the begin of the next
- * @param timeout a check that takes longer counts as critical, or as the worst that it may say
- * @param failures this many of the last {@code window} checks must agree on something worse before the verdict worsens
- * @param window number of checks looked back on; at least {@code failures}
- * @param holdOff for this long every check must be better before the verdict gets better
+ * @param interval from the start of one check to the start of the next
+ * @param timeout a slower check counts as critical, or as the worst level it may report
+ * @param failures how many of the last {@code window} checks must be worse before the verdict worsens
+ * @param window how many recent checks count; at least {@code failures}
+ * @param holdOff how long every check must be better before the verdict improves
  */
 public record ProbeConfig(
         String name, Check check, Duration interval, Duration timeout, int failures, int window, Duration holdOff) {
 
-    /** What a probe looks at. */
+    /** What a probe checks. */
     public sealed interface Check {
         /** Whether the hypervisor answers in time. */
         record HypervisorAnswers() implements Check {}
 
-        /**
-         * Free memory of the host.
-         *
-         * @param warningBelow share of the memory, 0 to 1
-         * @param criticalBelow share of the memory, 0 to 1
-         */
+        /** The host's free memory. Both thresholds are fractions of total memory, 0 to 1. */
         record FreeMemory(double warningBelow, double criticalBelow) implements Check {}
 
         /**
-         * Whether a file can be written in a folder, and the free share of its volume.
+         * Checks that a folder is writable and that its volume has free space.
          *
-         * @param path the folder
-         * @param warningBelow share of the volume, 0 to 1
-         * @param criticalBelow share of the volume, 0 to 1
-         * @param worst what it says at most: {@link HealthLevel#WARNING} keeps it from emptying the node
+         * @param warningBelow fraction of the volume, 0 to 1
+         * @param criticalBelow fraction of the volume, 0 to 1
+         * @param worst the worst level it reports; {@link HealthLevel#WARNING} keeps it from evacuating the node
          */
         record Disk(Path path, double warningBelow, double criticalBelow, HealthLevel worst) implements Check {
-            /** One that may empty the node. */
+            /** Creates a check that can evacuate the node. */
             public Disk(Path path, double warningBelow, double criticalBelow) {
                 this(path, warningBelow, criticalBelow, HealthLevel.CRITICAL);
             }
         }
 
         /**
-         * What the hypervisor says of its host.
+         * Checks one aspect of the host, as reported by the hypervisor.
          *
-         * @param aspect which side of it
-         * @param worst what it says at most
+         * @param worst the worst level it reports
          */
         record Host(HostAspect aspect, HealthLevel worst) implements Check {}
 
         /**
-         * A program of the user: exit code 0 healthy, 1 warning, 2 critical, 3 fatal; its first line of output is the
-         * evidence.
+         * A user-supplied program. Exit code 0 is healthy, 1 warning, 2 critical and 3 fatal. Its first line of output
+         * is the evidence.
          *
-         * @param command program and arguments; no shell
+         * @param command program and arguments, run without a shell
          */
         record Command(List<String> command) implements Check {
-            /** Copies the command. */
             public Command {
                 command = List.copyOf(command);
             }

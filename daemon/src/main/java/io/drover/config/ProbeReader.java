@@ -16,14 +16,13 @@ import java.util.Set;
 
 /**
  * Reads {@code builtInProbes} and {@code probes}. The built-in probes are {@code hypervisor}, {@code memory} and
- * {@code disk} (that of the data directory), and on a Hyper-V host {@code settings}, {@code switches}, {@code guests} and
- * {@code folder-1} and so on, for the first of its folders of VMs; a probe of the file with one of these names takes its
- * place.
+ * {@code disk} (for the data directory). A Hyper-V host adds {@code settings}, {@code switches}, {@code guests}, and
+ * {@code folder-1} onwards for its first few VM folders. A configured probe replaces a built-in one of the same name.
  */
 final class ProbeReader {
     static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(10);
     static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
-    // With more than half of the window needed, a check that fails every other time moves nothing.
+    // More than half of the window must fail, so a check that fails every other time has no effect.
     static final int DEFAULT_FAILURES = 3;
     static final int DEFAULT_WINDOW = 4;
     static final Duration DEFAULT_HOLD_OFF = Duration.ofSeconds(30);
@@ -32,14 +31,14 @@ final class ProbeReader {
     static final double DEFAULT_DISK_WARNING = 0.10;
     static final double DEFAULT_DISK_CRITICAL = 0.05;
 
-    /** Settings of a host change by hand: one look says it, and minutes are soon enough. */
+    /** Host settings are changed by hand, so a single check every few minutes is enough. */
     static final Duration SETTINGS_INTERVAL = Duration.ofMinutes(5);
 
     static final Duration SETTINGS_TIMEOUT = Duration.ofMinutes(1);
     static final Duration SWITCHES_INTERVAL = Duration.ofSeconds(30);
     static final Duration SWITCHES_TIMEOUT = Duration.ofSeconds(20);
 
-    /** More folders than these are for the file's own probes. */
+    /** Further folders need explicitly configured probes. */
     static final int FOLDERS_MAX = 8;
 
     /** Each probe may hold one thread while its check hangs. */
@@ -109,8 +108,8 @@ final class ProbeReader {
     }
 
     /**
-     * Folders of VMs as the host sees them; those that are none for the agent's own system are left out. They warn only:
-     * the agent's account may lack rights that the host's own has, and no VM is to be moved for that.
+     * Builds probes for the host's VM folders, skipping paths that are invalid on the agent's OS. They only warn,
+     * because the agent's account may lack rights that the host's has, which is no reason to move VMs.
      */
     private static List<ProbeConfig> folders(List<String> names) {
         List<ProbeConfig> probes = new ArrayList<>();
@@ -133,7 +132,7 @@ final class ProbeReader {
         }
     }
 
-    /** When a probe checks, and how soon it believes what it sees. */
+    /** How often a probe checks, and how quickly its verdict changes. */
     private record Rhythm(Duration interval, Duration timeout, int failures, int window, Duration holdOff) {
         static final Rhythm USUAL =
                 new Rhythm(DEFAULT_INTERVAL, DEFAULT_TIMEOUT, DEFAULT_FAILURES, DEFAULT_WINDOW, DEFAULT_HOLD_OFF);
@@ -174,7 +173,7 @@ final class ProbeReader {
         return new ProbeConfig(name, check, interval, timeout, failures, window, holdOff);
     }
 
-    /** A probe that names only its failures gets a window that can hold them. */
+    /** A probe that sets only {@code failures} gets a window at least that large. */
     private static int defaultWindow(Section section, Rhythm usual) {
         int failures = section.has("failures")
                 ? section.optional("failures", ValueKind.integer(1, WINDOW_MAX)).orElse(1)
@@ -182,7 +181,7 @@ final class ProbeReader {
         return Math.max(usual.window(), failures);
     }
 
-    /** The next check may not begin before the last one has ended or been given up. */
+    /** The next check must not start before the previous one has finished or timed out. */
     private static Duration timeout(Section section, Duration interval, Duration usual) {
         Duration fallback = interval.compareTo(usual) < 0 ? interval : usual;
         Duration timeout = section.optional("timeout", TIMEOUT, fallback);

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A mapping of the file under its path. Each read reports its own mistake and returns a value all the same, so that one
- * run finds every mistake; {@link #finish} reports the keys that nobody asked for.
+ * A YAML mapping and its key path. Each read reports any error and still returns a value, so that one pass finds every
+ * error. {@link #finish} reports the keys that were never read.
  */
 public final class Section {
     private static final String COMMAND_EXPECTED = "a list: a program and its arguments";
@@ -46,18 +46,17 @@ public final class Section {
         return new Section(Mapping.EMPTY, path, problems, true);
     }
 
-    /** Whether the key is there, with a value. */
+    /** Whether the key is present and has a value. */
     public boolean has(String key) {
         known.add(key);
         return value(key).isPresent();
     }
 
-    /** The keys that are there. */
     public Iterable<String> keys() {
         return node.entries().keySet();
     }
 
-    /** A value that must be there. */
+    /** Reads a required value. */
     public <T> T required(String key, ValueKind<T> kind) {
         if (!has(key)) {
             missing(key, kind.expected());
@@ -66,18 +65,18 @@ public final class Section {
         return optional(key, kind).orElse(kind.standIn());
     }
 
-    /** A value, or the default if it is not there. */
+    /** Reads a value, or returns the default if it is absent. */
     public <T> T optional(String key, ValueKind<T> kind, T fallback) {
         return optional(key, kind).orElse(fallback);
     }
 
-    /** A value; empty if it is not there, or wrong and reported. */
+    /** Reads a value; empty if it is absent or invalid. An invalid value is reported. */
     public <T> Optional<T> optional(String key, ValueKind<T> kind) {
         known.add(key);
         return value(key).flatMap(value -> read(value, keyPath(key), kind));
     }
 
-    /** A section that must be there; a stand-in that reports nothing more if it is not. */
+    /** Reads a required section. If it is missing, returns a placeholder that reports no further errors. */
     public Section requiredSection(String key) {
         if (!has(key)) {
             missing(key, "a mapping of keys to values");
@@ -85,13 +84,13 @@ public final class Section {
         return section(key).orElseGet(() -> new Section(Mapping.EMPTY, keyPath(key), problems, true));
     }
 
-    /** A section that may be there. */
+    /** Reads an optional section. */
     public Optional<Section> section(String key) {
         known.add(key);
         return value(key).map(value -> of(value, keyPath(key), problems));
     }
 
-    /** A list of sections; empty if it is not there. */
+    /** Reads a list of sections; empty if absent. */
     public List<Section> sections(String key) {
         List<Section> sections = new ArrayList<>();
         for (YamlNode item : items(key)) {
@@ -101,9 +100,10 @@ public final class Section {
     }
 
     /**
-     * A word that decides which other keys make sense. Empty if it is missing or unknown, which is reported.
+     * Reads a value that determines which other keys apply. If it is missing or unknown, reports that and returns
+     * empty.
      *
-     * @param dependent the keys that make sense with one word or another: not judged when the word is empty
+     * @param dependent the keys that depend on the choice; not validated if the result is empty
      */
     Optional<String> choice(String key, ValueKind<String> kind, Set<String> dependent) {
         if (!has(key)) {
@@ -116,7 +116,7 @@ public final class Section {
         return choice;
     }
 
-    /** A program and its arguments, which must be there. */
+    /** Reads a required program and its arguments. */
     List<String> requiredCommand(String key) {
         List<String> words = new ArrayList<>();
         if (!has(key)) {
@@ -134,12 +134,12 @@ public final class Section {
         return words;
     }
 
-    /** A list of values; empty if it is not there. */
+    /** Reads a list of values; empty if absent. */
     public <T> List<T> list(String key, ValueKind<T> kind) {
         return values(items(key), keyPath(key), kind);
     }
 
-    /** A list of lists of values; empty if it is not there. */
+    /** Reads a list of lists of values; empty if absent. */
     public <T> List<List<T>> lists(String key, ValueKind<T> kind) {
         List<List<T>> lists = new ArrayList<>();
         for (YamlNode item : items(key)) {
@@ -154,7 +154,7 @@ public final class Section {
         return lists;
     }
 
-    /** A value or a list of them; empty if it is not there. */
+    /** Reads one value or a list; empty if absent. */
     public <T> List<T> oneOrMore(String key, ValueKind<T> kind) {
         known.add(key);
         Optional<YamlNode> value = value(key);
@@ -164,7 +164,7 @@ public final class Section {
         return list(key, kind);
     }
 
-    /** Whether the value of a key, if it is there, is a list. */
+    /** Whether the key is present and its value is a list. */
     public boolean isList(String key) {
         return value(key).filter(Sequence.class::isInstance).isPresent();
     }
@@ -178,14 +178,14 @@ public final class Section {
         return values;
     }
 
-    /** A key of this section as a value of its own; empty if it is wrong, which is reported. */
+    /** Parses a key's own name as a value. If it is invalid, reports that and returns empty. */
     public <T> Optional<T> named(String key, ValueKind<T> kind) {
         known.add(key);
         Entry entry = node.entries().get(key);
         return entry == null ? Optional.empty() : read(new Scalar(entry.key(), key), keyPath(key), kind);
     }
 
-    /** Sections by a number that is their key. */
+    /** Reads subsections keyed by number. */
     Map<Integer, Section> numberedSections(ValueKind<Integer> kind) {
         Map<Integer, Section> sections = new LinkedHashMap<>();
         node.entries().forEach((key, entry) -> {
@@ -199,12 +199,12 @@ public final class Section {
         return sections;
     }
 
-    /** The line of the file on which it begins, from 1. */
+    /** The section's first line in the file, 1-based. */
     public int line() {
         return node.place().line();
     }
 
-    /** Reports a mistake at a key, or at the section if the key is not there. */
+    /** Reports an error at a key, or at the section if the key is absent. */
     public void reject(String key, String what, String expected) {
         if (!absent) {
             Place place = value(key).map(YamlNode::place).orElse(node.place());
@@ -212,14 +212,14 @@ public final class Section {
         }
     }
 
-    /** Reports a mistake of the whole section. */
+    /** Reports an error about the whole section. */
     public void reject(String what, String expected) {
         if (!absent) {
             problems.add(node.place(), path, what, expected);
         }
     }
 
-    /** Reports every key that nobody asked for. */
+    /** Reports every key that was never read. */
     public void finish() {
         node.entries().forEach((key, entry) -> {
             if (!known.contains(key)) {
@@ -254,7 +254,7 @@ public final class Section {
         }
     }
 
-    /** A key without a value, as in {@code node:}, counts as not there. */
+    /** A key without a value, as in {@code node:}, counts as absent. */
     private Optional<YamlNode> value(String key) {
         return Optional.ofNullable(node.entries().get(key))
                 .map(Entry::value)

@@ -8,10 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A number of bytes as people write it: a number with its unit, such as {@code 512MiB}, {@code 1.5GiB} or {@code 4GB}.
- * Units: {@code B}; {@code KiB}, {@code MiB}, {@code GiB}, {@code TiB}, {@code PiB} (powers of 1024); {@code kB},
- * {@code MB}, {@code GB}, {@code TB}, {@code PB} (powers of 1000). A number without a unit is refused, because what
- * would be meant by it is not certain.
+ * A size as text: a number and a unit, such as {@code 512MiB}, {@code 1.5GiB} or {@code 4GB}. Units: {@code B};
+ * {@code KiB}, {@code MiB}, {@code GiB}, {@code TiB}, {@code PiB} (powers of 1024); {@code kB}, {@code MB}, {@code GB},
+ * {@code TB}, {@code PB} (powers of 1000). A number without a unit is rejected as ambiguous.
  */
 public final class SizeText {
     /** What a size looks like, for messages. */
@@ -35,10 +34,9 @@ public final class SizeText {
     private SizeText() {}
 
     /**
-     * Reads a size.
+     * Parses a size into bytes, rounding down.
      *
-     * @return bytes; parts of a byte are cut off
-     * @throws IllegalArgumentException if the text is not a size, or more than 2^63 - 1 bytes
+     * @throws IllegalArgumentException if the text is not a size or exceeds 2^63 - 1 bytes
      */
     public static long parse(String text) {
         Matcher matcher = SIZE.matcher(text);
@@ -56,7 +54,7 @@ public final class SizeText {
         return bytes.setScale(0, RoundingMode.DOWN).longValueExact();
     }
 
-    /** A text for people, in the largest binary unit that leaves at least 1, with one decimal where it matters. */
+    /** Formats a size in the largest binary unit that gives at least 1, with one decimal if needed. */
     public static String format(long bytes) {
         int unit = 0;
         double number = bytes;

@@ -4,20 +4,20 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.regex.Pattern;
 
-/** A subnet as people write it: the first of its addresses and the length of its prefix, {@code 10.20.0.0/24}. */
+/** A subnet as text: its first address and prefix length, such as {@code 10.20.0.0/24}. */
 public final class SubnetText {
     /** What a subnet looks like, for messages. */
     public static final String EXPECTED = "a subnet such as 10.20.0.0/24 or fd00:20::/64";
 
-    /** Nothing of this form is a name, so that nothing is looked up. */
+    /** Matches only address literals, to avoid a name lookup. */
     private static final Pattern ADDRESS = Pattern.compile("\\d{1,3}(?:\\.\\d{1,3}){3}|(?=.*:)[0-9A-Fa-f:.]{2,45}");
 
     private SubnetText() {}
 
     /**
-     * Reads a subnet, and gives it in the one spelling that is used here.
+     * Parses a subnet and returns its canonical form.
      *
-     * @throws IllegalArgumentException if it is none, or if the address has bits beyond the prefix
+     * @throws IllegalArgumentException if it is malformed or the address has bits set beyond the prefix
      */
     public static String parse(String text) {
         int slash = text.lastIndexOf('/');

@@ -10,12 +10,12 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * A kind of value in the file. Every value is read from its text by the key's kind, never by what YAML takes the text
- * for: a node named {@code no} or {@code 1e3} keeps its name.
+ * A type of configuration value. Each value is parsed from its text according to its key, never by YAML's implicit
+ * typing, so a node named {@code no} or {@code 1e3} keeps its name.
  *
- * @param expected what would be right, for messages
- * @param standIn a value of the kind, used after a mistake so that reading can go on to the next one
- * @param reader reads the text; its {@link IllegalArgumentException} says what is wrong with it
+ * @param expected describes valid values, for error messages
+ * @param standIn a placeholder used after an error, so that reading can continue
+ * @param reader parses the text, or throws {@link IllegalArgumentException} with the reason
  */
 public record ValueKind<T>(String expected, T standIn, Function<String, T> reader) {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
@@ -32,25 +32,25 @@ public record ValueKind<T>(String expected, T standIn, Function<String, T> reade
         return text;
     });
 
-    /** A name that can stand in a path, a file name and a metric label. */
+    /** A name that is safe in a path, a file name and a metric label. */
     public static final ValueKind<String> NAME_TEXT = new ValueKind<>(NAME_EXPECTED, "x", ValueKind::name);
 
     /** The name of a node. */
     public static final ValueKind<NodeId> NODE =
             new ValueKind<>(NAME_EXPECTED, new NodeId("x"), text -> new NodeId(name(text)));
 
-    /** A host and its port; port 0 stands for any free one. */
+    /** A host and port; port 0 means any free port. */
     static final ValueKind<HostPort> HOST_PORT =
             new ValueKind<>(HostPortText.EXPECTED, new HostPort("x", 0), HostPortText::parse);
 
     /** true or false. */
     public static final ValueKind<Boolean> TRUTH = new ValueKind<>("true or false", false, ValueKind::truth);
 
-    /** A share from 0% to 100%, as 0 to 1. */
+    /** A percentage from 0% to 100%, as 0 to 1. */
     static final ValueKind<Double> SHARE =
             new ValueKind<>("a share from 0% to 100%, such as 10%", 0.0, ValueKind::share);
 
-    /** A whole number within bounds, both included. */
+    /** An integer within inclusive bounds. */
     public static ValueKind<Integer> integer(int least, int most) {
         String expected = "a whole number from " + least + " to " + most;
         return new ValueKind<>(expected, least, text -> {
@@ -60,13 +60,13 @@ public record ValueKind<T>(String expected, T standIn, Function<String, T> reade
         });
     }
 
-    /** A TCP port; the stand-in is 0, which is none. */
+    /** A TCP port. The placeholder is 0, which is not a valid port. */
     static ValueKind<Integer> port() {
         ValueKind<Integer> number = integer(1, 65535);
         return new ValueKind<>(number.expected(), 0, number.reader());
     }
 
-    /** A length of time within bounds, both included. */
+    /** A duration within inclusive bounds. */
     public static ValueKind<Duration> duration(Duration least, Duration most) {
         String expected =
                 DurationText.format(least) + " to " + DurationText.format(most) + "; " + DurationText.EXPECTED;
@@ -77,7 +77,7 @@ public record ValueKind<T>(String expected, T standIn, Function<String, T> reade
         });
     }
 
-    /** A size of at least so many bytes. */
+    /** A size of at least this many bytes. */
     public static ValueKind<Long> size(long least) {
         String expected = "at least " + SizeText.format(least) + "; " + SizeText.EXPECTED;
         return new ValueKind<>(expected, least, text -> {
@@ -87,7 +87,7 @@ public record ValueKind<T>(String expected, T standIn, Function<String, T> reade
         });
     }
 
-    /** A path; a relative one starts from the given folder. */
+    /** A path, resolved against the given folder if relative. */
     static ValueKind<Path> path(Path base) {
         return new ValueKind<>("a path", base, text -> {
             try {

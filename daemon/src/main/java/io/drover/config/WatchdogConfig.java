@@ -4,9 +4,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * A timer outside of the operating system that resets the host unless it is fed.
+ * A timer outside the operating system that resets the host unless it is fed.
  *
- * @param device where it is fed
- * @param timeout after which it resets the host, as it is set up in the system; one second to a minute
+ * @param device the device to feed
+ * @param timeout the time until the reset, as configured in the system; one second to one minute
  */
 public record WatchdogConfig(Path device, Duration timeout) {}

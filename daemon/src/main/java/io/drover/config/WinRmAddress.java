@@ -13,11 +13,11 @@ public final class WinRmAddress {
     private WinRmAddress() {}
 
     /**
-     * Reads one.
+     * Parses an address.
      *
-     * @param isBasic whether the caller shows a password: only then is plain HTTP taken, and only to this machine, for
-     *     tests, since nothing protects what is sent
-     * @throws IllegalArgumentException if it is none, or not protected
+     * @param isBasic whether the caller uses a password. Plain HTTP is unprotected, so it is accepted only then, and
+     *     only to this machine, for tests
+     * @throws IllegalArgumentException if the address is malformed or unprotected
      */
     public static URI parse(String given, boolean isBasic) {
         URI read = URI.create(given.contains("://") ? given : "https://" + given);

@@ -4,22 +4,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A piece of a YAML file with the place where it stands. */
+/** A YAML node and its position in the file. */
 public sealed interface YamlNode {
-    /** Where it stands. */
     Place place();
 
-    /** What it is, for messages. */
+    /** Describes the node's type, for error messages. */
     String kind();
 
-    /**
-     * A place in a file.
-     *
-     * @param line from 1
-     * @param column from 1
-     */
+    /** A 1-based line and column in a file. */
     record Place(int line, int column) {
-        /** Of a file as a whole. */
+        /** Used for the file as a whole. */
         public static final Place START = new Place(1, 1);
     }
 
@@ -39,9 +33,8 @@ public sealed interface YamlNode {
         }
     }
 
-    /** Keys with their values, in the order of the file. */
+    /** Keys and their values, in file order. */
     record Mapping(Place place, Map<String, Entry> entries) implements YamlNode {
-        /** Without a key. */
         public static final Mapping EMPTY = new Mapping(Place.START, new LinkedHashMap<>());
 
         @Override
@@ -50,6 +43,6 @@ public sealed interface YamlNode {
         }
     }
 
-    /** A key's place and its value. */
+    /** A key's position and its value. */
     record Entry(Place key, YamlNode value) {}
 }

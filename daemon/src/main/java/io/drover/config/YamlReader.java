@@ -22,8 +22,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Reads a YAML file into nodes that know their places. It uses the parser's events directly: binding by reflection
- * would lose the places, would stop at the first mistake and would take longer at every start.
+ * Parses YAML into nodes with positions. Uses the parser's events directly, because reflective binding would lose the
+ * positions, stop at the first error and slow every startup.
  */
 public final class YamlReader {
     private static final int NESTING_MAX = 50;
@@ -37,7 +37,7 @@ public final class YamlReader {
         this.parser = parser;
     }
 
-    /** Reads the text's only document; reports what is wrong with its form. An empty text is an empty mapping. */
+    /** Parses a single document and reports syntax errors. Empty text yields an empty mapping. */
     public static YamlNode read(String text, ConfigProblems problems) {
         YAMLFactory factory = YAMLFactory.builder()
                 .streamReadConstraints(StreamReadConstraints.builder()
@@ -109,7 +109,7 @@ public final class YamlReader {
         return new Place(location.getLineNr(), location.getColumnNr());
     }
 
-    /** The last place that the message names: where the mistake showed itself. The location may lag behind it. */
+    /** Uses the last position in the message, where the error surfaced. The exception's location may lag. */
     private static Place place(JsonProcessingException e) {
         JsonLocation location = e.getLocation();
         Place place = location == null ? Place.START : new Place(location.getLineNr(), location.getColumnNr());
@@ -120,7 +120,7 @@ public final class YamlReader {
         return place;
     }
 
-    /** The sentences of the message without the quoted lines of the file. */
+    /** Returns the message without the lines that it quotes from the file. */
     private static String message(JsonProcessingException e) {
         return e.getOriginalMessage()
                 .lines()

@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Which coordination service.
+ * Coordination service settings.
  *
- * @param connect connect string of the clients: that of the cluster's own ensemble, or of the embedded one
+ * @param connect the client connect string, for the cluster's own ensemble or the embedded one
  * @param sessionTimeout how long a session outlives its client
- * @param embedded the server that this agent supervises; empty if it supervises none
+ * @param embedded the server that this agent supervises, if any
  */
 public record ZooKeeperConfig(String connect, Duration sessionTimeout, Optional<EmbeddedServer> embedded) {
     /**
@@ -19,7 +19,6 @@ public record ZooKeeperConfig(String connect, Duration sessionTimeout, Optional<
      * @param servers all servers of the ensemble, by number
      */
     public record EmbeddedServer(int id, Map<Integer, ServerAddress> servers) {
-        /** Copies the map. */
         public EmbeddedServer {
             servers = Map.copyOf(servers);
         }

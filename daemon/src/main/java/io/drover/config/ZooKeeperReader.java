@@ -13,10 +13,10 @@ import java.util.stream.Collectors;
 final class ZooKeeperReader {
     static final Duration DEFAULT_SESSION_TIMEOUT = Duration.ofSeconds(5);
 
-    // Below, a pause of the garbage collector ends sessions; above, a failure is noticed too late to be of use.
+    // Any shorter and a GC pause expires sessions; any longer and failures are detected too late.
     private static final ValueKind<Duration> SESSION_TIMEOUT =
             ValueKind.duration(Duration.ofSeconds(2), Duration.ofSeconds(60));
-    // ZooKeeper takes no other server numbers.
+    // ZooKeeper accepts no other server IDs.
     private static final ValueKind<Integer> SERVER_ID = ValueKind.integer(1, 255);
     private static final ValueKind<String> CONNECT =
             new ValueKind<>("host:port for each server, separated by commas", "", ZooKeeperReader::connectString);
@@ -69,7 +69,7 @@ final class ZooKeeperReader {
         return new EmbeddedServer(id, servers);
     }
 
-    /** Two servers of one machine, or two services of one server, cannot listen on one port. */
+    /** Two servers on one machine, or two services of one server, cannot share a port. */
     private static void checkPorts(Section server, int number, ServerAddress address, Map<String, Integer> takenBy) {
         Map<String, Integer> ports = new TreeMap<>(Map.of(
                 "quorumPort", address.quorumPort(),

@@ -1,4 +1,4 @@
-/** The configuration file of one agent: what it may say, its defaults, and where a mistake in it stands. */
+/** An agent's configuration file: its keys, their defaults, and errors with their positions. */
 @NullMarked
 package io.drover.config;
 

@@ -8,36 +8,36 @@ import io.drover.model.NodeRecordBuilder;
 import java.util.Optional;
 
 /**
- * An agent that wants to take part under its node's name. Decides whether it may: another agent of that name may be alive,
- * and silence is no proof that it is not. Whoever stores the joining asks again if the records have changed meanwhile.
+ * Decides whether an agent may join under its node's name. Another agent with that name may be alive, and silence does
+ * not prove otherwise. The caller that stores the join asks again if the records have changed in the meantime.
  *
- * @param first the record with which the node joins if there is none; says which agent this is, and with which incarnation
- *     it has joined last: records that were lost, or are an old backup, do not know that, and voters promise nothing to what
- *     was before
- * @param isSameRun whether an agent with this data folder has joined before in this run of the host: that one has ended, for
- *     the folder is held by one process at a time
- * @param replaces identity of an earlier data folder whose place this one takes, by an administrator's word; the empty one
- *     for a folder that is older than identities
- * @param isRenamed whether the configuration says another name than the data folder: such an agent goes on with what its
- *     node has, and makes no new node
+ * @param first the record to join with if none is stored. It identifies this agent and its last incarnation, which
+ *     records that were lost or restored from an old backup do not know; voters make no promises to earlier
+ *     incarnations
+ * @param isSameRun whether an agent with this data folder has already joined since the host booted. That agent has
+ *     exited, because only one process at a time can hold the folder
+ * @param replaces identity of an earlier data folder that an administrator says this one replaces; the empty string for
+ *     a folder that predates identities
+ * @param isRenamed whether the configuration and the data folder give different names. Such an agent continues with its
+ *     node's existing state and creates no new node
  */
 public record Candidate(NodeRecord first, boolean isSameRun, Optional<String> replaces, boolean isRenamed) {
 
-    /** An agent that takes the place of any before it of the same folder. */
+    /** Returns a candidate that replaces any earlier agent with the same folder. */
     public static Candidate of(NodeRecord first) {
         return new Candidate(first, true, Optional.empty(), false);
     }
 
-    /** What becomes of it. */
+    /** The admission decision. */
     public sealed interface Entry {
-        /** It joins with this record. */
+        /** The agent joins with this record. */
         record Joins(NodeRecord next) implements Entry {}
 
         /**
-         * It does not join as things are.
+         * The agent cannot join at present.
          *
-         * @param grpcAddress host:port of the other agent; empty: not known
-         * @param folder identity of the other agent's data folder; empty: not known
+         * @param grpcAddress the other agent's host:port; empty if unknown
+         * @param folder identity of the other agent's data folder; empty if unknown
          */
         record Refused(Refusal why, String grpcAddress, String folder) implements Entry {}
     }
@@ -47,21 +47,21 @@ public record Candidate(NodeRecord first, boolean isSameRun, Optional<String> re
         /** Another agent of that name has a session. */
         OTHER_IS_ALIVE,
 
-        /** Another agent had that name last, and nothing proves that it executes no VMs. */
+        /** Another agent last used that name, and nothing proves that it runs no VMs. */
         OTHER_MAY_BE_ALIVE,
 
         /** The node has no record, and the configuration names another one. */
         REMOVED,
-        /** The node has no record, and the cluster has as many nodes as it may. */
+        /** The node has no record, and the cluster is at its node limit. */
         CLUSTER_IS_FULL
     }
 
     /**
-     * Whether it may join now.
+     * Decides whether the agent may join now.
      *
      * @param stored the node's record
-     * @param live the announcement of an agent of that name, other than one of this process
-     * @param highest no incarnation of a node that has been removed is higher
+     * @param live the announcement of an agent with that name, unless this process made it
+     * @param highest an upper bound on the incarnations of removed nodes
      */
     public Entry enter(Optional<NodeRecord> stored, Optional<LiveNode> live, long highest) {
         if (stored.isEmpty() && isRenamed) {
@@ -89,7 +89,7 @@ public record Candidate(NodeRecord first, boolean isSameRun, Optional<String> re
                 .build());
     }
 
-    /** An agent of a version without identities announces none, also on a folder that has one by now. */
+    /** An agent version that predates identities announces none, even if its folder now has one. */
     private boolean isOwn(LiveNode live, NodeHome last) {
         return live.folder().isEmpty()
                 ? isOwn(last)

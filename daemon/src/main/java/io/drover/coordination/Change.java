@@ -2,13 +2,13 @@ package io.drover.coordination;
 
 /** One part of a {@link Transaction}. */
 public sealed interface Change {
-    /** The record that it is about. */
+    /** The affected record. */
     RecordKey<?> key();
 
-    /** A record that must not exist yet. */
+    /** Creates a record, which must not exist yet. */
     record Create<T>(RecordKey<T> key, T value) implements Change {}
 
-    /** A record that must still be as it was seen. */
+    /** Updates a record, which must be unchanged since it was read. */
     record Update<T>(Versioned<T> seen, T next) implements Change {
         @Override
         public RecordKey<T> key() {
@@ -16,7 +16,7 @@ public sealed interface Change {
         }
     }
 
-    /** A record that must still be as it was seen, and stays so. */
+    /** Only checks that a record is unchanged since it was read. */
     record Check<T>(Versioned<T> seen) implements Change {
         @Override
         public RecordKey<T> key() {
@@ -24,7 +24,7 @@ public sealed interface Change {
         }
     }
 
-    /** A record that must still be as it was seen, and goes. */
+    /** Deletes a record, which must be unchanged since it was read. */
     record Delete<T>(Versioned<T> seen) implements Change {
         @Override
         public RecordKey<T> key() {

@@ -4,29 +4,28 @@ import java.util.function.Consumer;
 
 /** One connection to the coordination service. */
 public interface Coordination extends AutoCloseable {
-    /** The records. */
     RecordStore records();
 
-    /** The contest for the leadership, as this node. */
+    /** This node's part in the leader election. */
     Election election();
 
-    /** This node's place among the live ones. */
+    /** This node's membership in the set of live nodes. */
     Membership membership();
 
-    /** Calls back with each change of the connection, on a thread of the adapter; first with the present state. */
+    /** Reports the current connection state and then each change, on an adapter thread. */
     void onConnection(Consumer<Connection> listener);
 
-    /** Ends the session and frees what it holds. */
+    /** Ends the session and releases its resources. */
     @Override
     void close();
 
-    /** What is known of the connection. Only a hint. */
+    /** The last known connection state. Advisory only. */
     enum Connection {
-        /** The service answered lately. */
+        /** The service answered recently. */
         CONNECTED,
-        /** It did not; the session may still live. */
+        /** The service has not answered recently, but the session may still be alive. */
         SUSPENDED,
-        /** The session has ended or must be taken to have. */
+        /** The session has ended, or must be assumed to have ended. */
         LOST
     }
 }

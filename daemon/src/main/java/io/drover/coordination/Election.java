@@ -2,18 +2,18 @@ package io.drover.coordination;
 
 import io.drover.model.NodeId;
 
-/** The contest for the leadership. An optimisation only: what keeps two coordinators apart is the epoch. */
+/** Leader election. It is only an optimisation: the epoch is what keeps two coordinators from conflicting. */
 public interface Election extends AutoCloseable {
     /**
-     * Takes part from now on.
+     * Enters the election.
      *
-     * @param listener told of each change, on a thread of the adapter
+     * @param listener notified of each change, on an adapter thread
      */
     void campaign(Listener listener);
 
     /**
-     * Takes the place at the head of the queue from a node that is silent, long before its session ends. If that one lives, it
-     * stands at the end of the queue again: its epoch is over, and it can write nothing by it.
+     * Takes the head of the queue from a silent node, long before its session expires. If that node is alive, it
+     * rejoins at the back of the queue; its epoch is over, so it can write nothing under it.
      */
     void overthrow(NodeId leader);
 
@@ -21,12 +21,12 @@ public interface Election extends AutoCloseable {
     @Override
     void close();
 
-    /** Told who leads. */
+    /** Receives leadership changes. */
     interface Listener {
-        /** This node leads; its epoch is stored. */
+        /** This node is the leader, and its epoch is stored. */
         void elected(Epoch epoch);
 
-        /** This node leads no more, or cannot be sure that it does. Called only after {@link #elected}. */
+        /** This node is no longer the leader, or cannot be sure that it is. Called only after {@link #elected}. */
         void resigned(String why);
     }
 }

@@ -6,26 +6,26 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The servers that make up an ensemble, by number: a majority of them has to run.
+ * An ensemble's servers, by number. A majority of them must be running.
  *
  * @param servers at least one
  */
 public record EnsembleMembers(SortedSet<Integer> servers) {
-    /** Copies the set. */
     public EnsembleMembers {
         servers = Collections.unmodifiableSortedSet(new TreeSet<>(servers));
     }
 
-    /** How many of them have to run. */
+    /** Returns how many servers must be running. */
     public int majority() {
         return servers.size() / 2 + 1;
     }
 
     /**
-     * Who they should be before one of them ends in order: the same, unless those that go on would be no majority. Then only
-     * these stay, so that an ensemble can lose one server after the other, down to the last.
+     * Returns the membership to use before a server stops cleanly. It is unchanged unless the remaining servers would
+     * not be a majority. In that case only they stay, so that an ensemble can shrink one server at a time down to the
+     * last.
      *
-     * @param serving those that serve now
+     * @param serving the servers that are currently serving
      */
     public EnsembleMembers beforeEndOf(int server, Set<Integer> serving) {
         SortedSet<Integer> staying = new TreeSet<>(servers);

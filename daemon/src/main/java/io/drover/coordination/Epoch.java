@@ -5,19 +5,18 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Who coordinates, and since when.
+ * Identifies the coordinator and when it took over.
  *
- * @param number the epoch: it grows with each coordinator, and every write of a coordinator is conditional on it
- * @param coordinator the node that coordinates in it
- * @param since when it took over, by its own clock; for people only
- * @param recordsSince when the first coordinator took over that these records have had; tells them from records that were
- *     made anew after a loss. {@code Instant.EPOCH}: not known
+ * @param number increases with each coordinator; every coordinator write is conditional on it
+ * @param since when it took over, by its own clock; for display only
+ * @param recordsSince when the first coordinator of these records took over, which distinguishes them from records
+ *     recreated after a loss; {@code Instant.EPOCH} if unknown
  */
 public record Epoch(long number, NodeId coordinator, Instant since, Instant recordsSince) {
     /**
-     * The one that follows.
+     * Returns the next epoch.
      *
-     * @param before the last one on record; empty: these records have had none
+     * @param before the last stored epoch; empty if these records have had none
      */
     public static Epoch after(Optional<Epoch> before, long number, NodeId coordinator, Instant now) {
         Instant recordsSince =

@@ -8,18 +8,17 @@ import java.util.TreeMap;
 /**
  * All records of a kind.
  *
- * @param records those that this version of Drover can read, in the order of names
- * @param unreadable the others, by name: what is wrong with each
+ * @param records those that this version of Drover can read, sorted by name
+ * @param unreadable the error for each other record, by name
  * @param <T> the model's type
  */
 public record Listing<T>(List<Versioned<T>> records, SortedMap<String, String> unreadable) {
-    /** Copies the collections. */
     public Listing {
         records = List.copyOf(records);
         unreadable = Collections.unmodifiableSortedMap(new TreeMap<>(unreadable));
     }
 
-    /** Of which every record can be read. */
+    /** Creates a listing with no unreadable records. */
     public Listing(List<Versioned<T>> records) {
         this(records, new TreeMap<>());
     }

@@ -5,29 +5,29 @@ import io.drover.model.NodeRecord;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongFunction;
 
-/** This node's place among the live ones. */
+/** This node's membership in the set of live nodes. */
 public interface Membership extends AutoCloseable {
     /**
-     * Joins anew: the node's record gets its next incarnation (it is created if there is none, with one that no node of
-     * this name ever had), and an ephemeral record announces the node. When a session ends while the process lives, the
-     * ephemeral record is made again with the same incarnation, in a transaction that checks that the node's record
-     * still has it; if it has not, the listener is told.
+     * Joins with the node's next incarnation and announces the node in an ephemeral record. If the node has no record,
+     * one is created with an incarnation that no node of this name has ever had. If a session ends while the process is
+     * alive, the ephemeral record is recreated with the same incarnation, in a transaction that checks that the node's
+     * record still has it. If it does not, the listener is notified.
      *
-     * @param candidate decides whether it may join
-     * @param announcement what to announce, from the incarnation
-     * @param listener told when the node is not a member any more
-     * @return the node's record after joining; fails with {@link NotAdmittedException} if it may not join now, and then
-     *     nothing has changed
+     * @param candidate decides whether the node may join
+     * @param announcement builds the announcement from the incarnation
+     * @param listener notified when the node is no longer a member
+     * @return the node's record after joining; fails with {@link NotAdmittedException}, changing nothing, if the node
+     *     may not join now
      */
     CompletionStage<NodeRecord> join(Candidate candidate, LongFunction<LiveNode> announcement, Listener listener);
 
-    /** Leaves: the ephemeral record goes at once. */
+    /** Leaves and deletes the ephemeral record immediately. */
     @Override
     void close();
 
-    /** Told of the end of a membership. */
+    /** Notified when the membership ends. */
     interface Listener {
-        /** The record has another incarnation, or is fenced: this process must not act for the node any more. */
+        /** The record has another incarnation or is fenced. This process must stop acting for the node. */
         void superseded(String why);
     }
 }

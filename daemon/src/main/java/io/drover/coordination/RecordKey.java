@@ -13,8 +13,7 @@ import io.drover.model.VoterSet;
 /**
  * Names one stored record.
  *
- * @param kind its kind
- * @param name its name within the kind; empty for the kinds of which there is one
+ * @param name its name within the kind; empty for singleton kinds
  * @param <T> the model's type
  */
 public record RecordKey<T>(RecordKind<T> kind, String name) {

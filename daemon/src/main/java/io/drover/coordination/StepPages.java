@@ -42,7 +42,7 @@ public final class StepPages {
         return pages;
     }
 
-    /** Returns what the operation's own record holds beside these pages. */
+    /** Returns the part of an operation that stays in its own record. */
     public static Operation head(Operation operation, List<StepPage> pages) {
         return pages.isEmpty()
                 ? operation
@@ -62,7 +62,7 @@ public final class StepPages {
             }
             page.get().steps().forEach(step -> steps.put(step.vm(), step));
         }
-        // A coordinator that knows no pages may have written newer steps into the operation's own record.
+        // A coordinator without page support may have written newer steps into the operation's own record.
         head.steps().forEach(step -> steps.put(step.vm(), step));
         return Optional.of(OperationBuilder.builder(head)
                 .steps(List.copyOf(steps.values()))

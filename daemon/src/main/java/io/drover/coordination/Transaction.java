@@ -5,12 +5,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Changes that happen together or not at all. It touches at most one VM; the assignments of the nodes that the VM's
- * phase named before or names after follow in the same transaction by themselves.
+ * An atomic set of changes that touches at most one VM. The assignments of the nodes named by the VM's old or new phase
+ * are updated automatically in the same transaction.
  *
- * @param epoch the coordinator's epoch, checked in the transaction; empty for a write of an agent
- * @param operation on whose behalf
- * @param changes what is to change
+ * @param epoch the coordinator's epoch, checked in the transaction; empty for an agent's write
+ * @param operation the operation that the write belongs to
  */
 public record Transaction(Optional<Long> epoch, Optional<OperationId> operation, List<Change> changes) {
     /**
@@ -28,7 +27,7 @@ public record Transaction(Optional<Long> epoch, Optional<OperationId> operation,
         }
     }
 
-    /** A write of an agent. */
+    /** Creates an agent's write. */
     public static Transaction ofAgent(Change... changes) {
         return new Transaction(Optional.empty(), Optional.empty(), List.of(changes));
     }

@@ -1,13 +1,12 @@
 package io.drover.coordination;
 
 /**
- * A record is there, and this version of Drover cannot read it: a later one has written it, or it is damaged. Reading it again
- * does not help before it has changed.
+ * A record exists but this version of Drover cannot read it, because a later version wrote it or it is corrupt.
+ * Retrying does not help until the record changes.
  */
 public final class UnreadableRecordException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** With what is wrong with it. */
     public UnreadableRecordException(String message, Throwable cause) {
         super(message, cause);
     }

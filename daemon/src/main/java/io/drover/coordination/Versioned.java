@@ -13,14 +13,12 @@ public final class Versioned<T> {
     private final byte[] stored;
 
     /**
-     * Made by adapters only.
+     * For adapters only.
      *
-     * @param key which record
-     * @param value what it says
-     * @param version the coordination service's version of it, which begins anew when the record does
-     * @param created number of the transaction that made the record, which never repeats and only grows; 0: not known
-     * @param stored the bytes as stored, so that a rewrite keeps the fields that this version of Drover does not know;
-     *     not copied, never to be changed
+     * @param version the coordination service's version, which restarts when the record is recreated
+     * @param created number of the transaction that created the record, strictly increasing; 0 if unknown
+     * @param stored the stored bytes, kept so that a rewrite preserves fields unknown to this version of Drover; not
+     *     copied and must never be modified
      */
     public Versioned(RecordKey<T> key, T value, int version, long created, byte[] stored) {
         this.key = key;
@@ -30,46 +28,44 @@ public final class Versioned<T> {
         this.stored = stored;
     }
 
-    /** One of which it is not known when it was made: it counts as the same as any other of its name. */
+    /** Leaves the creation unknown, so this counts as the same record as any other with its name. */
     public Versioned(RecordKey<T> key, T value, int version, byte[] stored) {
         this(key, value, version, 0, stored);
     }
 
-    /** Which record. */
     public RecordKey<T> key() {
         return key;
     }
 
-    /** What it says. */
     public T value() {
         return value;
     }
 
-    /** The same reading with another instance of an equal value. */
+    /** Returns a copy that holds another instance of an equal value. */
     public Versioned<T> withValue(T equal) {
         return new Versioned<>(key, equal, version, created, stored);
     }
 
-    /** Version to compare with; grows with each write. */
+    /** The version for compare-and-set; increases with each write. */
     public int version() {
         return version;
     }
 
-    /** Number of the transaction that made the record; 0: not known. */
+    /** Number of the transaction that created the record; 0 if unknown. */
     public long created() {
         return created;
     }
 
     /**
-     * Whether this is an earlier state of the record than another one. A record that was deleted and made anew is later
-     * than all that it was before, although its versions begin anew.
+     * Whether this is an earlier state of the record than {@code other}. A deleted and recreated record is newer than
+     * all its previous states, even though its versions restart.
      */
     public boolean isOlderThan(Versioned<T> other) {
         boolean isSameLife = created == 0 || other.created == 0 || created == other.created;
         return isSameLife ? version < other.version : created < other.created;
     }
 
-    /** For adapters: the bytes as stored, not to be changed. */
+    /** Returns the stored bytes, for adapters. Do not modify them. */
     public byte[] stored() {
         return stored;
     }

@@ -4,24 +4,24 @@ import java.util.List;
 
 /** What a record, read back, shows about a transaction whose answer was lost. */
 public enum WriteEvidence {
-    /** It has the transaction's write id. */
+    /** The record has the transaction's write ID. */
     OURS,
-    /** Someone else has written it in the place of the transaction. */
+    /** Another writer wrote the record instead of this transaction. */
     SOMEONE_ELSES,
-    /** It is as it was before. */
+    /** The record is unchanged. */
     UNCHANGED,
-    /** It was to be deleted and is gone. */
+    /** The record was to be deleted and is gone. */
     GONE,
-    /** It has changed so much since that it tells nothing. */
+    /** The record has since changed too much to prove anything. */
     SILENT;
 
-    /** What became of the transaction. */
+    /** The transaction's outcome. */
     public enum Fate {
-        /** It is stored. */
+        /** The transaction is stored. */
         STORED,
-        /** It is not, and never will be. */
+        /** The transaction is not stored and never will be. */
         NOT_STORED,
-        /** Nobody can tell. */
+        /** The outcome cannot be determined. */
         UNKNOWN
     }
 
@@ -36,7 +36,7 @@ public enum WriteEvidence {
         if (evidence.contains(UNCHANGED)) {
             return sameSession ? Fate.NOT_STORED : Fate.UNKNOWN;
         }
-        // Whoever wanted records to be gone and finds them gone has what he wanted, even if someone else deleted them.
+        // A delete has succeeded if its records are gone, even if another writer deleted them.
         boolean allGone = !evidence.isEmpty() && evidence.stream().allMatch(each -> each == GONE);
         return allGone ? Fate.STORED : Fate.UNKNOWN;
     }

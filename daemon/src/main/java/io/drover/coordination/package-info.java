@@ -1,7 +1,7 @@
 /**
- * The port to the coordination service: versioned records, leadership, membership. Adapters live in rooms below.
+ * The port to the coordination service: versioned records, leadership and membership. Adapters are in subpackages.
  *
- * <p>Nothing here decides. Watches and connection events are hints to read again, never facts.
+ * <p>Nothing here makes decisions. Watches and connection events are prompts to read again, never facts.
  */
 @NullMarked
 package io.drover.coordination;

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The events from before a follower began, oldest first. What is in the files is read a few events at a time: however long
- * it is, and however slow its reader, little of it is in memory. For one thread at a time.
+ * The events that predate a follower, oldest first. The files are read a few events at a time, so even a long backlog
+ * or a slow reader needs little memory. Use from one thread at a time.
  */
 final class Backlog {
     private static final Logger LOG = LoggerFactory.getLogger(Backlog.class);
@@ -25,11 +25,11 @@ final class Backlog {
     private volatile boolean isInMemory;
 
     /**
-     * What the files have of it, and then what is in memory.
+     * Yields events from the files first, then from memory.
      *
-     * @param from number of the first event that is wanted from the files
-     * @param before number of the first event that is not
-     * @param recent the events that follow; they are shared with the journal
+     * @param from first event number to read from the files
+     * @param before first event number not to read from them
+     * @param recent the events that follow, shared with the journal
      */
     Backlog(JournalFiles files, long from, long before, List<Event> recent) {
         this.files = files;
@@ -40,7 +40,7 @@ final class Backlog {
         this.isInMemory = place.isEmpty();
     }
 
-    /** Whether {@link #next} never waits for the disk. Any thread may ask. */
+    /** Whether {@link #next} never waits for the disk. Thread-safe. */
     boolean isInMemory() {
         return isInMemory;
     }

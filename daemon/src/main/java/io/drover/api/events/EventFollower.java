@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * One reader of the events as they happen. It takes them at its own pace; if more than {@link #WAITING_MAX} wait, the
- * newest are dropped, and the reader is told how many at the place where they are missing. Safe for any thread.
+ * A reader that consumes live events at its own pace. If more than {@link #WAITING_MAX} are queued, the newest are
+ * dropped, and the reader gets a count in their place. Thread-safe.
  */
 public final class EventFollower implements AutoCloseable {
-    /** Events that may wait for the reader. */
+    /** The most events queued for the reader. */
     public static final int WAITING_MAX = 1_000;
 
     private final Backlog backlog;
@@ -25,27 +25,23 @@ public final class EventFollower implements AutoCloseable {
         this.whenClosed = whenClosed;
     }
 
-    /** What a follower is told. */
+    /** An item delivered to a follower. */
     public sealed interface Notice {
         /** An event has happened. */
         record Happened(Event event) implements Notice {}
 
-        /**
-         * Events are missing here, because the reader was too slow.
-         *
-         * @param events how many
-         */
+        /** This many events were dropped here because the reader was too slow. */
         record Lost(long events) implements Notice {}
     }
 
-    /** Whether {@link #poll} never waits for the disk: the events of before that are not in memory have been taken. */
+    /** Whether {@link #poll} never waits for the disk, because the on-disk backlog has been consumed. */
     public boolean isInMemory() {
         return backlog.isInMemory();
     }
 
     /**
-     * Takes the next notice, beginning with the events from before this follower began, oldest first; empty if there is
-     * none at present. By one thread at a time.
+     * Returns the next notice, oldest first and starting with the backlog; empty if none is available. Call from one
+     * thread at a time.
      */
     public Optional<Notice> poll() {
         Optional<Event> older = backlog.next();
@@ -61,13 +57,13 @@ public final class EventFollower implements AutoCloseable {
         return Optional.ofNullable(next);
     }
 
-    /** Ends it; what waits may still be taken. */
+    /** Stops following. Queued notices can still be polled. */
     @Override
     public void close() {
         whenClosed.accept(this);
     }
 
-    /** Adds an event, or counts it as lost; {@link #wake} is due afterwards. */
+    /** Adds an event or counts it as lost. Call {@link #wake} afterwards. */
     synchronized void offer(Event event) {
         int needed = lost > 0 ? 2 : 1;
         if (waiting.size() + needed > WAITING_MAX) {

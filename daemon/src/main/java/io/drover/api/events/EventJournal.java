@@ -17,20 +17,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This node's events. The newest are kept in memory; all are written, by a thread of their own, as lines of JSON to two
- * files of bounded size in the data directory. A disk that fails or hangs is reported and holds up nobody: the events go
- * on in memory. Numbers go on where the files end, over restarts.
+ * This node's events. The newest are kept in memory, and a dedicated thread writes all of them as JSON lines to two
+ * size-limited files in the data directory. A failing or hung disk is logged and blocks no caller: events are still
+ * kept in memory. After a restart, numbering resumes where the files end.
  *
- * <p>All methods may be called by any thread.
+ * <p>Thread-safe.
  */
 public final class EventJournal implements AutoCloseable {
-    /** Bytes at which a file is full; there are two. */
+    /** Size limit of each of the two files. */
     public static final long FILE_BYTES_MAX = 4 << 20;
 
-    /** Events that are kept in memory. */
+    /** How many events are kept in memory. */
     public static final int IN_MEMORY = 1_000;
 
-    /** Most that may follow at a time. */
+    /** The most concurrent followers. */
     public static final int FOLLOWERS_MAX = 100;
 
     private static final Logger LOG = LoggerFactory.getLogger(EventJournal.class);
@@ -57,10 +57,10 @@ public final class EventJournal implements AutoCloseable {
     }
 
     /**
-     * Opens the journal and continues it. Files that cannot be read are reported in the log; the journal then begins at
-     * 1 and lives in memory until they can be written.
+     * Opens and continues the journal. If the files are unreadable, it logs that, starts at 1 and stays in memory until
+     * they can be written.
      *
-     * @param folder where the files are; made if it does not exist
+     * @param folder where the files are; created if missing
      * @param origin this node
      * @param clock the node's clock
      */
@@ -79,7 +79,7 @@ public final class EventJournal implements AutoCloseable {
         return new EventJournal(origin, clock, files, last);
     }
 
-    /** Records that something happened, and tells the followers. Never blocks on the disk. */
+    /** Records an event and notifies the followers. Never blocks on the disk. */
     public Event append(Reason reason) {
         Event event;
         synchronized (lock) {
@@ -89,7 +89,7 @@ public final class EventJournal implements AutoCloseable {
             if (newest.size() > IN_MEMORY) {
                 newest.removeFirst();
             }
-            // Under the lock, so that files and followers get the events in their order.
+            // The lock ensures that the files and followers get the events in order.
             writer.offer(event);
             followers.forEach(follower -> follower.offer(event));
         }
@@ -98,9 +98,9 @@ public final class EventJournal implements AutoCloseable {
     }
 
     /**
-     * The newest events, oldest first. Reads the files if they are more than are kept in memory.
+     * Returns the newest events, oldest first. Reads the files if memory holds too few.
      *
-     * @param limit at most so many; at least 0
+     * @param limit the most events to return; at least 0
      */
     public List<Event> latest(int limit) {
         List<Event> fromMemory;
@@ -111,12 +111,12 @@ public final class EventJournal implements AutoCloseable {
     }
 
     /**
-     * Follows the events from now on.
+     * Starts following events.
      *
-     * @param backlog so many of the newest before; at least 0
-     * @param available called after each event, by the thread that records it: must return at once, and may call {@link
-     *     EventFollower#poll} once the follower {@linkplain EventFollower#isInMemory is in memory}
-     * @throws ProblemException if {@link #FOLLOWERS_MAX} follow already
+     * @param backlog how many recent events to replay first; at least 0
+     * @param available called after each event on the thread that records it. It must return immediately, and may call
+     *     {@link EventFollower#poll} once the follower {@linkplain EventFollower#isInMemory is in memory}
+     * @throws ProblemException if there are already {@link #FOLLOWERS_MAX} followers
      */
     public EventFollower follow(int backlog, Runnable available) {
         synchronized (lock) {
@@ -133,7 +133,7 @@ public final class EventJournal implements AutoCloseable {
         }
     }
 
-    /** Writes what waits to be written, for at most two seconds, and ends. Events of later are kept in memory only. */
+    /** Flushes pending events for up to two seconds. Later events are kept in memory only. */
     @Override
     public void close() {
         writer.close();
@@ -154,7 +154,7 @@ public final class EventJournal implements AutoCloseable {
         }
     }
 
-    /** The newest so many, also those that only the files have; the caller holds the lock. */
+    /** Returns the newest {@code limit} events, including those only on disk. The caller holds the lock. */
     private Backlog backlog(int limit) {
         List<Event> recent = List.copyOf(newest);
         long first = recent.isEmpty() ? sequence + 1 : recent.get(0).sequence();

@@ -21,15 +21,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One event as one line of JSON. Keys that a newer version has added are skipped; a line that does not make sense, such
- * as the torn last one after a power cut, is no event.
+ * Encodes an event as one line of JSON. Keys added by newer versions are ignored, and so are malformed lines, such as a
+ * torn last line after a power cut.
  */
 final class EventLine {
     private static final JsonFactory JSON = new JsonFactory();
 
     private EventLine() {}
 
-    /** The line, without its end. */
+    /** Returns the line without a terminator. */
     static String write(Event event) {
         StringWriter line = new StringWriter();
         Reason reason = event.reason();
@@ -55,7 +55,7 @@ final class EventLine {
         return line.toString();
     }
 
-    /** The event; empty if the line is not one. */
+    /** Parses an event; empty if the line is malformed. */
     static Optional<Event> read(String line) {
         try {
             Map<String, String> fields = fields(line);
@@ -72,7 +72,7 @@ final class EventLine {
                     Long.parseLong(required(fields, "sequence")),
                     reason));
         } catch (JsonProcessingException | IllegalArgumentException | DateTimeException e) {
-            // Whatever is wrong with it: it is not an event. The journal counts such lines.
+            // Any malformed line is skipped.
             return Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException("reading an event from memory", e);

@@ -17,31 +17,30 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The events on disk: {@code events.jsonl}, which grows, and {@code events.1.jsonl}, which it becomes when it is full.
- * Lines are not forced to the disk: a power cut may cost the last seconds. All methods may be called by any thread, and
- * block while another writes or reads.
+ * Stores events in {@code events.jsonl}, which rotates to {@code events.1.jsonl} when full. Writes are not synced, so a
+ * power cut may lose the last few seconds. Thread-safe; methods block while another thread reads or writes.
  */
 final class JournalFiles {
     // Far more than a line.
     private static final int TAIL_BYTES = 64 << 10;
 
-    /** Events that a reader without hurry has in memory. */
+    /** How many events a paging reader holds in memory. */
     private static final int PAGE_EVENTS = 20;
 
     private final Path current;
     private final Path previous;
     private final long bytesMax;
 
-    /** Length of the current file; below 0 while it is not known to be whole. */
+    /** Length of the current file; negative until the file is known to be intact. */
     private long length = -1;
 
-    /** Files that have become full: the number of the current one. */
+    /** The rotation count, which is also the current file's number. */
     private long filled;
 
     /**
-     * A place in the files, which it keeps when they change their names.
+     * A position in the files that survives rotation.
      *
-     * @param file number of the file
+     * @param file the file's number
      * @param offset in bytes
      */
     record Place(long file, long offset) {
@@ -50,9 +49,9 @@ final class JournalFiles {
     }
 
     /**
-     * Some events.
+     * A batch of events.
      *
-     * @param next where those are that follow; empty at the end
+     * @param next where the following events start; empty at the end
      */
     record Page(List<Event> events, Optional<Place> next) {}
 
@@ -68,7 +67,7 @@ final class JournalFiles {
     }
 
     /**
-     * Makes the folder and cuts off a torn last line.
+     * Creates the folder and truncates a torn last line.
      *
      * @return the number of the last event; 0 if there is none
      */
@@ -78,7 +77,6 @@ final class JournalFiles {
         return last > 0 ? last : lastSequence(previous);
     }
 
-    /** Adds events at the end. */
     synchronized void append(List<Event> events) throws IOException {
         if (length < 0) {
             repair();
@@ -104,12 +102,7 @@ final class JournalFiles {
         }
     }
 
-    /**
-     * The newest events, oldest first.
-     *
-     * @param before only events with a lower number
-     * @param limit at most so many
-     */
+    /** Returns up to {@code limit} of the newest events numbered below {@code before}, oldest first. */
     synchronized List<Event> read(long before, int limit) throws IOException {
         ArrayDeque<Event> newest = new ArrayDeque<>();
         for (Path file : List.of(previous, current)) {
@@ -121,7 +114,7 @@ final class JournalFiles {
     }
 
     private static void collect(Path file, long before, int limit, ArrayDeque<Event> newest) throws IOException {
-        // Not Files.newBufferedReader: bytes that are not UTF-8 spoil their own line only.
+        // Avoid Files.newBufferedReader, so that invalid UTF-8 spoils only its own line.
         try (BufferedReader reader =
                 new BufferedReader(new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
@@ -136,7 +129,7 @@ final class JournalFiles {
         }
     }
 
-    /** A few of the events from a place on, oldest first. If its file is gone by now, they are the oldest that there are. */
+    /** Reads a few events from a position, oldest first. If its file is gone, resumes at the oldest event. */
     synchronized Page read(Place from) throws IOException {
         if (from.file < filled - 1) {
             return new Page(List.of(), Optional.of(new Place(filled - 1, 0)));
@@ -157,7 +150,7 @@ final class JournalFiles {
                 end = i + 1;
             }
         }
-        // A buffer without the end of a line holds none of ours.
+        // A full buffer with no line break cannot hold a valid line.
         end = end == 0 && !bytes.hasRemaining() ? bytes.position() : end;
         if (end > 0) {
             return new Page(events, Optional.of(new Place(from.file, from.offset + end)));
@@ -176,7 +169,7 @@ final class JournalFiles {
         return Optional.ofNullable(current.getParent()).orElseThrow();
     }
 
-    /** Cuts off what follows the last whole line. */
+    /** Truncates the file after its last complete line. */
     private void repair() throws IOException {
         Files.createDirectories(folder());
         if (!Files.exists(current)) {
@@ -199,7 +192,7 @@ final class JournalFiles {
         }
     }
 
-    /** Reads the end of the file only: a full one would cost a good part of the agent's time to start. */
+    /** Reads only the tail, because reading a full file would noticeably slow the agent's startup. */
     private static long lastSequence(Path path) throws IOException {
         if (!Files.exists(path)) {
             return 0;
@@ -220,7 +213,7 @@ final class JournalFiles {
         return newest.stream().mapToLong(Event::sequence).max().orElse(0);
     }
 
-    /** The last bytes of the file, each as one character, so that positions in the text are positions in the file. */
+    /** Returns the file's last bytes as one character each, so that text offsets match byte offsets. */
     private static String tail(FileChannel file, long size) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(size, TAIL_BYTES));
         long start = size - bytes.capacity();

@@ -8,7 +8,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes events to the files in a thread of its own, so that a slow disk holds up nobody. */
+/** Writes events to the files on a dedicated thread, so that a slow disk blocks no caller. */
 final class JournalWriter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JournalWriter.class);
     private static final int BATCH = 100;
@@ -21,13 +21,13 @@ final class JournalWriter implements AutoCloseable {
     /** Events to be written, oldest first; guarded by this. */
     private final ArrayDeque<Event> waiting = new ArrayDeque<>();
 
-    /** Events that the files will never have and that were not reported yet; guarded by this. */
+    /** Events lost from the files and not yet reported; guarded by this. */
     private long missing;
 
-    /** Whether no more events are taken; guarded by this. */
+    /** Whether new events are refused; guarded by this. */
     private boolean closing;
 
-    /** Used by the thread only. */
+    /** Used only by the writer thread. */
     private boolean failing;
 
     JournalWriter(JournalFiles files) {
@@ -37,9 +37,9 @@ final class JournalWriter implements AutoCloseable {
         thread.start();
     }
 
-    /** Hands an event over. If too many wait already it will be missing from the files, which is reported. */
+    /** Queues an event. If the queue is full, the event is not written and the loss is logged. */
     synchronized void offer(Event event) {
-        // As many as are kept in memory: an event that has left the memory is in the files, or is counted as missing.
+        // The limit matches the in-memory one, so an evicted event is either in the files or counted as missing.
         if (closing || waiting.size() >= EventJournal.IN_MEMORY) {
             missing++;
         } else {
@@ -74,7 +74,7 @@ final class JournalWriter implements AutoCloseable {
         }
     }
 
-    /** Waits for events; none means the end. */
+    /** Waits for events. An empty batch means shutdown. */
     private synchronized List<Event> take() throws InterruptedException {
         while (waiting.isEmpty() && !closing) {
             wait();

@@ -1,4 +1,4 @@
-/** This node's events: kept on its own disk, numbered, and passed on to whoever follows them. */
+/** This node's events: numbered, stored on its local disk and delivered to followers. */
 @NullMarked
 package io.drover.api.events;
 

@@ -6,7 +6,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** An answer. */
+/** An HTTP response. */
 final class Page {
     static final String TEXT = "text/plain; charset=utf-8";
 
@@ -14,25 +14,19 @@ final class Page {
     private final String type;
     private final byte[] body;
 
-    /**
-     * An answer.
-     *
-     * @param status HTTP status code
-     * @param type content type
-     * @param body the content; not copied
-     */
+    /** Takes the HTTP status code, content type and body. The body is not copied. */
     Page(int status, String type, byte[] body) {
         this.status = status;
         this.type = type;
         this.body = body;
     }
 
-    /** A plain text, with a newline at its end. */
+    /** Returns a plain-text page with a trailing newline. */
     static Page text(int status, String text) {
         return new Page(status, TEXT, (text + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A file that was packed next to this class. */
+    /** Loads a resource packaged with this class. */
     static Page resource(String name, String type) {
         try (InputStream file = Page.class.getResourceAsStream(name)) {
             if (file == null) {

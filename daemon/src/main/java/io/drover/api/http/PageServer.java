@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Serves {@code /}, {@code /status.json}, {@code /metrics}, {@code /healthz} and {@code /readyz}. Threads, waiting
- * requests, connections and times are limited: whoever floods this port cannot hurt the rest of the agent.
+ * Serves {@code /}, {@code /status.json}, {@code /metrics}, {@code /healthz} and {@code /readyz}. Threads, queued
+ * requests, connections and durations are limited, so flooding this port cannot harm the rest of the agent.
  */
 public final class PageServer implements AutoCloseable {
     private static final int THREADS = 6;
@@ -30,10 +30,10 @@ public final class PageServer implements AutoCloseable {
     }
 
     /**
-     * Begins to serve.
+     * Starts the server.
      *
-     * @param address where to listen; port 0 takes any free one
-     * @throws ProblemException if the address cannot be listened on
+     * @param address where to listen; port 0 picks a free port
+     * @throws ProblemException if the address cannot be bound
      */
     public static PageServer start(InetSocketAddress address, Pages pages) {
         setLimits();
@@ -55,12 +55,11 @@ public final class PageServer implements AutoCloseable {
         return new PageServer(server, workers);
     }
 
-    /** The port that it listens on. */
     public int port() {
         return server.getAddress().getPort();
     }
 
-    /** Stops serving; requests under way are cut off. */
+    /** Stops the server and aborts requests in flight. */
     @Override
     public void close() {
         server.stop(0);
@@ -86,8 +85,8 @@ public final class PageServer implements AutoCloseable {
     }
 
     /**
-     * The JDK's server takes its limits from system properties, once for the whole process; what the command line sets
-     * stays. Without them a client that sends nothing holds a thread for good.
+     * The JDK's server reads its limits from system properties, once per process. Command-line values take precedence.
+     * Without limits, a silent client ties up a thread forever.
      */
     private static void setLimits() {
         setIfAbsent("jdk.httpserver.maxConnections", "100");
@@ -97,7 +96,7 @@ public final class PageServer implements AutoCloseable {
         setIfAbsent("sun.net.httpserver.maxReqTime", "10");
         setIfAbsent("sun.net.httpserver.maxRspTime", "20");
         setIfAbsent("sun.net.httpserver.maxReqHeaders", "100");
-        // Without it the last packet of an answer waits for the client's delayed acknowledgement, 40 ms.
+        // Without this, a response's last packet waits 40 ms for the client's delayed ACK.
         setIfAbsent("sun.net.httpserver.nodelay", "true");
     }
 

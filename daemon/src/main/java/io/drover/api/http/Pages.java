@@ -6,28 +6,28 @@ package io.drover.api.http;
  * an error 500 and a line in the log.
  */
 public interface Pages {
-    /** All figures in Prometheus' text format. */
+    /** Returns all metrics in the Prometheus text format. */
     String metrics();
 
-    /** The cluster's status as JSON in UTF-8. Must end within a few seconds. */
+    /** Returns the cluster's status as UTF-8 JSON. Must finish within a few seconds. */
     byte[] statusJson(Query query);
 
-    /** The operations that are kept, in the same way. */
+    /** Returns the retained operations, under the same contract. */
     byte[] operationsJson(Query query);
 
-    /** The newest events of all nodes, in the same way. */
+    /** Returns the newest events of all nodes, under the same contract. */
     byte[] eventsJson(Query query);
 
-    /** Whether the agent works: its event loop turned within its limit. Must not block. */
+    /** Whether the agent is alive: its event loop ran within its time limit. Must not block. */
     Condition alive();
 
-    /** Whether the agent can do its part: it has joined and is connected. Must not block. */
+    /** Whether the agent is ready: it has joined and is connected. Must not block. */
     Condition ready();
 
     /**
-     * Whether something is as it should be.
+     * The result of a health check.
      *
-     * @param text why not, or a word if it is
+     * @param text why it failed, or a short status if it passed
      */
     record Condition(boolean holds, String text) {}
 }

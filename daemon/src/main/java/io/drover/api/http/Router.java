@@ -17,15 +17,15 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds the page for a request. Paths are compared as a whole: none of them names a file. */
+/** Routes a request to its page. Paths must match exactly and never name a file. */
 final class Router implements HttpHandler {
-    /** Pages that ask other parts of the agent and may wait for them; the others always find a free thread. */
+    /** Limits concurrent pages that may block on the rest of the agent, so other pages always get a thread. */
     static final int SLOW_PAGES_MAX = 2;
 
-    /** Long answers on their way: a client that does not read its own holds a thread until it is given up. */
+    /** Limits large responses in flight. A client that does not read ties up a thread until it times out. */
     static final int LONG_ANSWERS_MAX = 3;
 
-    /** Every system takes less than this from a thread before the client has read any of it. */
+    /** Every OS buffers a write smaller than this, even if the client has read nothing. */
     private static final int LONG_BYTES = 16 << 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(Router.class);
@@ -150,7 +150,7 @@ final class Router implements HttpHandler {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Whatever a client sends as a method goes back as words, not as markup. */
+    /** Ensures that a client's method name is never echoed back as markup. */
     private static String printable(String method) {
         return Optional.of(method)
                 .filter(text -> text.matches("[A-Za-z]{1,20}"))

@@ -1,6 +1,6 @@
 /**
- * The agent's pages for people, monitoring and load balancers: read-only, without a password, on a port of their own.
- * Served by the JDK's own HTTP server.
+ * The agent's pages for people, monitoring and load balancers. They are read-only and unauthenticated, and the JDK's
+ * HTTP server serves them on a separate port.
  */
 @NullMarked
 package io.drover.api.http;

@@ -36,7 +36,7 @@ import java.util.Optional;
  */
 public final class ProtoJson {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
-    /** Writes tokens. Jackson's mapper could write trees by itself, but an agent would keep its 300 classes for that. */
+    /** Writes tokens. Jackson's mapper could write the trees, but would keep 300 classes loaded in the agent. */
     private static final JsonFactory JSON = new JsonFactory();
 
     private static final int DURATION_DIGITS = 6;
@@ -56,7 +56,7 @@ public final class ProtoJson {
         return object;
     }
 
-    /** The messages as an array of trees, in their order. */
+    /** Returns the messages as an array of trees, in order. */
     public static ArrayNode array(Iterable<? extends Message> messages) {
         ArrayNode array = NODES.arrayNode();
         for (Message message : messages) {
@@ -70,12 +70,12 @@ public final class ProtoJson {
         return text(tree, false);
     }
 
-    /** The tree as indented text without a newline at its end. */
+    /** Returns the tree as indented text with no trailing newline. */
     public static String pretty(JsonNode tree) {
         return text(tree, true);
     }
 
-    /** The message as indented UTF-8. The items of its lists are written one by one: a tree of them all would fill the heap. */
+    /** Returns the message as indented UTF-8. List items are streamed, because a full tree would fill the heap. */
     public static byte[] prettyBytes(Message message) {
         ByteArrayBuilder bytes = new ByteArrayBuilder();
         try (JsonGenerator generator = JSON.createGenerator(bytes).useDefaultPrettyPrinter()) {
@@ -116,7 +116,7 @@ public final class ProtoJson {
             }
             write(tree, generator);
         } catch (IOException e) {
-            throw new UncheckedIOException(e); // A writer into memory does not fail.
+            throw new UncheckedIOException(e); // An in-memory writer cannot fail.
         }
         return text.toString();
     }
@@ -197,7 +197,7 @@ public final class ProtoJson {
         };
     }
 
-    /** JSON has no NaN and no infinity: such a figure is unknown and left out. */
+    /** JSON has no NaN or infinity, so such values are omitted as unknown. */
     private static Optional<JsonNode> number(double value) {
         return Double.isFinite(value) ? Optional.of(NODES.numberNode(value)) : Optional.empty();
     }

@@ -4,8 +4,8 @@ import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.ProtocolMessageEnum;
 
 /**
- * The words for the values of enums: {@code NODE_STATE_UP} is {@code Up}, {@code DRAIN_STATUS_IN_PROGRESS} is {@code
- * InProgress}. Knows nothing of JSON, so that whoever needs the words alone does not load a JSON library.
+ * Display names for enum values: {@code NODE_STATE_UP} is {@code Up}, {@code DRAIN_STATUS_IN_PROGRESS} is
+ * {@code InProgress}. Has no JSON dependency, so callers that need only the names load no JSON library.
  */
 public final class ProtoWords {
     private static final String UNSPECIFIED = "UNSPECIFIED";
@@ -13,17 +13,17 @@ public final class ProtoWords {
 
     private ProtoWords() {}
 
-    /** The word; empty for an unspecified value, {@code Unrecognized} for one that this version does not know. */
+    /** Returns the name: empty if unspecified, {@code Unrecognized} if unknown to this version. */
     public static String of(ProtocolMessageEnum value) {
         try {
             return of(value.getValueDescriptor());
         } catch (IllegalStateException unrecognized) {
-            // Generated enums have no descriptor for a number that a newer version of the wire has added.
+            // Generated enums have no descriptor for a number added by a newer protocol version.
             return UNRECOGNIZED;
         }
     }
 
-    /** The same for the descriptor of a value. */
+    /** Returns the name for a value descriptor. */
     static String of(EnumValueDescriptor value) {
         if (value.getIndex() < 0) {
             return UNRECOGNIZED;

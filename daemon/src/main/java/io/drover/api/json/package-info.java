@@ -1,6 +1,6 @@
 /**
- * The JSON form of the wire messages, the same for the command and the pages. Knows only {@code proto} and Jackson, so
- * that the {@code cli} room may use it.
+ * The JSON form of wire messages, shared by the CLI and the HTTP pages. Depends only on {@code proto} and Jackson, so
+ * that the {@code cli} package may use it.
  */
 @NullMarked
 package io.drover.api.json;

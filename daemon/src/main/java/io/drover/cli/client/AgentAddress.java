@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * @param port 1 to 65535
  */
 public record AgentAddress(String host, int port) {
-    /** The port where none is named. */
+    /** Used when an address has no port. */
     public static final int DEFAULT_PORT = 7101;
 
     /** Where an agent listens unless its configuration says otherwise. */
@@ -23,10 +23,10 @@ public record AgentAddress(String host, int port) {
     private static final int GREATEST_PORT = 65_535;
 
     /**
-     * Reads {@code host}, {@code host:port}, {@code [ipv6]} or {@code [ipv6]:port}.
+     * Parses {@code host}, {@code host:port}, {@code [ipv6]} or {@code [ipv6]:port}.
      *
-     * @param origin where it was written, for the error
-     * @throws CommandException if it is not an address
+     * @param origin the text's source, for error messages
+     * @throws CommandException if the text is not an address
      */
     public static AgentAddress parse(String text, String origin) {
         Matcher matcher = WRITTEN.matcher(text.strip());

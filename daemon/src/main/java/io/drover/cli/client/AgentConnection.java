@@ -12,7 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The connection to one agent, made when it is first needed. Used by one thread. */
+/** A lazily opened connection to one agent. Use from one thread only. */
 final class AgentConnection {
     private static final int GREATEST_MESSAGE = 64 << 20;
 
@@ -28,11 +28,11 @@ final class AgentConnection {
     }
 
     /**
-     * A stub for calls to this agent. A connection that is refused shows as {@code UNAVAILABLE} with its cause when the
+     * Returns a stub for this agent. A refused connection surfaces as {@code UNAVAILABLE}, with its cause, when the
      * stub is used.
      *
-     * @param limit how long an agent that does not even refuse is waited for
-     * @return empty if the agent has not answered by then; the connecting goes on for a later try
+     * @param limit how long to wait for the agent to accept or refuse
+     * @return empty on timeout; connecting continues for a later attempt
      */
     Optional<ClusterServiceBlockingStub> stub(Duration limit) throws InterruptedException {
         ManagedChannel current = channel;
@@ -43,7 +43,7 @@ final class AgentConnection {
         return settled(current, limit) ? Optional.of(ClusterServiceGrpc.newBlockingStub(current)) : Optional.empty();
     }
 
-    /** Forgets the connection; the next use makes a new one. */
+    /** Closes the connection. The next use reconnects. */
     void drop() {
         ManagedChannel current = channel;
         if (current != null) {
@@ -63,7 +63,7 @@ final class AgentConnection {
     }
 
     private static boolean settled(ManagedChannel channel, Duration limit) throws InterruptedException {
-        // The first call loads the library; the agent is given its time from then on.
+        // The first call loads the library, so start the timeout after it.
         ConnectivityState state = channel.getState(true);
         long end = System.nanoTime() + limit.toNanos();
         while (true) {

@@ -26,13 +26,13 @@ import java.util.Set;
  * @param origin where the list comes from, in words
  */
 public record AgentList(List<AgentAddress> agents, String origin) {
-    /** Environment variable with a list as for {@code --agents}. */
+    /** Environment variable with an agent list in the {@code --agents} format. */
     public static final String AGENTS_VARIABLE = "DROVER_AGENTS";
 
     /** Environment variable with the path of a client configuration file. */
     public static final String FILE_VARIABLE = "DROVER_CLIENT_CONFIG";
 
-    /** Name of the file that a person writes. */
+    /** Name of the hand-written file. */
     public static final String OWN_FILE = "client.yaml";
 
     /** Name of the file that {@code drover local up} writes. */
@@ -40,16 +40,15 @@ public record AgentList(List<AgentAddress> agents, String origin) {
 
     private static final Set<String> KEYS = Set.of("agents", "directory");
 
-    /** Copies the list. */
     public AgentList {
         agents = List.copyOf(agents);
     }
 
     /**
-     * Finds the list.
+     * Finds the agent list.
      *
-     * @param option value of {@code --agents}, if it was given
-     * @throws CommandException if what is found makes no sense
+     * @param option the value of {@code --agents}, if given
+     * @throws CommandException if the list is invalid
      */
     public static AgentList find(Optional<String> option, Surroundings surroundings) {
         if (option.isPresent()) {

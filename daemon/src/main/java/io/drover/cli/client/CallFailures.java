@@ -8,15 +8,15 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.ProtoUtils;
 import java.util.Optional;
 
-/** Reads what went wrong from a failed call. */
+/** Extracts the problem from a failed call. */
 final class CallFailures {
-    /** Where an agent puts its account of a refused call. Part of the wire. */
+    /** The trailer in which an agent explains a refused call. Part of the wire protocol. */
     static final Metadata.Key<Problem> TRAILER =
             Metadata.Key.of("drover-problem-bin", ProtoUtils.metadataMarshaller(Problem.getDefaultInstance()));
 
     private CallFailures() {}
 
-    /** The problem that the agent sent along, or the best that can be said without it. */
+    /** Returns the problem that the agent sent, or else one derived from the gRPC status. */
     static Problem of(StatusRuntimeException failure, AgentAddress agent) {
         Metadata trailers = failure.getTrailers();
         return Optional.ofNullable(trailers)
@@ -37,7 +37,7 @@ final class CallFailures {
         };
     }
 
-    /** Whether the agent took the call and did not answer in time. */
+    /** Whether the agent accepted the call but did not answer in time. */
     static boolean silent(StatusRuntimeException failure) {
         return failure.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED;
     }

@@ -22,8 +22,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the cluster through whichever of its agents answers, and remembers that one. Used by one thread; {@link #close}
- * may come from another.
+ * Calls the cluster through whichever agent answers, and remembers that agent. Use from one thread only, except for
+ * {@link #close}.
  */
 public final class ClusterClient implements AutoCloseable {
     private static final String SILENT = "no answer within 2 s";
@@ -31,7 +31,7 @@ public final class ClusterClient implements AutoCloseable {
     private static final Duration LAST_CHANCE = Duration.ofSeconds(3);
     private static final Duration READ_TRY = Duration.ofSeconds(5);
 
-    /** How long one agent has for a change, usually. */
+    /** The default per-agent timeout for a change. */
     public static final Duration WRITE_TRY = Duration.ofSeconds(10);
 
     private static final Duration STREAM_WINDOW = Duration.ofSeconds(30);
@@ -45,11 +45,10 @@ public final class ClusterClient implements AutoCloseable {
     private int current;
 
     /**
-     * A client that has not connected yet.
+     * Creates a client without connecting.
      *
-     * @param agents whom to ask
      * @param patience how long a change waits for a coordinator, and a watch for its agent to come back
-     * @param notes told, in a sentence, when a watch goes on with another agent
+     * @param notes receives a message when a watch switches to another agent
      */
     public ClusterClient(AgentList agents, Duration patience, Consumer<String> notes) {
         agents.agents().forEach(agent -> connections.add(new AgentConnection(agent)));
@@ -59,7 +58,7 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /**
-     * The status as the best informed agent sees it: one that knows a coordinator is preferred to one that does not.
+     * Returns the status, preferably from an agent that knows a coordinator.
      *
      * @throws CommandException if no agent answers
      */
@@ -74,9 +73,9 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /**
-     * Makes a call that changes nothing: each agent is asked once.
+     * Makes a read-only call, trying each agent once.
      *
-     * @throws CommandException if it is refused, or no agent can answer it
+     * @throws CommandException if the call is refused or no agent can answer it
      */
     public <T> T read(Function<ClusterServiceBlockingStub, T> call) {
         List<Problem> problems = new ArrayList<>();
@@ -84,20 +83,20 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /**
-     * Makes a call that changes something. While there is no coordinator it is repeated as long as the patience lasts;
-     * every try must carry the same request id.
+     * Makes a mutating call. While there is no coordinator, retries for up to {@code patience}. Every attempt must
+     * carry the same request ID.
      *
-     * @throws CommandException if it is refused, or no agent can answer it
+     * @throws CommandException if the call is refused or no agent can answer it
      */
     public <T> T write(Function<ClusterServiceBlockingStub, T> call) {
         return write(call, WRITE_TRY);
     }
 
     /**
-     * As {@link #write(Function)}, for a change that may take another time.
+     * Like {@link #write(Function)}, with a custom timeout.
      *
-     * @param within how long one agent has for it, no longer than the patience
-     * @throws CommandException if it is refused, or no agent can answer it
+     * @param within the per-agent timeout, capped at {@code patience}
+     * @throws CommandException if the call is refused or no agent can answer it
      */
     public <T> T write(Function<ClusterServiceBlockingStub, T> call, Duration within) {
         long end = System.nanoTime() + patience.toNanos();
@@ -116,11 +115,11 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /**
-     * Follows a stream, and goes on with another agent when one is lost.
+     * Follows a stream, switching to another agent when one is lost.
      *
-     * @param open opens the stream; called again after each loss, and every half minute so that a frozen agent is noticed
-     * @param more takes each message; false ends the stream
-     * @throws CommandException if it is refused, or no agent can be asked for as long as the patience lasts
+     * @param open opens the stream; called again after each loss, and every 30 seconds to detect a frozen agent
+     * @param more receives each message; returns false to end the stream
+     * @throws CommandException if the call is refused, or no agent is available within {@code patience}
      */
     public <T> void follow(Function<ClusterServiceBlockingStub, Iterator<T>> open, Predicate<T> more) {
         long lastHeard = System.nanoTime();
@@ -187,10 +186,10 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /**
-     * Asks the agents in turn. Where none has answered and some have not even been connected to, they are given a last
-     * chance together: it may be this machine that is slow.
+     * Tries the agents in turn. If none answers and some did not even connect, makes a final pass with a shared connect
+     * timeout, because this machine may be the slow one.
      *
-     * @param best whether an answer is good enough not to ask the others
+     * @param best whether an answer is good enough to skip the other agents
      */
     private <T> Optional<T> round(
             Function<ClusterServiceBlockingStub, T> call, Duration limit, List<Problem> problems, Predicate<T> best) {
@@ -226,7 +225,7 @@ public final class ClusterClient implements AutoCloseable {
         return secondBest;
     }
 
-    /** One call to one agent. Empty, with the problem noted, if another agent is worth a try. */
+    /** Calls one agent. Records the problem and returns empty if another agent is worth trying. */
     private <T> Optional<T> attempt(
             AgentConnection connection,
             Function<ClusterServiceBlockingStub, T> call,

@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A small YAML file that holds one mapping from known keys to values or lists of values. Read token by token, so that
- * nothing but text is ever made of it, and so that every mistake has its line and column.
+ * A small YAML file with one mapping from known keys to values or lists. It is read token by token, so that it yields
+ * only strings and every error has a line and column.
  */
 public final class YamlFile {
     private static final long GREATEST_SIZE = 1 << 20;
@@ -38,8 +38,8 @@ public final class YamlFile {
     /**
      * Reads a file.
      *
-     * @param keys the keys that it may have
-     * @throws CommandException if it cannot be read, is not YAML of this form, or has another key
+     * @param keys the allowed keys
+     * @throws CommandException if the file is unreadable, is not YAML of this form, or has an unknown key
      */
     public static YamlFile read(Path file, Set<String> keys) {
         YamlFile yaml = new YamlFile(file);
@@ -67,7 +67,7 @@ public final class YamlFile {
         return yaml;
     }
 
-    /** The one value of a key, if the file has it. */
+    /** Returns a key's single value, if present. */
     public Optional<String> value(String key) {
         Entry entry = entries.get(key);
         if (entry == null) {
@@ -79,18 +79,17 @@ public final class YamlFile {
         return Optional.of(entry.values.get(0));
     }
 
-    /** The values of a key, one or many; empty if the file does not have it. */
+    /** Returns a key's value or values; empty if the key is absent. */
     public List<String> list(String key) {
         Entry entry = entries.get(key);
         return entry == null ? List.of() : entry.values;
     }
 
-    /** Whether the file has the key. */
     public boolean has(String key) {
         return entries.containsKey(key);
     }
 
-    /** An error about the value of a key that the file has. */
+    /** Returns an error about an existing key's value. */
     public CommandException wrong(String key, String what) {
         Entry entry = entries.get(key);
         return entry == null ? wrong(1, 1, what) : wrong(entry.line, entry.column, what);

@@ -1,4 +1,4 @@
-/** How a command finds an agent that answers, and keeps finding one while the cluster changes. */
+/** Finds a responsive agent for a command, and switches agents as the cluster changes. */
 @NullMarked
 package io.drover.cli.client;
 

@@ -10,7 +10,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Asks a cluster that is coming up or going down again and again until it is as it should be. */
+/** Polls a starting or stopping cluster until it reaches the expected state. */
 final class ClusterPoller {
     private static final Duration INTERVAL = Duration.ofMillis(200);
 
@@ -19,10 +19,10 @@ final class ClusterPoller {
     private final Runnable check;
 
     /**
-     * A wait.
+     * Creates a poller.
      *
-     * @param limit how long each wait may last
-     * @param check made before each question; throws if there is no hope
+     * @param limit the timeout for each wait
+     * @param check runs before each poll; throws if waiting is pointless
      */
     ClusterPoller(ClusterClient client, Duration limit, Runnable check) {
         this.client = client;
@@ -33,8 +33,8 @@ final class ClusterPoller {
     /**
      * Waits until nothing is missing.
      *
-     * @param missing what is still missing, in words; empty if nothing is
-     * @throws CommandException if something still is when the limit has passed
+     * @param missing describes what is still missing; empty when done
+     * @throws CommandException on timeout
      */
     void until(Function<GetStatusResponse, Optional<String>> missing) {
         long end = System.nanoTime() + limit.toNanos();
@@ -66,7 +66,7 @@ final class ClusterPoller {
 
     private static void pause() {
         try {
-            // Nothing counts it down: a wait that an interrupt ends at once.
+            // The latch is never released; this is an interruptible sleep.
             if (new CountDownLatch(1).await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new IllegalStateException("a latch that nobody holds was released");
             }

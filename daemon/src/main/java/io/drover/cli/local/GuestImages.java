@@ -3,14 +3,13 @@ package io.drover.cli.local;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Makes boot images of small guests. */
+/** Creates boot images for small guests. */
 @FunctionalInterface
 public interface GuestImages {
     /**
-     * Writes the boot image of a guest into a folder of its own.
+     * Writes a boot image into the guest's own folder and returns its path.
      *
-     * @return the image
-     * @throws IOException if it cannot be written
+     * @throws IOException if the image cannot be written
      */
     Path write(Path directory, String name) throws IOException;
 }

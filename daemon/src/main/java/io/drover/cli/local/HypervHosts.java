@@ -17,11 +17,11 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/** Emulated Hyper-V hosts, as the program {@code drover-sim hyperv-hosts} beside this one. */
+/** Runs emulated Hyper-V hosts in a separate {@code drover-sim hyperv-hosts} process. */
 final class HypervHosts {
     static final String USER = "drover";
 
-    /** Also the name of its process among those of the cluster. */
+    /** Also the emulator's name in the cluster's process list. */
     static final String NAME = "hyperv-hosts";
 
     private static final String PROGRAM_PROPERTY = "drover.command";
@@ -30,7 +30,7 @@ final class HypervHosts {
 
     private HypervHosts() {}
 
-    /** Starts it; its addresses come into a file. */
+    /** Starts the emulator; its addresses go to a file. */
     static Process start(Path directory, int hosts, int guests, Optional<String> locale, Optional<String> searchPath)
             throws IOException {
         List<String> command = new ArrayList<>(List.of(
@@ -42,7 +42,7 @@ final class HypervHosts {
                 Integer.toString(guests),
                 "--http",
                 "--basic",
-                // An agent that joins has no lease yet: what runs before Drover has started it would be held.
+                // A joining agent has no lease yet, so guests running before Drover starts them would be paused.
                 "--off",
                 "--storage",
                 directory.resolve(NAME).toString(),
@@ -57,7 +57,7 @@ final class HypervHosts {
         return process;
     }
 
-    /** Where this program's own launcher is, so is the other; else on the path. */
+    /** Looks for drover-sim next to this program's launcher, then on the PATH. */
     private static Path program(Optional<String> searchPath) {
         Optional<Path> named = Optional.ofNullable(System.getProperty(PROGRAM_PROPERTY))
                 .map(command -> Path.of(command).resolveSibling("drover-sim"));
@@ -80,7 +80,7 @@ final class HypervHosts {
         return directory.resolve(NAME + ".json");
     }
 
-    /** Waits until it has said where its hosts are. */
+    /** Waits for the emulator to report its hosts' addresses. */
     static Map<String, String> addresses(Path directory, Process process) throws IOException {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (System.nanoTime() < end && process.isAlive()) {

@@ -10,15 +10,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Starts this same program as a process of its own that outlives the command and its terminal. */
+/** Starts this program as a separate process that outlives the command and its terminal. */
 final class Launcher {
     /**
-     * Set by the launching script to the flags for the virtual machines of services, separated by spaces. The agent that
-     * is started gets them too, for the services that it starts itself.
+     * The launch script sets this to the space-separated JVM flags for services. They are also passed on to the agent,
+     * for the services that it starts.
      */
     static final String FLAGS_PROPERTY = "drover.jvm.flags";
 
-    /** Stands in these flags for the name of the service. */
+    /** Placeholder for the service's name in those flags. */
     private static final String SERVICE = "{service}";
 
     private static final List<String> DEFAULT_FLAGS = List.of(
@@ -32,13 +32,13 @@ final class Launcher {
 
     private final Optional<String> searchPath;
 
-    /** A launcher that looks for programs of the system on this search path. */
+    /** Takes the search path for system programs. */
     Launcher(Optional<String> searchPath) {
         this.searchPath = searchPath;
     }
 
     /**
-     * Starts a service; what it prints goes to the log.
+     * Starts a service with its output sent to the log.
      *
      * @param service {@code agent} or {@code witness}
      */
@@ -51,7 +51,7 @@ final class Launcher {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-        // Not as an argument: systems cut long command lines off when they are asked for those of a process.
+        // Use the environment, because the OS truncates long command lines when it reports a process's arguments.
         builder.environment().put("CLASSPATH", classPath());
         Process process = builder.start();
         process.getOutputStream().close();
@@ -59,9 +59,9 @@ final class Launcher {
     }
 
     /**
-     * What lets a process leave its parent's session, so that Ctrl-C and the end of the terminal do not reach it: the
-     * program {@code setsid} where the system has it. Elsewhere, on Windows above all, a process that was started
-     * without a console of its own is not reached anyway once its parent has ended.
+     * Returns {@code setsid}, if available, to detach a process from its parent's session so that it survives Ctrl-C
+     * and a closed terminal. Elsewhere, notably on Windows, these do not reach a process without its own console once
+     * its parent has exited.
      */
     private List<String> detachment() {
         return searchPath.stream()
@@ -85,7 +85,7 @@ final class Launcher {
         return property.isEmpty() ? DEFAULT_FLAGS : List.of(property.split("\\s+", -1));
     }
 
-    /** Relative entries are made absolute: the class path is then right wherever the process runs. */
+    /** Makes relative entries absolute, so that the class path works from any directory. */
     private static String classPath() {
         return Stream.of(System.getProperty("java.class.path", "").split(File.pathSeparator, -1))
                 .filter(entry -> !entry.isEmpty())

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Brings a local cluster up. What it started is ended again if it fails half-way or is interrupted. */
+/** Starts a local cluster. If startup fails or is interrupted, stops the processes it has started. */
 public final class LocalCluster {
     private static final Set<LeaseState> WITHOUT_LEASE =
             Set.of(LeaseState.LEASE_STATE_NONE, LeaseState.LEASE_STATE_ENDING, LeaseState.LEASE_STATE_GIVEN_UP);
@@ -36,17 +36,16 @@ public final class LocalCluster {
     private boolean stopping;
 
     /**
-     * What is wanted.
+     * The requested cluster.
      *
-     * @param directory its folder; empty: the default one
+     * @param directory its folder; empty for the default
      * @param nodes number of nodes, 1 to {@value #GREATEST_NODES}
-     * @param witness whether there is a witness besides
-     * @param hypervisor what the nodes have
-     * @param locale language of emulated Hyper-V hosts; empty: their usual one
+     * @param witness whether to add a witness
+     * @param locale language of emulated Hyper-V hosts; empty for their default
      * @param basePort as for {@link Ports#choose}
      * @param guests number of guests to create
-     * @param guestMemory bytes of each guest
-     * @param patience how long the cluster may take to come up, and then the guests
+     * @param guestMemory bytes per guest
+     * @param patience the startup timeout for the cluster, and again for its guests
      */
     public record Wish(
             Optional<Path> directory,
@@ -58,21 +57,18 @@ public final class LocalCluster {
             int guests,
             long guestMemory,
             Duration patience) {
-        /** One digit is left for each node between the ports of two services. */
+        /** The port ranges of two services leave one digit for the node number. */
         public static final int GREATEST_NODES = 9;
     }
 
     /**
-     * The cluster that was brought up.
+     * A started cluster.
      *
-     * @param directory its folder
-     * @param agents its agents
-     * @param pages addresses of the agents' pages
-     * @param status how it stands
+     * @param pages URLs of the agents' pages
      */
     public record Up(Path directory, AgentList agents, List<String> pages, GetStatusResponse status) {}
 
-    /** Nothing is done yet. What it does is told to {@code notes}, a sentence a step. */
+    /** Starts nothing yet. Each later step is reported to {@code notes}. */
     public LocalCluster(Surroundings surroundings, Consumer<String> notes) {
         this.surroundings = surroundings;
         this.notes = notes;
@@ -80,9 +76,9 @@ public final class LocalCluster {
     }
 
     /**
-     * Brings it up and waits until it is quorate and its guests run.
+     * Starts the cluster and waits until it is quorate and its guests are running.
      *
-     * @throws CommandException if it does not come up; what was started is ended
+     * @throws CommandException if startup fails; any started processes are stopped
      */
     public Up up(Wish wish, GuestImages images) {
         LocalDirectory directory = LocalDirectory.find(wish.directory, surroundings);
@@ -107,7 +103,7 @@ public final class LocalCluster {
                     e.getClass().getSimpleName() + ": " + e.getMessage(),
                     "check the folder " + directory.path() + ", or name another with --directory");
         } finally {
-            // While the process is ending the hook does the cleaning, and can no longer be removed.
+            // During JVM shutdown the hook cleans up and can no longer be removed.
             if (removed(cleaner) && !done) {
                 endAll(directory);
             }

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The folder of a local cluster. Only a folder that bears the sign of one is ever emptied. */
+/** The folder of a local cluster. Only a folder with the marker file is ever emptied. */
 final class LocalDirectory {
     private static final String SIGN = "cluster.yaml";
     private static final Set<String> KEYS = Set.of("agents", "directory");
@@ -34,7 +34,7 @@ final class LocalDirectory {
         this.pointer = pointer;
     }
 
-    /** The named folder; else that of the cluster that was brought up last; else the default one. */
+    /** Returns the named folder, else that of the last cluster started, else the default. */
     static LocalDirectory find(Optional<Path> named, Surroundings surroundings) {
         Path pointer = surroundings.folder().resolve(AgentList.LOCAL_FILE);
         Path path = named.orElseGet(
@@ -46,12 +46,12 @@ final class LocalDirectory {
         return path;
     }
 
-    /** Whether it holds a local cluster, running or not. */
+    /** Whether the folder holds a local cluster, running or not. */
     boolean holdsCluster() {
         return Files.isRegularFile(path.resolve(SIGN));
     }
 
-    /** Whether it holds anything that is not a local cluster. */
+    /** Whether the path holds anything other than a local cluster. */
     boolean holdsOther() throws IOException {
         if (!Files.exists(path) || holdsCluster()) {
             return false;
@@ -64,7 +64,6 @@ final class LocalDirectory {
         }
     }
 
-    /** The agents of the cluster that it holds. */
     AgentList agents() {
         Path sign = path.resolve(SIGN);
         List<AgentAddress> agents = new ArrayList<>();
@@ -74,7 +73,7 @@ final class LocalDirectory {
         return new AgentList(agents, sign.toString());
     }
 
-    /** The agents' processes by the names of their nodes, as far as they were written down. */
+    /** Returns the recorded agent processes, sorted by node name. */
     List<LocalProcess> processes() {
         return files(PID).stream()
                 .map(LocalProcess::read)
@@ -82,14 +81,14 @@ final class LocalDirectory {
                 .toList();
     }
 
-    /** The processes that the agents had started when the cluster had come up. */
+    /** Returns the agents' child processes as recorded at cluster startup. */
     List<LocalProcess> children() {
         return files(CHILDREN).stream()
                 .flatMap(file -> LocalProcess.readAll(file, "").stream())
                 .toList();
     }
 
-    /** Writes down which processes the agents have started by now, should an agent die before them. */
+    /** Records the agents' current child processes, in case an agent dies before them. */
     void noteChildren() throws IOException {
         for (LocalProcess agent : processes()) {
             String lines = agent.alive().stream()
@@ -113,26 +112,26 @@ final class LocalDirectory {
         }
     }
 
-    /** Puts the sign up; from here on the folder is a local cluster's. */
+    /** Writes the marker file that identifies the folder as a local cluster's. */
     void claim(LocalPlan plan) throws IOException {
         Files.createDirectories(path);
         Files.writeString(path.resolve(SIGN), plan.clientFile());
     }
 
-    /** Lets the commands of this account find the cluster. */
+    /** Points this user's commands at the cluster. */
     void point(LocalPlan plan) throws IOException {
         Files.createDirectories(pointer.getParent());
         Files.writeString(pointer, plan.clientFile());
     }
 
-    /** Commands no longer find the cluster, if it was this one that they found. */
+    /** Removes the pointer file if it points at this cluster. */
     void unpoint() throws IOException {
         if (pointed(pointer).filter(path::equals).isPresent()) {
             Files.delete(pointer);
         }
     }
 
-    /** Removes the folder with the cluster that it holds. */
+    /** Deletes the folder if it holds a cluster. */
     void remove() throws IOException {
         if (!holdsCluster()) {
             return;

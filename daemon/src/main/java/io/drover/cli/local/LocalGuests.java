@@ -38,7 +38,7 @@ final class LocalGuests {
         this.account = account;
     }
 
-    /** Creates guests, spread over the nodes, and has them started. */
+    /** Creates and starts guests, spread across the nodes. */
     void create(int count, long memory, GuestImages images) throws IOException {
         List<LocalNode> nodes = plan.withGuests();
         for (int i = 0; i < count; i++) {
@@ -53,7 +53,7 @@ final class LocalGuests {
         }
     }
 
-    /** Has every guest turned off that is not. */
+    /** Turns off every guest that is not already off. */
     static void turnOff(ClusterClient client, String account) {
         for (VmStatus vm : client.status().getVmsList()) {
             if (vm.getDesired() != DesiredState.DESIRED_STATE_OFF || vm.getState() != VmState.VM_STATE_OFF) {
@@ -67,12 +67,12 @@ final class LocalGuests {
         }
     }
 
-    /** Guests that do not run yet, in words. */
+    /** Describes the guests that are not running yet. */
     static Optional<String> notRunning(GetStatusResponse status) {
         return notIn(VmState.VM_STATE_RUNNING, "does not run", status);
     }
 
-    /** Guests that are not off yet, in words. */
+    /** Describes the guests that are not off yet. */
     static Optional<String> notOff(GetStatusResponse status) {
         return notIn(VmState.VM_STATE_OFF, "is not off", status);
     }
@@ -85,7 +85,7 @@ final class LocalGuests {
         return missing.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", missing));
     }
 
-    /** A VM that the emulated hosts have made already: its identifier follows from its name. */
+    /** Describes a VM that the emulated hosts already created. Its ID is derived from its name. */
     private static VmSpec emulated(int number) {
         String name = String.format(Locale.ROOT, "vm%02d", number);
         String guid =

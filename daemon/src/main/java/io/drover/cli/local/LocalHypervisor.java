@@ -4,13 +4,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What the nodes of a local cluster have as their hypervisor. */
+/** The hypervisor used by a local cluster's nodes. */
 public enum LocalHypervisor {
     /** Real guests. */
     QEMU("qemu"),
     /** Guests that only pretend to run. */
     SIMULATED("sim"),
-    /** Emulated Hyper-V hosts beside the agents, which take them for real ones. */
+    /** Emulated Hyper-V hosts that run alongside the agents, which treat them as real. */
     HYPERV("hyperv-emulated");
 
     private final String word;
@@ -19,7 +19,7 @@ public enum LocalHypervisor {
         this.word = word;
     }
 
-    /** The one of a word on the command line. */
+    /** Parses a command-line value. */
     public static Optional<LocalHypervisor> of(String word) {
         return Stream.of(values())
                 .filter(each -> each.word.equals(word.toLowerCase(Locale.ROOT)))

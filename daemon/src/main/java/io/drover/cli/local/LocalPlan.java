@@ -15,12 +15,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What a local cluster is to be, and the configuration files that say so.
+ * Describes a local cluster and writes its configuration files.
  *
- * @param directory its folder, absolute
- * @param nodes its nodes
- * @param hypervisor what its nodes have
- * @param hosts addresses of emulated Hyper-V hosts, by their names, one for each node; empty for other hypervisors
+ * @param directory its folder, as an absolute path
+ * @param hosts addresses of emulated Hyper-V hosts by name, one per node; empty for other hypervisors
  */
 record LocalPlan(Path directory, List<LocalNode> nodes, LocalHypervisor hypervisor, Map<String, String> hosts) {
     private static final String CLUSTER = "local";
@@ -34,7 +32,7 @@ record LocalPlan(Path directory, List<LocalNode> nodes, LocalHypervisor hypervis
         hosts = new LinkedHashMap<>(hosts);
     }
 
-    /** The same once the emulated hosts have said where they are. */
+    /** Returns a copy with the emulated hosts' addresses. */
     LocalPlan with(Map<String, String> addresses) {
         return new LocalPlan(directory, nodes, hypervisor, addresses);
     }
@@ -47,7 +45,7 @@ record LocalPlan(Path directory, List<LocalNode> nodes, LocalHypervisor hypervis
         return hypervisor == LocalHypervisor.HYPERV;
     }
 
-    /** Those of its nodes that run VMs. */
+    /** Returns the nodes that run VMs. */
     List<LocalNode> withGuests() {
         return nodes.stream().filter(node -> !node.witness()).toList();
     }
@@ -56,7 +54,7 @@ record LocalPlan(Path directory, List<LocalNode> nodes, LocalHypervisor hypervis
         return directory.resolve(node.name() + ".yaml");
     }
 
-    /** What is written to the client's file, and to the cluster's folder as the sign that it is one. */
+    /** Returns the content of the client file, which is also the cluster folder's marker file. */
     String clientFile() throws IOException {
         ObjectNode file = object();
         ArrayNode agents = file.putArray("agents");
@@ -90,7 +88,7 @@ record LocalPlan(Path directory, List<LocalNode> nodes, LocalHypervisor hypervis
         }
         ArrayNode probes = config.putArray("probes");
         if (hyperv() && !node.witness()) {
-            // Who tries a cluster out changes a host and looks at once.
+            // A user trying Drover out expects to see a host change right away.
             probes.addObject().put("name", "settings").put("type", "settings").put("interval", "5s");
         }
         return config;
@@ -124,7 +122,7 @@ record LocalPlan(Path directory, List<LocalNode> nodes, LocalHypervisor hypervis
         hypervisor.put("passwordFile", directory.resolve("hyperv-password").toString());
         hypervisor.put("migrationHost", name + ".drover.test");
         hypervisor.putArray("folders").add("\\\\fs\\vms");
-        // What emulated hosts have of themselves, so that whatever is changed there is drift.
+        // Match the emulated hosts' defaults, so that any change there shows as drift.
         hypervisor.putObject("liveMigration").put("migrations", 2).put("storageMigrations", 2);
     }
 
@@ -151,7 +149,7 @@ record LocalPlan(Path directory, List<LocalNode> nodes, LocalHypervisor hypervis
         }
     }
 
-    /** An odd number: one server more would survive the loss of no more. */
+    /** Picks an odd number, because one more server would tolerate no more failures. */
     private List<LocalNode> servers() {
         int most = Math.min(nodes.size(), GREATEST_ENSEMBLE);
         return nodes.subList(0, most % 2 == 0 ? most - 1 : most);

@@ -10,12 +10,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The process of one agent, known by its number and the moment of its start, so that another process that has got the
- * same number is never taken for it.
+ * An agent's process, identified by PID and start time so that a reused PID is never mistaken for it.
  *
- * @param node name of its node
- * @param pid its number
- * @param started when it was started, by the system's account
+ * @param started the start time reported by the OS
  */
 record LocalProcess(String node, long pid, Instant started) {
     private static final Duration TOLERANCE = Duration.ofSeconds(2);
@@ -25,14 +22,14 @@ record LocalProcess(String node, long pid, Instant started) {
         return new LocalProcess(node, handle.pid(), handle.info().startInstant().orElse(Instant.EPOCH));
     }
 
-    /** Reads the agent's process from its file; empty if that makes no sense. */
+    /** Reads the agent's process from its PID file; empty if malformed. */
     static Optional<LocalProcess> read(Path file) {
         String name = file.getFileName().toString();
         return readAll(file, name.substring(0, name.length() - PID.length())).stream()
                 .findFirst();
     }
 
-    /** Reads processes of a node, one a line; lines that make no sense are left out. */
+    /** Reads a node's processes, one per line, skipping malformed lines. */
     static List<LocalProcess> readAll(Path file, String node) {
         try {
             return Files.readAllLines(file).stream()
@@ -47,17 +44,17 @@ record LocalProcess(String node, long pid, Instant started) {
         }
     }
 
-    /** Writes it down as the process of its node's agent. */
+    /** Writes the PID file for the node's agent. */
     void write(Path directory) throws IOException {
         Files.writeString(directory.resolve(node + PID), line());
     }
 
-    /** Its number and the moment of its start, on a line. */
+    /** Formats the PID and start time as one line. */
     String line() {
         return pid + " " + started.toEpochMilli() + "\n";
     }
 
-    /** The living process; empty if it has gone. */
+    /** Returns the process; empty if it has exited. */
     Optional<ProcessHandle> alive() {
         return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).filter(this::isSame);
     }

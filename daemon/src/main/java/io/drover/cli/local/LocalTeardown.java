@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Looks at a local cluster, and takes it down. */
+/** Inspects and tears down a local cluster. */
 public final class LocalTeardown {
     private static final Duration GUESTS_OFF = Duration.ofSeconds(30);
     private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -21,24 +21,16 @@ public final class LocalTeardown {
     private final Surroundings surroundings;
     private final Consumer<String> notes;
 
-    /**
-     * The process of one agent as it stands.
-     *
-     * @param node name of its node
-     * @param pid its number
-     * @param alive whether it lives
-     * @param log where its output is
-     */
+    /** The current state of an agent's process, and the path of its log. */
     public record Agent(String node, long pid, boolean alive, Path log) {}
 
-    /** The cluster in the named folder, or the one that was brought up last. */
+    /** Selects the cluster in the named folder, or else the last one started. */
     public LocalTeardown(Optional<Path> directory, Surroundings surroundings, Consumer<String> notes) {
         this.directory = LocalDirectory.find(directory, surroundings);
         this.surroundings = surroundings;
         this.notes = notes;
     }
 
-    /** The folder of the cluster. */
     public Path directory() {
         return directory.path();
     }
@@ -48,7 +40,7 @@ public final class LocalTeardown {
         return directory.holdsCluster();
     }
 
-    /** Its agents; empty if there is no cluster. */
+    /** Returns the agents; empty if there is no cluster. */
     public List<Agent> agents() {
         return directory.processes().stream()
                 .map(process -> new Agent(
@@ -60,9 +52,9 @@ public final class LocalTeardown {
     }
 
     /**
-     * Turns the guests off, ends the agents and everything they started, and removes the folder unless it is kept.
+     * Turns off the guests, stops the agents and their descendants, and deletes the folder unless it is kept.
      *
-     * @throws CommandException if a process would not end or the folder could not be removed
+     * @throws CommandException if a process does not exit or the folder cannot be deleted
      */
     public void down(boolean keep) {
         List<ProcessHandle> agents = LocalProcess.alive(directory.processes());
@@ -95,7 +87,7 @@ public final class LocalTeardown {
         }
     }
 
-    /** Guests that cannot be turned off by their agents are ended with them. */
+    /** Guests that their agents cannot turn off are killed with the agents. */
     private void turnGuestsOff() {
         try (ClusterClient client = new ClusterClient(directory.agents(), PATIENCE, notes)) {
             LocalGuests.turnOff(client, surroundings.account());

@@ -10,7 +10,7 @@ import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Chooses the ports of a local cluster, and makes sure before anything is started that they are free. */
+/** Chooses a local cluster's ports and checks that they are free before anything starts. */
 final class Ports {
     private static final byte[] LOOPBACK = {127, 0, 0, 1};
     private static final int PER_NODE = 5;
@@ -22,13 +22,13 @@ final class Ports {
     private Ports() {}
 
     /**
-     * The nodes with their ports.
+     * Returns the nodes with their ports.
      *
-     * @param hosts how many of them run VMs
-     * @param witness whether a witness follows them
-     * @param base node N serves gRPC at base + N, pages at base + 100 + N, and ZooKeeper from base + 200 + N; 0: any
-     *     free ports
-     * @throws CommandException if one of them is in use
+     * @param hosts how many nodes run VMs
+     * @param witness whether to append a witness
+     * @param base node N serves gRPC at base + N, pages at base + 100 + N, and ZooKeeper from base + 200 + N; 0 picks
+     *     any free ports
+     * @throws CommandException if a port is in use
      */
     static List<LocalNode> choose(int hosts, boolean witness, int base) {
         int count = hosts + (witness ? 1 : 0);
@@ -74,7 +74,7 @@ final class Ports {
         }
     }
 
-    /** All are held until the last is found, so that no two are the same. */
+    /** Keeps all ports bound until the last is found, so that they are distinct. */
     private static List<Integer> free(int count) {
         List<ServerSocket> held = new ArrayList<>();
         try {

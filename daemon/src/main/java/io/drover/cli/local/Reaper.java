@@ -13,24 +13,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
-/** Ends processes and everything that they started, and makes sure that they are gone. */
+/** Stops processes and their descendants, and verifies that they have exited. */
 final class Reaper {
     private static final Duration GRACE = Duration.ofSeconds(15);
     private static final Duration HARD = Duration.ofSeconds(5);
 
     private final Path directory;
 
-    /** A reaper of the processes of the cluster in this folder. */
+    /** Takes the cluster's folder. */
     Reaper(Path directory) {
         this.directory = directory;
     }
 
     /**
-     * Ends the agents first and gives them time to end their own ZooKeeper servers; then ends what is left of the
-     * cluster. An agent that lives starts anew what it finds ended.
+     * Stops the agents, gives them time to stop their ZooKeeper servers, then stops the rest of the cluster. Agents go
+     * first because a live agent restarts stopped processes.
      *
      * @param known processes that the agents are known to have started
-     * @return the processes that would not end
+     * @return the processes that did not exit
      */
     List<ProcessHandle> end(List<ProcessHandle> agents, List<ProcessHandle> known) {
         Set<ProcessHandle> others = new LinkedHashSet<>(known);
@@ -44,7 +44,7 @@ final class Reaper {
         return left;
     }
 
-    /** Ends processes, hard once they have had some time; returns those that live on. */
+    /** Stops processes, forcibly after the grace period, and returns the survivors. */
     private static List<ProcessHandle> end(Collection<ProcessHandle> processes, Duration grace) {
         List<ProcessHandle> left = alive(processes);
         left.forEach(ProcessHandle::destroy);
@@ -55,14 +55,13 @@ final class Reaper {
         return alive(left);
     }
 
-    /** Waits for their end. */
     private static void await(List<ProcessHandle> processes, Duration limit) {
         CompletableFuture<?>[] ends =
                 processes.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new);
         try {
             CompletableFuture.allOf(ends).get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException e) {
-            // Whether they have ended is asked of the system next, whatever this wait says.
+            // The caller asks the OS next whether they have exited, whatever happens here.
             return;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -80,9 +79,8 @@ final class Reaper {
     }
 
     /**
-     * Processes of the cluster whose parents have gone: guests, and the servers of agents that were killed. Known by
-     * their program and by an argument that lies in the cluster's folder. A system that does not show the arguments of
-     * processes shows none of these.
+     * Finds the cluster's orphaned processes: guests, and the servers of killed agents. Matches on the executable and
+     * an argument inside the cluster's folder, so finds none if the OS does not expose process arguments.
      */
     private Stream<ProcessHandle> leftovers() {
         String folder = directory + directory.getFileSystem().getSeparator();

@@ -1,4 +1,4 @@
-/** A whole cluster on this machine, each node a process of its own, for trying Drover out. */
+/** Runs a whole cluster on this machine, one process per node, for trying Drover out. */
 @NullMarked
 package io.drover.cli.local;
 

@@ -1,6 +1,6 @@
 package io.drover.cli.output;
 
-/** Colours of a terminal. What a colour says is always said in words too. */
+/** Terminal colours. Anything a colour conveys is also stated in text. */
 public enum Colour {
     /** No colour. */
     PLAIN(""),
@@ -8,10 +8,10 @@ public enum Colour {
     /** All is well. */
     GREEN("32"),
 
-    /** Look at it. */
+    /** Needs attention. */
     YELLOW("33"),
 
-    /** Act on it. */
+    /** Needs action. */
     RED("31"),
 
     /** Headings. */
@@ -23,7 +23,7 @@ public enum Colour {
         this.code = code;
     }
 
-    /** The text in this colour, if colours are wanted. */
+    /** Colours the text if colours are enabled. */
     public String paint(String text, boolean colours) {
         return !colours || code.isEmpty() ? text : "\u001b[" + code + "m" + text + "\u001b[0m";
     }

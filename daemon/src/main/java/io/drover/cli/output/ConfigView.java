@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Settings of the cluster. */
+/** Renders cluster settings. */
 public final class ConfigView {
     private ConfigView() {}
 
-    /** One row a setting. */
+    /** Renders one row per setting. */
     public static List<String> list(List<Setting> settings, boolean colours) {
         Table table =
                 new Table().column("SETTING").column("VALUE").column("DEFAULT").column("MEANING");
@@ -35,7 +35,7 @@ public final class ConfigView {
         return lines;
     }
 
-    /** What would be changed, a line each, every one begun with a line break; an empty value stands for the default. */
+    /** Lists the proposed changes, each preceded by a line break. An empty value means the default. */
     public static String changes(Map<String, String> values, List<Setting> settings) {
         StringBuilder text = new StringBuilder();
         values.forEach((name, value) -> {

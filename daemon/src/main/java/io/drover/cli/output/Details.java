@@ -2,7 +2,7 @@ package io.drover.cli.output;
 
 import java.util.List;
 
-/** Labelled lines about one thing; a line without a text is left out. */
+/** Labelled detail lines. Lines with empty text are omitted. */
 record Details(List<String> lines) {
     private static final int WIDTH = 14;
 

@@ -9,7 +9,7 @@ import java.util.List;
 public final class EventView {
     private EventView() {}
 
-    /** The events in their order, under headings. */
+    /** Renders the events in order as a table. */
     public static List<String> list(List<Event> events, ZoneId zone, boolean colours) {
         Table table = new Table()
                 .column("TIME")
@@ -28,7 +28,7 @@ public final class EventView {
         return table.lines(colours);
     }
 
-    /** One event of a stream, on a line of its own. */
+    /** Renders a streamed event as one line. */
     public static String line(Event event, ZoneId zone, boolean colours) {
         Table.Cell severity = StateLabels.severity(event.getSeverity());
         String level = event.getSeverity() == Severity.SEVERITY_INFO

@@ -9,7 +9,7 @@ import java.util.List;
 public final class ExplanationView {
     private ExplanationView() {}
 
-    /** The sentences, then one row a node. */
+    /** Renders the explanation, then one row per node. */
     public static List<String> show(ExplainVmResponse explanation, boolean colours) {
         List<String> lines = new ArrayList<>(explanation.getSentencesList());
         Table table = new Table().column("NODE").column("POSSIBLE").column("WHY");

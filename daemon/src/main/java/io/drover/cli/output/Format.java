@@ -8,7 +8,7 @@ import java.util.Locale;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** The form of a command's data. */
+/** A command's output format. */
 public enum Format {
     /** For people. */
     TABLE,
@@ -19,7 +19,7 @@ public enum Format {
     /** The same as JSON, written as YAML. */
     YAML;
 
-    /** Reads the word of the option. */
+    /** Parses the option's value. */
     public static final class Converter implements ITypeConverter<Format> {
         @Override
         public Format convert(String text) {
@@ -33,9 +33,9 @@ public enum Format {
     }
 
     /**
-     * A tree of maps and lists in this format, indented.
+     * Renders a tree of maps and lists in this format, indented.
      *
-     * @throws JsonProcessingException if it has values that are no data
+     * @throws JsonProcessingException if a value cannot be serialized
      */
     public String text(Object tree) throws JsonProcessingException {
         ObjectMapper mapper = this == YAML ? new YAMLMapper() : new ObjectMapper();

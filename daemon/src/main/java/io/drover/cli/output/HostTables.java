@@ -13,11 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Hyper-V hosts, for people. */
+/** Renders Hyper-V hosts for the terminal. */
 public final class HostTables {
     private HostTables() {}
 
-    /** How hosts take part in migrations, and what is not as it is wanted. */
+    /** Renders the hosts' migration settings and any differences from the desired ones. */
     public static List<String> settings(HostStates states, boolean colours) {
         Table table = new Table()
                 .column("HOST")
@@ -51,7 +51,7 @@ public final class HostTables {
         return lines;
     }
 
-    /** What is changed, or would be. */
+    /** Renders the changes made or proposed. */
     public static List<String> changes(HostStates states, boolean colours) {
         List<String> lines = differences(states, colours);
         for (HostState each : states.getHostsList()) {
@@ -98,9 +98,9 @@ public final class HostTables {
     }
 
     /**
-     * What stands in the way.
+     * Renders the verification findings.
      *
-     * @param isAll also what is as it has to be
+     * @param isAll whether to include checks that passed
      */
     public static List<String> findings(HostVerification verification, boolean isAll, boolean colours) {
         List<String> lines = new ArrayList<>();
@@ -131,7 +131,7 @@ public final class HostTables {
                 + ": " + OperationView.withRemedy(finding.getText(), finding.getRemedy());
     }
 
-    /** One question of a smoke test. */
+    /** Renders one smoke test step. */
     public static String step(SmokeTestStep step, boolean colours) {
         String state = step.getPassed() ? Colour.GREEN.paint("ok", colours) : Colour.RED.paint("failed", colours);
         return step.getTest() + "  " + state + ": " + step.getName() + ": " + step.getText() + " ("

@@ -11,14 +11,14 @@ import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Progress where there is no terminal: a line for each change, and none for what stays the same. */
+/** Shows progress without a terminal, printing one line per change. */
 public final class LineDisplay implements ProgressDisplay {
     private final PrintStream out;
     private final InstantSource clock;
     private final ZoneId zone;
     private final Map<String, String> shown = new HashMap<>();
 
-    /** A display on this stream; its lines begin with the time of day. */
+    /** Each printed line starts with the time of day. */
     public LineDisplay(PrintStream out, InstantSource clock, ZoneId zone) {
         this.out = out;
         this.clock = clock;

@@ -16,7 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Progress on a terminal: one bar for each VM that moves, drawn over again with each picture. */
+/** Shows progress on a terminal, with one bar per moving VM, redrawn on each update. */
 public final class LiveDisplay implements ProgressDisplay {
     /** Moving the cursor up works only within the screen, and a screen has at least 24 lines of 80 characters. */
     private static final int GREATEST_ROWS = 16;
@@ -30,7 +30,6 @@ public final class LiveDisplay implements ProgressDisplay {
     private final InstantSource clock;
     private int drawn;
 
-    /** A display on this terminal. */
     public LiveDisplay(PrintStream out, InstantSource clock) {
         this.out = out;
         this.clock = clock;
@@ -52,7 +51,7 @@ public final class LiveDisplay implements ProgressDisplay {
         out.flush();
     }
 
-    /** The picture as lines of at most 79 characters. */
+    /** Renders an update as lines of at most 79 characters. */
     static List<String> lines(WatchOperationResponse picture, Instant now) {
         OperationRecord operation = picture.getOperation();
         Map<String, MoveProgress> progress = new HashMap<>();
@@ -112,7 +111,7 @@ public final class LiveDisplay implements ProgressDisplay {
             return "";
         }
         String rate = "  " + Quantities.bytes(move.getRate()) + "/s";
-        // What the guest dirties meanwhile has to be sent again; without a gain there is no end in sight.
+        // Dirtied memory must be resent, so there is no estimate unless the transfer outpaces the guest.
         long gain = move.getRate() - move.getDirtyRate();
         return gain <= 0
                 ? rate

@@ -11,7 +11,7 @@ import java.util.List;
 public final class NodeDetails {
     private NodeDetails() {}
 
-    /** The node as lines; ages are counted up to {@code at}, and dates are those of the zone. */
+    /** Renders the node, with ages relative to {@code at} and dates in the given zone. */
     public static List<String> show(NodeStatus node, Instant at, ZoneId zone, boolean colours) {
         List<String> lines = new ArrayList<>();
         Details details = new Details(lines);

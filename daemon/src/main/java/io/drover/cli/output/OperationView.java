@@ -14,7 +14,7 @@ import java.util.List;
 public final class OperationView {
     private OperationView() {}
 
-    /** One row an operation; ages are counted up to {@code now}. */
+    /** Renders one row per operation, with ages relative to {@code now}. */
     public static List<String> list(List<OperationRecord> operations, Instant now, boolean colours) {
         Table table = new Table()
                 .column("OPERATION")
@@ -70,7 +70,7 @@ public final class OperationView {
         return lines;
     }
 
-    /** One row a VM, with blackout and duration. */
+    /** Renders one row per VM, with blackout and duration. */
     public static List<String> steps(OperationRecord operation, boolean colours) {
         Table table = new Table()
                 .column("VM")
@@ -99,7 +99,7 @@ public final class OperationView {
         return table.lines(colours);
     }
 
-    /** Where a running operation stands and what it waits for, in one sentence. */
+    /** Summarizes a running operation's progress and what it is waiting for. */
     public static String summary(OperationRecord operation, Instant now) {
         StringBuilder text = new StringBuilder(StateLabels.title(operation))
                 .append(" (")
@@ -128,7 +128,7 @@ public final class OperationView {
                 .count();
     }
 
-    /** From its begin to its end; zero while it runs. */
+    /** Returns the time from start to finish; zero while running. */
     public static Duration took(OperationRecord operation) {
         return operation.hasFinishedAt() && operation.hasCreatedAt()
                 ? Quantities.between(operation.getCreatedAt(), Quantities.instant(operation.getFinishedAt()))

@@ -6,7 +6,7 @@ import io.drover.proto.v1.PlannedMove;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What would be done, and what stands in the way. */
+/** Renders a plan's moves and blockers. */
 public final class PlanView {
     private PlanView() {}
 

@@ -11,21 +11,20 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Prints data in the form that was asked for. */
+/** Prints data in the requested format. */
 public final class Printer {
     private final PrintStream out;
     private final Format format;
     private final boolean colours;
     private @Nullable YAMLMapper yaml;
 
-    /** A printer to this stream. */
     public Printer(PrintStream out, Format format, boolean colours) {
         this.out = out;
         this.format = format;
         this.colours = colours;
     }
 
-    /** Whether data is for people. */
+    /** Whether output is human-readable. */
     public boolean forPeople() {
         return format == Format.TABLE;
     }
@@ -45,7 +44,7 @@ public final class Printer {
         out.flush();
     }
 
-    /** Prints one of a sequence of answers: for programs, one JSON text a line, or one YAML document. */
+    /** Prints one item of a stream: JSON as a single line, YAML as a separate document. */
     public void printNext(Supplier<JsonNode> tree, Supplier<List<String>> lines) {
         switch (format) {
             case TABLE -> lines.get().forEach(out::println);

@@ -4,6 +4,6 @@ import io.drover.proto.v1.WatchOperationResponse;
 
 /** Shows an operation while it runs. */
 public interface ProgressDisplay {
-    /** Takes the newest picture. */
+    /** Shows the latest update. */
     void update(WatchOperationResponse picture);
 }

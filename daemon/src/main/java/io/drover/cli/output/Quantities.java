@@ -7,7 +7,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** Figures as a person reads them, with their units. */
+/** Formats quantities in human-readable units. */
 public final class Quantities {
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
     private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
@@ -56,12 +56,11 @@ public final class Quantities {
                 : two(minutes / 1440, "d", minutes / 60 % 24, "h");
     }
 
-    /** The same for a duration of the wire. */
+    /** Formats a protobuf duration. */
     public static String duration(com.google.protobuf.Duration duration) {
         return duration(Duration.ofSeconds(duration.getSeconds(), duration.getNanos()));
     }
 
-    /** A length of time as a duration of the wire. */
     public static com.google.protobuf.Duration toProto(Duration duration) {
         return com.google.protobuf.Duration.newBuilder()
                 .setSeconds(duration.getSeconds())
@@ -75,13 +74,12 @@ public final class Quantities {
         return age.toMillis() < 1000 ? number(age.toMillis() / 1000.0) + " s" : duration(age);
     }
 
-    /** The time from one moment to the next; zero if they are the wrong way round. */
+    /** Returns the time between two instants; zero if it would be negative. */
     public static Duration between(Timestamp from, Instant to) {
         Duration between = Duration.between(instant(from), to);
         return between.isNegative() ? Duration.ZERO : between;
     }
 
-    /** A moment as an instant. */
     public static Instant instant(Timestamp time) {
         return Instant.ofEpochSecond(time.getSeconds(), time.getNanos());
     }
@@ -96,7 +94,7 @@ public final class Quantities {
         return CLOCK.format(time.atZone(zone));
     }
 
-    /** A share of one as a percentage: {@code 31 %}. */
+    /** A fraction as a percentage: {@code 31 %}. */
     public static String percent(double share) {
         return Math.round(share * 100) + " %";
     }

@@ -9,7 +9,7 @@ import java.util.List;
 public final class QuorumTable {
     private QuorumTable() {}
 
-    /** The answer in a sentence, then one row a voter. */
+    /** Renders a summary, then one row per voter. */
     public static List<String> show(QuorumStatus quorum, boolean colours) {
         List<String> lines = new ArrayList<>();
         Details details = new Details(lines);

@@ -6,7 +6,7 @@ import io.drover.proto.v1.Severity;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the hosts have against a plan. */
+/** Renders the hosts' objections to a plan. */
 public final class ReportView {
     private ReportView() {}
 

@@ -8,7 +8,7 @@ import java.util.List;
 public final class RulesView {
     private RulesView() {}
 
-    /** One row a rule. */
+    /** Renders one row per rule. */
     public static List<String> list(List<RuleStatus> rules, boolean colours) {
         Table table = new Table()
                 .column("RULE")

@@ -14,21 +14,20 @@ import io.drover.proto.v1.StepState;
 import io.drover.proto.v1.VmState;
 import java.util.Locale;
 
-/** The words for states, with their colours. */
+/** Labels and colours for states. */
 public final class StateLabels {
     private StateLabels() {}
 
-    /** A state as the design writes it: {@code InProgress}. */
+    /** A state's display name: {@code InProgress}. */
     public static String of(ProtocolMessageEnum value) {
         return ProtoWords.of(value);
     }
 
-    /** The same within a sentence: {@code live}. */
+    /** The name for use in a sentence: {@code live}. */
     public static String lower(ProtocolMessageEnum value) {
         return of(value).toLowerCase(Locale.ROOT);
     }
 
-    /** A node's state. */
     public static Table.Cell state(NodeState state) {
         return cell(
                 state,
@@ -43,7 +42,7 @@ public final class StateLabels {
                 });
     }
 
-    /** A node's drain status; nothing if it was never drained. */
+    /** A node's drain status; blank if it was never drained. */
     public static Table.Cell drain(DrainStatus status) {
         return switch (status) {
             case DRAIN_STATUS_IN_PROGRESS -> cell(status, Colour.YELLOW);
@@ -53,7 +52,6 @@ public final class StateLabels {
         };
     }
 
-    /** A VM's state. */
     public static Table.Cell state(VmState state) {
         return cell(
                 state,
@@ -70,7 +68,6 @@ public final class StateLabels {
                 });
     }
 
-    /** An operation's state. */
     public static Table.Cell state(OperationState state) {
         return cell(
                 state,
@@ -84,7 +81,6 @@ public final class StateLabels {
                 });
     }
 
-    /** The state of a step. */
     public static Table.Cell state(StepState state) {
         return cell(
                 state,
@@ -99,7 +95,6 @@ public final class StateLabels {
                 });
     }
 
-    /** How bad an event is. */
     public static Table.Cell severity(Severity severity) {
         return cell(
                 severity,
@@ -110,7 +105,6 @@ public final class StateLabels {
                 });
     }
 
-    /** A verdict on health. */
     public static Table.Cell health(HealthLevel level) {
         return cell(
                 level,
@@ -122,7 +116,7 @@ public final class StateLabels {
                 });
     }
 
-    /** How a node stands to its lease; nothing if it has not said so. */
+    /** A node's lease state; blank if it has not reported one. */
     public static Table.Cell lease(LeaseState state) {
         return cell(
                 state,
@@ -134,7 +128,7 @@ public final class StateLabels {
                 });
     }
 
-    /** Whether a node may still execute VMs. */
+    /** The fencing state: whether a node may still run VMs. */
     public static Table.Cell fencing(FencingState state) {
         return cell(
                 state,

@@ -16,20 +16,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The cluster at a glance: the verdict, what is going on, then nodes and VMs. */
+/** The cluster at a glance: overall health, current activity, then nodes and VMs. */
 public final class StatusView {
     private final GetStatusResponse status;
     private final Instant at;
     private final boolean colours;
 
-    /** A view of this status, coloured or not. Ages are counted by the clock that made the status. */
+    /** Ages are relative to the status's own timestamp. */
     public StatusView(GetStatusResponse status, boolean colours) {
         this.status = status;
         this.at = Quantities.instant(status.getAt());
         this.colours = colours;
     }
 
-    /** Everything. */
+    /** Renders the full status. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>(verdict());
         lines.add("");
@@ -41,7 +41,7 @@ public final class StatusView {
         return lines;
     }
 
-    /** One row a node. */
+    /** Renders one row per node. */
     public List<String> nodes() {
         Table table = new Table()
                 .column("NODE")
@@ -73,7 +73,7 @@ public final class StatusView {
         return table.lines(colours);
     }
 
-    /** One row a VM. */
+    /** Renders one row per VM. */
     public List<String> vms() {
         Table table = new Table()
                 .column("VM")

@@ -18,15 +18,10 @@ public final class Table {
      */
     private record Column(String name, boolean right) {}
 
-    /**
-     * One cell.
-     *
-     * @param text what it says
-     * @param colour in which colour
-     */
+    /** A cell's text and colour. */
     public record Cell(String text, Colour colour) {}
 
-    /** Adds a column of words. */
+    /** Adds a text column. */
     public Table column(String name) {
         columns.add(new Column(name, false));
         return this;
@@ -38,7 +33,7 @@ public final class Table {
         return this;
     }
 
-    /** Adds a row: a {@link Cell} or anything with a text for each column; empty texts become a hyphen. */
+    /** Adds a row with a {@link Cell} or any printable object per column. Empty text becomes a hyphen. */
     public Table row(Object... cells) {
         List<Cell> row = new ArrayList<>();
         for (Object cell : cells) {
@@ -49,12 +44,12 @@ public final class Table {
         return this;
     }
 
-    /** Whether it has no rows. */
+    /** Whether the table has no rows. */
     public boolean isEmpty() {
         return rows.isEmpty();
     }
 
-    /** The table as lines, without spaces at their ends. */
+    /** Renders the table without trailing spaces. */
     public List<String> lines(boolean colours) {
         int[] widths = new int[columns.size()];
         for (int i = 0; i < widths.length; i++) {

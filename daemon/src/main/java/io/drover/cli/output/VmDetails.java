@@ -15,7 +15,7 @@ import java.util.List;
 public final class VmDetails {
     private VmDetails() {}
 
-    /** The VM as lines; ages are counted up to {@code at}. */
+    /** Renders the VM, with ages relative to {@code at}. */
     public static List<String> show(VmStatus vm, Instant at, ZoneId zone, boolean colours) {
         List<String> lines = new ArrayList<>();
         Details details = new Details(lines);
@@ -51,7 +51,7 @@ public final class VmDetails {
         return lines;
     }
 
-    /** How far a move has come, in one sentence. */
+    /** Summarizes a move's progress. */
     static String move(MoveProgress move) {
         return StateLabels.lower(move.getKind()) + " " + move.getSource() + " -> " + move.getTarget() + ", "
                 + move.getPercent() + " %, " + Quantities.bytes(move.getBytesSent()) + " sent, "

@@ -1,4 +1,4 @@
-/** What a command prints: tables, trees, progress. Turns messages into lines; decides nothing. */
+/** Renders messages as command output: tables, trees and progress. Makes no decisions. */
 @NullMarked
 package io.drover.cli.output;
 

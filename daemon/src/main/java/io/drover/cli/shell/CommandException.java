@@ -12,11 +12,10 @@ public final class CommandException extends RuntimeException {
     private final transient List<String> remedies;
 
     /**
-     * An error.
+     * Creates an error.
      *
-     * @param code what the process exits with
-     * @param what what happened, naming the thing and the value
-     * @param why why; empty if there is nothing to add
+     * @param what what happened, naming the object and the value
+     * @param why the cause; empty if there is nothing to add
      * @param remedies what to do about it, best first
      */
     public CommandException(ExitCode code, String what, String why, List<String> remedies) {
@@ -26,18 +25,16 @@ public final class CommandException extends RuntimeException {
         this.remedies = List.copyOf(remedies);
     }
 
-    /** An error with its remedies listed. */
     public static CommandException of(ExitCode code, String what, String why, String... remedies) {
         return new CommandException(code, what, why, List.of(remedies));
     }
 
-    /** An error as an agent reported it. */
+    /** Wraps a problem reported by an agent. */
     public static CommandException of(Problem problem) {
         return new CommandException(
                 ExitCode.of(problem.getKind()), problem.getWhat(), problem.getWhy(), problem.getRemediesList());
     }
 
-    /** What the process exits with. */
     public ExitCode code() {
         return code;
     }
@@ -47,7 +44,7 @@ public final class CommandException extends RuntimeException {
         return why;
     }
 
-    /** The error as an operator reads it; several lines. */
+    /** Returns the multi-line message for the operator. */
     public String text() {
         StringBuilder text = new StringBuilder("drover: ").append(getMessage());
         if (!why.isEmpty()) {

@@ -14,9 +14,9 @@ public final class Durations implements ITypeConverter<Duration> {
             Pattern.compile("(?:(\\d{1,9})d)?(?:(\\d{1,9})h)?(?:(\\d{1,9})m)?(?:(\\d{1,9})s)?(?:(\\d{1,9})ms)?");
 
     /**
-     * Reads a duration.
+     * Parses a duration.
      *
-     * @throws TypeConversionException if it is not one, is zero, or is longer than ten years
+     * @throws TypeConversionException if it is malformed, zero or longer than ten years
      */
     @Override
     public Duration convert(String text) {

@@ -4,7 +4,7 @@ import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.OperationState;
 import io.drover.proto.v1.ProblemKind;
 
-/** How a command ends, as scripts see it. The numbers never change. */
+/** Exit codes for scripts. The numbers never change. */
 public enum ExitCode {
     /** Done; for {@code status}: healthy. */
     DONE(0, "done; for status: healthy"),
@@ -12,7 +12,7 @@ public enum ExitCode {
     /** It failed; for {@code status}: degraded. */
     FAILED(1, "it failed, or you said no; for status: degraded"),
 
-    /** The command line or a configuration makes no sense. */
+    /** The command line or a configuration is invalid. */
     USAGE(2, "usage or configuration"),
 
     /** Refused or blocked, with the reasons. */
@@ -21,7 +21,7 @@ public enum ExitCode {
     /** No quorum or no coordinator. */
     NO_COORDINATOR(4, "no quorum or no coordinator"),
 
-    /** The deadline passed and something is left. */
+    /** The deadline passed with work remaining. */
     DEADLINE(5, "the deadline passed and something is left"),
 
     /** No agent could be reached. */
@@ -35,17 +35,16 @@ public enum ExitCode {
         this.meaning = meaning;
     }
 
-    /** The number that the process exits with. */
     public int number() {
         return number;
     }
 
-    /** What it means, in a few words. */
+    /** A short description. */
     public String meaning() {
         return meaning;
     }
 
-    /** The exit code that follows from the class of a problem. */
+    /** Maps a problem kind to its exit code. */
     public static ExitCode of(ProblemKind kind) {
         return switch (kind) {
             case PROBLEM_KIND_USAGE -> USAGE;

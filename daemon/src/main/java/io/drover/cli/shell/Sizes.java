@@ -12,10 +12,10 @@ public final class Sizes implements ITypeConverter<Long> {
     private static final String UNITS = "KMGT";
 
     /**
-     * Reads a size. Units are powers of 1024, whether written {@code MiB}, {@code MB} or {@code M}, as Hyper-V has it;
-     * without a unit it is bytes.
+     * Parses a size. As in Hyper-V, units are powers of 1024, whether written {@code MiB}, {@code MB} or {@code M}. A
+     * bare number means bytes.
      *
-     * @throws TypeConversionException if it is not a size, is zero, or is beyond a petabyte
+     * @throws TypeConversionException if it is malformed, zero or more than a petabyte
      */
     @Override
     public Long convert(String text) {

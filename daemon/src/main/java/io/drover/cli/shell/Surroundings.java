@@ -11,18 +11,18 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The world of one command, so that tests can give it another.
+ * A command's environment, which tests can replace.
  *
  * @param environment the environment variables
- * @param home the home folder of the account
+ * @param home the account's home folder
  * @param account name of the account that runs the command
  * @param out where data goes
  * @param err where progress, notes and errors go
- * @param answers the next line that the person at the terminal types; empty at the end of input
- * @param interactive whether a person sits at a terminal
- * @param ansi whether that terminal understands ANSI sequences
- * @param clock the time of day
- * @param zone the time zone in which tables show it
+ * @param answers supplies the next line typed at the terminal; empty at the end of input
+ * @param interactive whether a terminal is attached
+ * @param ansi whether that terminal supports ANSI sequences
+ * @param clock the wall clock
+ * @param zone the time zone used in tables
  */
 public record Surroundings(
         Map<String, String> environment,
@@ -35,12 +35,11 @@ public record Surroundings(
         boolean ansi,
         InstantSource clock,
         ZoneId zone) {
-    /** Copies the environment. */
     public Surroundings {
         environment = Map.copyOf(environment);
     }
 
-    /** Those of this process. */
+    /** Returns this process's environment. */
     public static Surroundings ofProcess() {
         Map<String, String> environment = System.getenv();
         Optional<Console> terminal = terminal();
@@ -62,14 +61,14 @@ public record Surroundings(
         return Optional.ofNullable(environment.get(name)).filter(value -> !value.isEmpty());
     }
 
-    /** The folder of the account in which Drover's client keeps its files; the same on every system. */
+    /** Returns the per-user folder for the client's files, which is the same on every OS. */
     public Path folder() {
         return home.resolve(".drover");
     }
 
     /**
-     * The terminal, if a person sits at one. Before Java 22 there is a console only then; since then there always is
-     * one, and it says itself whether it is a terminal.
+     * Returns the terminal, if one is attached. Before Java 22 a console exists only in that case. Since then one
+     * always exists, and it reports whether it is a terminal.
      */
     @SuppressWarnings("SystemConsoleNull")
     private static Optional<Console> terminal() {
@@ -93,7 +92,7 @@ public record Surroundings(
         return domain.isEmpty() ? name : domain + "\\" + name;
     }
 
-    /** The classic console of Windows prints the sequences as they are; its newer terminals announce themselves. */
+    /** The classic Windows console prints the sequences literally; newer terminals identify themselves. */
     static boolean understandsAnsi(Map<String, String> environment, String system) {
         String terminal = environment.getOrDefault("TERM", "");
         if (system.toLowerCase(Locale.ROOT).startsWith("windows")) {

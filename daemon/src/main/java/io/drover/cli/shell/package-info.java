@@ -1,4 +1,4 @@
-/** What surrounds a command: terminal, environment, exit codes, and how values are written on a command line. */
+/** A command's context: terminal, environment, exit codes and the syntax of command-line values. */
 @NullMarked
 package io.drover.cli.shell;
 

@@ -6,19 +6,19 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The words of the model for something and those of the wire, which are the same behind a prefix: {@code PAUSED} is
- * {@code NODE_MODE_PAUSED} there. A word that one side lacks is found when the first word is turned, so by every test.
+ * Maps a model enum to a wire enum whose names differ only by a prefix: {@code PAUSED} is {@code NODE_MODE_PAUSED}. A
+ * constant missing on either side is detected on first use, so every test catches it.
  */
 public final class EnumMapping<M extends Enum<M>, P extends Enum<P>> {
     private final Map<M, P> wire;
     private final Map<P, M> model;
 
-    /** Pairs the words by their names. */
+    /** Pairs the constants by name. */
     public EnumMapping(Class<M> modelType, Class<P> wireType) {
         wire = new EnumMap<>(modelType);
         model = new EnumMap<>(wireType);
         P[] words = wireType.getEnumConstants();
-        // The first stands for an absent value.
+        // The first constant means "absent".
         String prefix = words[0].name().replace("UNSPECIFIED", "");
         for (P word : words) {
             if (word != words[0] && !word.name().equals("UNRECOGNIZED")) {
@@ -34,15 +34,14 @@ public final class EnumMapping<M extends Enum<M>, P extends Enum<P>> {
         }
     }
 
-    /** The wire's word. */
     public P toProto(M value) {
         return Objects.requireNonNull(wire.get(value));
     }
 
     /**
-     * The model's word.
+     * Returns the model constant.
      *
-     * @throws IllegalArgumentException if it is absent or unknown
+     * @throws IllegalArgumentException if the value is absent or unknown
      */
     public M fromProto(P value) {
         return find(value)
@@ -50,7 +49,7 @@ public final class EnumMapping<M extends Enum<M>, P extends Enum<P>> {
                                 .getSimpleName() + ": " + value + " (expected: a value that this version knows)"));
     }
 
-    /** The model's word; empty if it is absent or unknown. */
+    /** Returns the model constant; empty if the value is absent or unknown. */
     public Optional<M> find(P value) {
         return Optional.ofNullable(model.get(value));
     }

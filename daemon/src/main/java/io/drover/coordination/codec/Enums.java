@@ -22,7 +22,7 @@ import io.drover.model.StepState;
 import io.drover.model.VmState;
 import io.drover.proto.v1.VmPriority;
 
-/** The words of the model that have one on the wire: first those that are stored, then those that are only reported. */
+/** Mappings between model and wire enums: first the stored ones, then those that are only reported. */
 public final class Enums {
     public static final EnumMapping<FencingState, io.drover.proto.v1.FencingState> FENCING_STATE =
             new EnumMapping<>(FencingState.class, io.drover.proto.v1.FencingState.class);

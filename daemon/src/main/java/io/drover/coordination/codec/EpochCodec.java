@@ -5,11 +5,10 @@ import io.drover.model.NodeId;
 import io.drover.proto.v1.EpochRecord;
 import io.drover.proto.v1.Provenance;
 
-/** The epoch as a message and back. Its number is not in the message: it is the version of the stored record. */
+/** Converts the epoch to and from a message. Its number is the stored record's version, not a field. */
 public final class EpochCodec {
     private EpochCodec() {}
 
-    /** The epoch as it is stored. */
     public static EpochRecord toProto(Epoch epoch, Provenance provenance) {
         return EpochRecord.newBuilder()
                 .setProvenance(provenance)
@@ -20,10 +19,10 @@ public final class EpochCodec {
     }
 
     /**
-     * The epoch from its stored form.
+     * Decodes a stored epoch.
      *
      * @param number the version of the stored record
-     * @throws IllegalArgumentException if the coordinator's name is not one
+     * @throws IllegalArgumentException if the coordinator's name is invalid
      */
     public static Epoch fromProto(EpochRecord message, long number) {
         return new Epoch(

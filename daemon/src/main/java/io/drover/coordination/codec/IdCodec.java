@@ -31,7 +31,6 @@ final class IdCodec {
         return nodes.stream().map(NodeId::value).toList();
     }
 
-    /** The name, or the empty string that stands for none. */
     static String orEmpty(Optional<?> name) {
         return name.map(Object::toString).orElse("");
     }

@@ -17,13 +17,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What is stored about nodes, as messages and back. Every {@code fromProto} throws {@link IllegalArgumentException} if a
- * name or a word is not one that the model allows.
+ * Converts stored node data to and from messages. Every {@code fromProto} throws {@link IllegalArgumentException} if a
+ * name or enum value is invalid in the model.
  */
 public final class NodeCodec {
     private NodeCodec() {}
 
-    /** A node's record as it is stored. */
     public static io.drover.proto.v1.NodeRecord toProto(NodeRecord node, Provenance provenance) {
         io.drover.proto.v1.NodeRecord.Builder message = io.drover.proto.v1.NodeRecord.newBuilder()
                 .setProvenance(provenance)
@@ -52,7 +51,6 @@ public final class NodeCodec {
         return message.build();
     }
 
-    /** A node's record from its stored form. */
     public static NodeRecord fromProto(io.drover.proto.v1.NodeRecord message) {
         return new NodeRecord(
                 new NodeId(message.getName()),
@@ -92,7 +90,6 @@ public final class NodeCodec {
                 new TreeSet<>(message.getVmsList().stream().map(VmId::new).toList()));
     }
 
-    /** A live node's record as it is stored. */
     public static LiveRecord toProto(LiveNode live, Provenance provenance) {
         return LiveRecord.newBuilder()
                 .setProvenance(provenance)
@@ -105,7 +102,6 @@ public final class NodeCodec {
                 .build();
     }
 
-    /** A live node's record from its stored form. */
     public static LiveNode fromProto(LiveRecord message) {
         return new LiveNode(
                 new NodeId(message.getName()),
@@ -116,7 +112,6 @@ public final class NodeCodec {
                 message.getFolder());
     }
 
-    /** A node's assignments as they are stored. */
     public static AssignmentsRecord toProto(Assignments assignments, Provenance provenance) {
         AssignmentsRecord.Builder message = AssignmentsRecord.newBuilder()
                 .setProvenance(provenance)
@@ -131,7 +126,6 @@ public final class NodeCodec {
         return message.build();
     }
 
-    /** A node's assignments from their stored form. */
     public static Assignments fromProto(AssignmentsRecord message) {
         SortedMap<VmId, Assignment> byVm = new TreeMap<>();
         for (io.drover.proto.v1.Assignment each : message.getAssignmentsList()) {

@@ -12,18 +12,18 @@ import io.drover.proto.v1.StepPageRecord;
 import java.util.Optional;
 
 /**
- * Operations as messages and back. Every {@code fromProto} throws {@link IllegalArgumentException} if a name, a range or
- * a word is not one that the model allows.
+ * Converts operations to and from messages. Every {@code fromProto} throws {@link IllegalArgumentException} if a name,
+ * range or enum value is invalid in the model.
  */
 public final class OperationCodec {
     private OperationCodec() {}
 
-    /** An operation as it is stored. */
+    /** Encodes an operation for storage. */
     public static OperationRecord toProto(Operation operation, Provenance provenance) {
         return toProto(operation).toBuilder().setProvenance(provenance).build();
     }
 
-    /** An operation for the wire. */
+    /** Encodes an operation for the wire. */
     public static OperationRecord toProto(Operation operation) {
         OperationRecord.Builder message = OperationRecord.newBuilder()
                 .setId(operation.id().value())
@@ -49,7 +49,7 @@ public final class OperationCodec {
         return message.build();
     }
 
-    /** An operation from its stored form or from the wire. */
+    /** Decodes an operation from storage or the wire. */
     public static Operation fromProto(OperationRecord message) {
         return new Operation(
                 new OperationId(message.getId()),
@@ -72,20 +72,17 @@ public final class OperationCodec {
                 message.getStepPages());
     }
 
-    /** A page of steps as it is stored. */
     static StepPageRecord pageToProto(StepPage page, Provenance provenance) {
         StepPageRecord.Builder message = StepPageRecord.newBuilder().setProvenance(provenance);
         page.steps().forEach(step -> message.addSteps(toProto(step)));
         return message.build();
     }
 
-    /** A page of steps from its stored form. */
     static StepPage pageFromProto(StepPageRecord message) {
         return new StepPage(
                 message.getStepsList().stream().map(OperationCodec::fromProto).toList());
     }
 
-    /** A step for the wire. */
     public static io.drover.proto.v1.OperationStep toProto(OperationStep step) {
         io.drover.proto.v1.OperationStep.Builder message = io.drover.proto.v1.OperationStep.newBuilder()
                 .setVm(step.vm().value())
@@ -112,7 +109,6 @@ public final class OperationCodec {
         return message.build();
     }
 
-    /** A step from the wire. */
     public static OperationStep fromProto(io.drover.proto.v1.OperationStep message) {
         return new OperationStep(
                 new VmId(message.getVm()),

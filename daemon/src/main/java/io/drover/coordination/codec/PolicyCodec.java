@@ -15,13 +15,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Leases, failover, rules and voters, as messages and back. An absent field has its default. Every {@code fromProto}
- * throws {@link IllegalArgumentException} if a value is out of its range.
+ * Converts lease terms, failover policy, rules and voters to and from messages. Absent fields take their defaults.
+ * Every {@code fromProto} throws {@link IllegalArgumentException} if a value is out of range.
  */
 public final class PolicyCodec {
     private PolicyCodec() {}
 
-    /** The terms of leases, for the wire; every field is present. */
+    /** Encodes lease terms with every field present. */
     public static io.drover.proto.v1.LeaseTerms toProto(LeaseTerms terms) {
         return io.drover.proto.v1.LeaseTerms.newBuilder()
                 .setDuration(Times.toProto(terms.duration()))
@@ -34,7 +34,7 @@ public final class PolicyCodec {
                 .build();
     }
 
-    /** The terms of leases from their stored form; lengths beyond their limits come back as the limits. */
+    /** Decodes stored lease terms, clamping durations to their limits. */
     public static LeaseTerms fromProto(io.drover.proto.v1.LeaseTerms message) {
         LeaseTerms defaults = LeaseTerms.DEFAULTS;
         return LeaseTerms.stored(
@@ -47,7 +47,7 @@ public final class PolicyCodec {
                 message.hasDriftPpm() ? message.getDriftPpm() : defaults.driftPpm());
     }
 
-    /** What the cluster does by itself, for the wire; every field is present. */
+    /** Encodes the failover policy with every field present. */
     public static io.drover.proto.v1.FailoverPolicy toProto(FailoverPolicy policy) {
         io.drover.proto.v1.FailoverPolicy.Builder message = io.drover.proto.v1.FailoverPolicy.newBuilder()
                 .setDisarmed(!policy.armed())
@@ -65,7 +65,6 @@ public final class PolicyCodec {
         return message.build();
     }
 
-    /** What the cluster does by itself, from the wire. */
     public static FailoverPolicy fromProto(io.drover.proto.v1.FailoverPolicy message) {
         FailoverPolicy defaults = FailoverPolicy.DEFAULTS;
         boolean hasFailback = message.getFailback() != FailbackMode.FAILBACK_MODE_UNSPECIFIED;
@@ -92,7 +91,6 @@ public final class PolicyCodec {
                 message.getAcceptedEpoch());
     }
 
-    /** A rule, for the wire. */
     public static io.drover.proto.v1.AffinityRule toProto(AffinityRule rule) {
         return io.drover.proto.v1.AffinityRule.newBuilder()
                 .setName(rule.name())
@@ -102,7 +100,6 @@ public final class PolicyCodec {
                 .build();
     }
 
-    /** A rule from the wire. */
     public static AffinityRule fromProto(io.drover.proto.v1.AffinityRule message) {
         return new AffinityRule(
                 message.getName(),
@@ -111,12 +108,12 @@ public final class PolicyCodec {
                 message.getEnforced());
     }
 
-    /** The voters as they are stored. */
+    /** Encodes the voters for storage. */
     public static VoterSetRecord toProto(VoterSet voters, Provenance provenance) {
         return toProto(voters).toBuilder().setProvenance(provenance).build();
     }
 
-    /** The voters, for the wire. */
+    /** Encodes the voters for the wire. */
     public static VoterSetRecord toProto(VoterSet voters) {
         return VoterSetRecord.newBuilder()
                 .setVersion(voters.version())
@@ -126,7 +123,7 @@ public final class PolicyCodec {
                 .build();
     }
 
-    /** The voters from their stored form or from the wire. */
+    /** Decodes the voters from storage or the wire. */
     public static VoterSet fromProto(VoterSetRecord message) {
         return new VoterSet(
                 message.getVersion(),

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** Records of every kind as the bytes that are stored, and back. */
+/** Converts records of every kind to and from stored bytes. */
 public final class RecordCodec {
     /** Version of the schema that this version of Drover writes, and the highest that it reads. */
     public static final int SCHEMA = 1;
@@ -47,9 +47,9 @@ public final class RecordCodec {
     private RecordCodec() {}
 
     /**
-     * The bytes to store.
+     * Returns the bytes to store.
      *
-     * @param previous the bytes that they replace; the fields in them that this version does not know are carried over
+     * @param previous the bytes being replaced; fields unknown to this version are carried over
      * @throws CoordinationException if the previous bytes cannot be read
      */
     public static <T> byte[] encode(RecordKey<T> key, T value, Provenance provenance, Optional<byte[]> previous) {
@@ -62,10 +62,10 @@ public final class RecordCodec {
     }
 
     /**
-     * The record that is stored.
+     * Decodes a stored record.
      *
      * @param version the version of the stored record
-     * @throws CoordinationException if the bytes are not a record of this kind, or one of a higher schema
+     * @throws CoordinationException if the bytes are not a record of this kind, or have a newer schema
      */
     public static <T> T decode(RecordKey<T> key, byte[] stored, int version) {
         Format<?, ?> format = format(key);
@@ -78,9 +78,9 @@ public final class RecordCodec {
     }
 
     /**
-     * Who wrote a stored record, and by which write.
+     * Returns who wrote a stored record, and in which write.
      *
-     * @throws CoordinationException if the bytes are not a record of this kind, or one of a higher schema
+     * @throws CoordinationException if the bytes are not a record of this kind, or have a newer schema
      */
     public static Provenance provenance(RecordKey<?> key, byte[] stored) {
         return provenanceOf(parse(key, format(key), stored));
@@ -110,7 +110,7 @@ public final class RecordCodec {
         return (Provenance) message.getField(message.getDescriptorForType().findFieldByName("provenance"));
     }
 
-    /** Of a kind whose records do not depend on the version under which they are stored. */
+    /** Builds the format for a kind whose records do not depend on their stored version. */
     private static <T, M extends Message> Map.Entry<RecordKind<?>, Format<?, ?>> format(
             RecordKind<T> kind, Parser<M> parser, BiFunction<T, Provenance, M> writer, Function<M, T> reader) {
         return Map.entry(kind, new Format<>(kind.type(), parser, writer, (message, version) -> reader.apply(message)));
@@ -131,7 +131,7 @@ public final class RecordCodec {
         }
 
         T read(Message message, int version) {
-            // The parser of this format made the message.
+            // This format's own parser produced the message.
             @SuppressWarnings("unchecked")
             M typed = (M) message;
             return reader.apply(typed, version);
