@@ -6,9 +6,8 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * A process on a simulated host. It runs, is frozen or is dead. What comes to a frozen process waits for it; what comes to
- * a dead one, or was meant for an earlier life of it, is lost. Its timers go by its host's clock, and stand still while the
- * host is suspended.
+ * A process on a simulated host: running, frozen or dead. Work for a frozen process is queued. Work for a dead process,
+ * or for an earlier life of it, is dropped. Timers use the host's clock and stop while the host is suspended.
  */
 public final class Program {
     private final Kernel kernel;
@@ -24,51 +23,51 @@ public final class Program {
     private long suspendedFor;
     private int life;
 
-    /** One that does not run yet. */
+    /** Creates a process that is not running yet. */
     public Program(Kernel kernel, Clock clock, String name) {
         this.kernel = kernel;
         this.clock = clock;
         this.name = name;
     }
 
-    /** Its name, for people. */
+    /** Returns the display name. */
     public String name() {
         return name;
     }
 
-    /** Whether it runs or is frozen. */
+    /** Returns whether the process is alive, even if frozen. */
     public boolean isRunning() {
         return running;
     }
 
-    /** Whether it is held. */
+    /** Returns whether the process is frozen or suspended. */
     public boolean isFrozen() {
         return frozen || suspended;
     }
 
-    /** Whether it can do something now. */
+    /** Returns whether the process can do work now. */
     public boolean isResponsive() {
         return running && !isFrozen();
     }
 
-    /** Grows with each start. */
+    /** Returns a counter that grows with each start. */
     public int life() {
         return life;
     }
 
-    /** Its host's clock. */
+    /** Returns the host's clock. */
     public Clock clock() {
         return clock;
     }
 
-    /** Begins a new life. */
+    /** Starts a new life, killing the current one. */
     public void start() {
         kill();
         running = true;
         life++;
     }
 
-    /** Ends it at once. */
+    /** Kills the process immediately. */
     public void kill() {
         running = false;
         frozen = false;
@@ -79,12 +78,11 @@ public final class Program {
         periodics.clear();
     }
 
-    /** Holds it. */
     public void freeze() {
         frozen = running;
     }
 
-    /** Lets it go on: first with everything that has come meanwhile. */
+    /** Resumes the process, starting with the work queued while it was frozen. */
     public void thaw() {
         if (!frozen) {
             return;
@@ -99,7 +97,7 @@ public final class Program {
         }
     }
 
-    /** Its host is suspended: it is held, and so are its timers. */
+    /** Pauses the process and its timers when the host is suspended. */
     public void suspend() {
         if (running && !suspended) {
             suspended = true;
@@ -107,7 +105,7 @@ public final class Program {
         }
     }
 
-    /** Its host has woken up: it goes on, unless it was frozen before. */
+    /** Resumes the process when the host wakes up, unless it was already frozen. */
     public void wake() {
         if (!suspended) {
             return;
@@ -120,12 +118,12 @@ public final class Program {
         catchUp();
     }
 
-    /** Has it do something now, or once it goes on. */
+    /** Runs an action now, or when the process resumes. */
     public void run(Runnable action) {
         run(life, action);
     }
 
-    /** Has one life of it do something. */
+    /** Runs an action only in the given life. */
     public void run(int ofLife, Runnable action) {
         if (!running || ofLife != life) {
             return;
@@ -137,7 +135,7 @@ public final class Program {
         }
     }
 
-    /** Has its present life do something later, by its host's clock. */
+    /** Schedules an action in the current life, using the host's clock. */
     public void after(long nanos, Runnable action) {
         after(life, clock.real(nanos), action);
     }
@@ -147,7 +145,7 @@ public final class Program {
         kernel.after(real, () -> elapsed(ofLife, before, action));
     }
 
-    /** A timer's time is over; what it has stood still meanwhile is still to come. */
+    /** Fires a timer, or extends it by the time it spent suspended. */
     private void elapsed(int ofLife, long before, Runnable action) {
         long stood = suspendedFor - before;
         if (ofLife != life) {
@@ -163,7 +161,7 @@ public final class Program {
         }
     }
 
-    /** The same for something that may come late if nothing happens before. */
+    /** Like {@code after}, but the action may run late if nothing else happens first. */
     public void softly(long nanos, Runnable action) {
         int mine = life;
         long before = suspendedFor;
@@ -171,8 +169,8 @@ public final class Program {
     }
 
     /**
-     * Has its present life do something again and again; what is missed while it is frozen is made up for once, and what is
-     * missed while its host is suspended is not.
+     * Runs an action periodically in the current life. Runs missed while frozen are made up by a single run. Runs
+     * missed while the host is suspended are dropped.
      */
     public Kernel.Periodic every(long first, long period, Runnable action) {
         int mine = life;

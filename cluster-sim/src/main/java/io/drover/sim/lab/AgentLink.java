@@ -16,12 +16,12 @@ final class AgentLink implements AutoCloseable {
                 .build();
     }
 
-    /** For one call. */
+    /** Returns a stub for one call. */
     ClusterServiceGrpc.ClusterServiceBlockingStub stub() {
         return stub(Duration.ofSeconds(10));
     }
 
-    /** For one call that may take so long. */
+    /** Returns a stub for one call with the given timeout. */
     ClusterServiceGrpc.ClusterServiceBlockingStub stub(Duration limit) {
         return ClusterServiceGrpc.newBlockingStub(channel).withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS);
     }

@@ -6,11 +6,11 @@ import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Ports of loopback that nobody uses just now. */
+/** Finds loopback ports that are currently free. */
 final class FreePorts {
     private FreePorts() {}
 
-    /** So many, all different. */
+    /** Returns this many distinct ports. */
     static int[] of(int count) throws IOException {
         List<ServerSocket> sockets = new ArrayList<>();
         int[] ports = new int[count];

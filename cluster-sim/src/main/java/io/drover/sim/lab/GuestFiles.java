@@ -10,23 +10,22 @@ import java.nio.file.Path;
 import java.util.Collection;
 
 /**
- * What the laboratory's guests are made of: an image that counts, and a disk that it writes to.
+ * The files of a lab guest: a boot image that counts, and a disk that it writes to.
  *
- * @param root the laboratory's folder
+ * @param root the lab's directory
  */
 record GuestFiles(Path root) {
-    /** Ticks a second of the guests. */
+    /** Guest ticks per second. */
     static final int HZ = 100;
 
     private static final int SECTORS = 65_536;
     private static final int SECTOR = 512;
 
     /**
-     * Makes a guest's image and disk.
+     * Creates a guest's image and disk.
      *
-     * @param spec all else
-     * @param workingSet bytes that it writes to all the time, so that they have to be sent when it moves
-     * @return the specification with both
+     * @param workingSet bytes that the guest keeps dirtying, so that a migration has to send them
+     * @return the spec with the image and disk added
      */
     VmSpec make(VmSpec spec, long workingSet) throws IOException {
         Path image = Files.createDirectories(folder(spec.getName())).resolve("boot.img");
@@ -41,7 +40,6 @@ record GuestFiles(Path root) {
                 .build();
     }
 
-    /** A guest's disk. */
     Path disk(String vm) {
         return folder(vm).resolve("disk.raw");
     }
@@ -50,7 +48,7 @@ record GuestFiles(Path root) {
         return root.resolve("images").resolve(vm);
     }
 
-    /** What a guest has left on its serial ports and its disk. */
+    /** Reads what a guest wrote to its serial ports and disk. */
     GuestTruth truth(String vm, Collection<LabNode> nodes) {
         return GuestTruth.of(
                 vm, nodes.stream().map(node -> node.guests().resolve(vm)).toList(), disk(vm), SECTORS);

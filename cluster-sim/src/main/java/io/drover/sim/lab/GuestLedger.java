@@ -18,11 +18,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps account of which copies of guests execute, by what they say themselves: each process of a guest writes to a serial
- * log of its own, {@code BOOT} when it starts from its disk and then its counter, a hundred times a second. A copy that
- * says something after another, younger one has begun to speak has executed beside it.
+ * Tracks which copies of each guest are running, based on their own output. Each guest process writes its own serial
+ * log: {@code BOOT} when it starts from disk, then its counter a hundred times a second. If a copy writes after a newer
+ * copy has started writing, the two ran concurrently.
  *
- * <p>Has a thread of its own, until it is closed. Safe for many threads.
+ * <p>Runs its own thread until closed. Thread-safe.
  */
 public final class GuestLedger implements AutoCloseable {
     private static final Duration LOOK_EVERY = Duration.ofMillis(5);
@@ -38,15 +38,14 @@ public final class GuestLedger implements AutoCloseable {
     private long scanAt;
 
     /**
-     * A copy of a guest that began to count.
+     * A copy of a guest that started counting.
      *
-     * @param node where
-     * @param isBoot whether it started from its disk; otherwise it went on from another copy
-     * @param atNanos when its first tick was read, by {@link System#nanoTime()}
+     * @param isBoot whether it booted from disk rather than continuing from another copy
+     * @param atNanos when its first tick was read, from {@link System#nanoTime()}
      */
     public record Begin(String node, boolean isBoot, long atNanos) {}
 
-    /** Over all {@code <node>/guests/<vm>/serial-N.log} below a folder, from what is there now. */
+    /** Watches every {@code <node>/guests/<vm>/serial-N.log} under a directory, including existing content. */
     public GuestLedger(Path root) {
         this.root = root;
         thread.setDaemon(true);
@@ -75,7 +74,7 @@ public final class GuestLedger implements AutoCloseable {
         for (Account account : accounts.values()) {
             Log speaker = account.speaker;
             account.logs.stream().filter(log -> log != speaker).forEach(log -> read(account, log));
-            // Last: what the old copy said before a new one was heard, it may have said before the new one began.
+            // Read the old copy last: output it wrote before a new copy was noticed may predate the new copy's start.
             if (speaker != null) {
                 if (account.speaker == speaker) {
                     read(account, speaker);
@@ -129,36 +128,36 @@ public final class GuestLedger implements AutoCloseable {
         return Optional.ofNullable(accounts.get(vm));
     }
 
-    /** Copies that began to count, the oldest first. */
+    /** Returns the copies that started counting, oldest first. */
     public synchronized List<Begin> begins(String vm) {
         return account(vm).map(account -> List.copyOf(account.begins)).orElse(List.of());
     }
 
-    /** Times that it was started from its disk although it had run before. */
+    /** Returns how often the guest booted from disk after its first boot. */
     public int restarts(String vm) {
         return (int) Math.max(0, begins(vm).stream().filter(Begin::isBoot).count() - 1);
     }
 
-    /** Times that it went on counting in another copy. */
+    /** Returns how often the guest continued counting in another copy. */
     public int migrations(String vm) {
         return (int) begins(vm).stream().filter(begin -> !begin.isBoot()).count();
     }
 
-    /** The node of the copy that spoke last, if that said something within the time. */
+    /** Returns the node of the copy that wrote last, if it wrote within the given time. */
     public synchronized Optional<String> executes(String vm, Duration within) {
         return account(vm)
                 .filter(account -> account.speaker != null && System.nanoTime() - account.spokeAt <= within.toNanos())
                 .map(account -> account.speaker == null ? "" : account.speaker.node);
     }
 
-    /** Whether it is to count from now on: silence is an outage only while it is. */
+    /** Sets whether the guest should be counting. Only then is silence an outage. */
     public synchronized void wanted(String vm, boolean isWanted) {
         Account account = accounts.computeIfAbsent(vm, unused -> new Account());
         account.closeGap();
         account.isWanted = isWanted;
     }
 
-    /** The longest time for which no copy said anything although one should have, until now. */
+    /** Returns the longest time so far that no copy wrote although one should have. */
     public synchronized Duration longestSilence(String vm) {
         return account(vm)
                 .map(account -> {
@@ -168,7 +167,7 @@ public final class GuestLedger implements AutoCloseable {
                 .orElse(Duration.ZERO);
     }
 
-    /** Copies that executed beside others, in words; empty if there never were two. */
+    /** Describes the copies that ran concurrently; empty if none ever did. */
     public synchronized List<String> doubles() {
         List<String> all = new ArrayList<>();
         accounts.forEach((vm, account) -> account.doubles.forEach(text -> all.add(vm + ": " + text)));
@@ -192,7 +191,7 @@ public final class GuestLedger implements AutoCloseable {
         }
     }
 
-    /** One file as it grows. */
+    /** A log file being tailed. */
     private static final class Log {
         private final String node;
         private final Path file;
@@ -217,7 +216,7 @@ public final class GuestLedger implements AutoCloseable {
         private final List<String> doubles = new ArrayList<>();
         private @Nullable Log speaker;
         private boolean isWanted = true;
-        /** What is heard is the rest of what the copy before said. */
+        /** True while reading the remaining output of the previous copy. */
         private boolean closing;
 
         private long spokeAt;
@@ -258,7 +257,7 @@ public final class GuestLedger implements AutoCloseable {
             spokeAt = System.nanoTime();
         }
 
-        /** The time since the last word counts as silence. */
+        /** Counts the time since the last output as silence. */
         void closeGap() {
             if (spokeAt != 0 && isWanted) {
                 longestSilence = Math.max(longestSilence, System.nanoTime() - spokeAt);

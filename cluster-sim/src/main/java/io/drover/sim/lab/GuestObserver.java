@@ -15,30 +15,30 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /**
- * Watches the serial logs of all guests below a folder while they grow, and notes when each tick arrived. A guest says a
- * counter each tick, so the time between two neighbouring ticks is what the guest itself lived through: across a
- * migration, its blackout. Begins with what is said after the start of the observation.
+ * Tails the serial logs of all guests under a directory and records when each tick arrives. A guest prints a counter on
+ * every tick, so the gap between consecutive ticks is what the guest experienced: across a migration, its blackout.
+ * Output written before the observation starts is ignored.
  *
- * <p>Used by one thread.
+ * <p>Not thread-safe.
  */
 public final class GuestObserver {
-    /** New log files are looked for this often; a file that appears is read from its begin. */
+    /** Interval between scans for new log files, which are read from the start. */
     private static final long RESCAN_NANOS = Duration.ofMillis(20).toNanos();
 
-    /** Between two looks at the files: the resolution of an arrival. */
+    /** Polling interval, and so the resolution of arrival times. */
     private static final long PAUSE_NANOS = Duration.ofMillis(1).toNanos();
 
     private final Path root;
     private final Map<Path, Log> logs = new TreeMap<>();
     private final Map<String, Track> tracks = new TreeMap<>();
 
-    /** Over all {@code <node>/guests/<vm>/serial-N.log} below a folder. */
+    /** Watches every {@code <node>/guests/<vm>/serial-N.log} under a directory. */
     public GuestObserver(Path root) {
         this.root = root;
     }
 
     /**
-     * Watches until it is told to stop.
+     * Watches until {@code stop} returns true.
      *
      * @throws UncheckedIOException if a log cannot be read
      */
@@ -90,7 +90,7 @@ public final class GuestObserver {
         }
     }
 
-    /** One file as it grows. */
+    /** A log file being tailed. */
     private static final class Log {
         private final Track track;
         private final FileChannel channel;
@@ -117,7 +117,7 @@ public final class GuestObserver {
         }
     }
 
-    /** One guest, over all its logs. */
+    /** One guest, across all its logs. */
     private static final class Track {
         private final String vm;
         private final List<TickObservation.Move> moves = new ArrayList<>();
@@ -159,7 +159,7 @@ public final class GuestObserver {
             if (counter <= last) {
                 repeated++;
             } else if (log != lastLog) {
-                // A line that begins in one log and ends in the other is not whole in either: one tick may be unread.
+                // A line split across two logs is incomplete in both, so one tick may be missed.
                 moves.add(new TickObservation.Move(last, counter, gap));
             } else {
                 lost += (int) Math.max(0, counter - last - 1);

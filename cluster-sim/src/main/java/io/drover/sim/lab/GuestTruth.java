@@ -15,15 +15,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What one guest itself has left behind, on its serial ports and its disk, since it was added.
+ * What a guest has written to its serial ports and disk since it was added.
  *
- * @param vm its name
- * @param said its serial logs of all nodes, joined in the order in which they were written
- * @param diskGaps where the counters on its disk do not follow each other: ticks that were never written, or twice
- * @param diskHeld whether a QEMU holds the lock on its disk
+ * @param said its serial logs from all nodes, joined in the order they were written
+ * @param diskGaps breaks in the counter sequence on its disk: ticks written twice or not at all
+ * @param diskHeld whether a QEMU process holds the lock on its disk
  */
 record GuestTruth(String vm, SerialLog said, List<String> diskGaps, boolean diskHeld) {
-    /** QEMU locks single bytes of an image from here on, one for each permission that it has (file-posix.c). */
+    /** Starting at this offset, QEMU locks one byte of an image per permission it holds (file-posix.c). */
     private static final long LOCKED_BYTES = 100;
 
     private static final int PERMISSIONS = 64;
@@ -39,7 +38,7 @@ record GuestTruth(String vm, SerialLog said, List<String> diskGaps, boolean disk
                     }
                 }
             }
-            // A guest writes to one log at a time: the order of their last lines is that of its processes.
+            // A guest writes to one log at a time, so the last write times give the order of its processes.
             logs.sort(Comparator.comparing(GuestTruth::lastWritten));
             return new GuestTruth(vm, SerialLog.read(logs), gaps(GuestDisk.counters(disk, sectors)), isHeld(disk));
         } catch (IOException e) {
@@ -55,7 +54,7 @@ record GuestTruth(String vm, SerialLog said, List<String> diskGaps, boolean disk
         }
     }
 
-    /** The most ticks that the guest said in one second of the host's clock: it must not run away. */
+    /** Returns the most ticks in any one second of host time, to detect a runaway guest. */
     long mostTicksInASecond() {
         long most = 0;
         long inSecond = 0;

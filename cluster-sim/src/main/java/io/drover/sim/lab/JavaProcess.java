@@ -6,14 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Starts Drover from the class path of this process, as the launching scripts do. */
+/** Starts Drover from this process's class path, as the launch scripts do. */
 final class JavaProcess {
     private static final List<String> FLAGS =
             List.of("-XX:+UseSerialGC", "-Xmx64m", "-XX:TieredStopAtLevel=1", "-Xss512k", "-XX:-UsePerfData");
 
     private JavaProcess() {}
 
-    /** A process of the {@code drover} program that has not been started. */
+    /** Returns a builder for a {@code drover} process. */
     static ProcessBuilder drover(List<String> arguments, Map<String, String> environment) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -26,7 +26,7 @@ final class JavaProcess {
         return builder;
     }
 
-    /** Starts it with nothing to read. */
+    /** Starts the process with its stdin closed. */
     static Process start(ProcessBuilder builder) throws IOException {
         Process process = builder.start();
         process.getOutputStream().close();

@@ -16,7 +16,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The nodes of a laboratory's cluster, with a connection to the agent of each. Nodes are added by one thread, and then any may ask. */
+/**
+ * The nodes of a lab cluster, with a connection to each agent. One thread adds the nodes; after that, any thread may
+ * query them.
+ */
 final class LabAgents implements AutoCloseable {
     private final Map<String, LabNode> nodes = new TreeMap<>();
     private final Map<String, AgentLink> links = new TreeMap<>();
@@ -26,17 +29,16 @@ final class LabAgents implements AutoCloseable {
         links.put(node.name(), new AgentLink(node.address()));
     }
 
-    /** All nodes, by name. */
+    /** Returns all nodes, sorted by name. */
     Collection<LabNode> nodes() {
         return nodes.values();
     }
 
-    /** Their names, in order. */
+    /** Returns the node names, sorted. */
     List<String> names() {
         return List.copyOf(nodes.keySet());
     }
 
-    /** A node by its name. */
     LabNode node(String name) {
         return Optional.ofNullable(nodes.get(name)).orElseThrow();
     }
@@ -45,7 +47,7 @@ final class LabAgents implements AutoCloseable {
         return Optional.ofNullable(links.get(name)).orElseThrow();
     }
 
-    /** What one agent says of how the cluster stands; empty if it does not run or does not answer in time. */
+    /** Returns one agent's view of the cluster status; empty if the agent is not running or times out. */
     Optional<GetStatusResponse> statusOf(String name, Duration limit) {
         if (!node(name).agentRuns()) {
             return Optional.empty();
@@ -58,9 +60,10 @@ final class LabAgents implements AutoCloseable {
     }
 
     /**
-     * Asks the agent that coordinates, by a status; empty if that is none of these, does not run, or has gone meanwhile.
+     * Calls the coordinator named in a status. Returns empty if it is not one of these nodes, is not running, or has
+     * since gone away.
      *
-     * @throws StatusRuntimeException if it refuses
+     * @throws StatusRuntimeException if it rejects the call
      */
     <T> Optional<T> tryAsk(GetStatusResponse status, Function<ClusterServiceBlockingStub, T> question) {
         LabNode coordinator = nodes.get(status.getCoordinator());
@@ -77,7 +80,7 @@ final class LabAgents implements AutoCloseable {
         }
     }
 
-    /** The last lines of all agents' logs. */
+    /** Returns the tail of each agent's log. */
     String logs(int lines) {
         StringBuilder text = new StringBuilder();
         for (LabNode node : nodes.values()) {
@@ -93,7 +96,7 @@ final class LabAgents implements AutoCloseable {
         return text.toString();
     }
 
-    /** Closes the connections, and kills the agents so that they start nothing anew. */
+    /** Closes the connections and kills the agents so that they restart nothing. */
     @Override
     public void close() {
         links.values().forEach(AgentLink::close);

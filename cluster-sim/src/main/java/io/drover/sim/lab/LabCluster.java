@@ -31,15 +31,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A whole cluster of real processes on this machine: agents with their guards and ZooKeeper servers, each node in a network
- * namespace of its own or all on loopback, and QEMU guests that count. {@link #close} ends every process that belongs to
- * it and removes its networks; so does the end of this process, unless it is killed.
+ * A cluster of real processes on this machine: agents with their guards and ZooKeeper servers, and QEMU guests that
+ * count. Either each node has its own network namespace or all share loopback. {@link #close} kills all of the
+ * cluster's processes and removes its networks. So does the exit of this process, unless it is killed.
  *
- * <p>Its nodes are {@code node1}, {@code node2} and so on. What asks the cluster may be used by many threads, what is done to
- * it by one.
+ * <p>Nodes are named {@code node1}, {@code node2} and so on. Queries are thread-safe; changes must come from one
+ * thread.
  */
 public final class LabCluster implements AutoCloseable {
-    /** Long enough for a machine that does much else; nothing waits for it when all goes well. */
+    /** A timeout long enough for a busy machine. It never expires in a good run. */
     public static final Duration LIMIT = Duration.ofMinutes(2);
 
     private static final long WORKING_SET = 4L << 20;
@@ -47,7 +47,7 @@ public final class LabCluster implements AutoCloseable {
     private static final int LINES = 20;
     private static final Duration STATUS_LIMIT = Duration.ofSeconds(2);
 
-    /** Between two looks whether a server that is to stay down has come up: a JVM takes longer to be of use. */
+    /** Polling interval for servers that must stay down. A JVM takes longer than this to start serving. */
     private static final Duration KEEP_DOWN_EVERY = Duration.ofMillis(20);
 
     private final Path root;
@@ -63,15 +63,14 @@ public final class LabCluster implements AutoCloseable {
     private volatile String lastAnswered = "";
 
     /**
-     * How a cluster is laid out.
+     * The layout of a cluster.
      *
-     * @param memoryMiB what guests may have together, for each node
-     * @param servers so many of the first nodes run a ZooKeeper server
-     * @param isNamespaced whether each node has a network of its own, see {@link LabNetwork}; otherwise all are on loopback
-     * @param devices numbers, from 1, of the nodes that have a fencing device; only with networks of their own
+     * @param memoryMiB total guest memory of each node
+     * @param servers how many nodes, from the first, run a ZooKeeper server
+     * @param isNamespaced whether each node has its own network (see {@link LabNetwork}) instead of sharing loopback
+     * @param devices 1-based numbers of the nodes with a fencing device; requires namespaces
      */
     public record Layout(List<Long> memoryMiB, int servers, boolean isNamespaced, Set<Integer> devices) {
-        /** Copies what it is given. */
         public Layout {
             memoryMiB = List.copyOf(memoryMiB);
             devices = Set.copyOf(devices);
@@ -92,10 +91,10 @@ public final class LabCluster implements AutoCloseable {
     }
 
     /**
-     * Lays a cluster out, and starts none of its agents.
+     * Sets up a cluster without starting its agents.
      *
-     * @param root an empty folder
-     * @throws IllegalStateException if this machine cannot; nothing is left behind
+     * @param root an empty directory
+     * @throws IllegalStateException if this machine cannot host it; nothing is left behind
      */
     public static LabCluster of(Path root, Layout layout) {
         int count = layout.memoryMiB().size();
@@ -114,17 +113,16 @@ public final class LabCluster implements AutoCloseable {
 
     // ---- what it is
 
-    /** Its folder; that of a node is named like it. */
+    /** Returns the lab's directory. Each node's subdirectory is named after the node. */
     public Path root() {
         return root;
     }
 
-    /** Names of its nodes. */
+    /** Returns the node names. */
     public List<String> nodes() {
         return agents.names();
     }
 
-    /** A node by its name. */
     LabNode node(String name) {
         return agents.node(name);
     }
@@ -133,16 +131,16 @@ public final class LabCluster implements AutoCloseable {
         return Integer.parseInt(node.substring("node".length()));
     }
 
-    /** The last lines of all agents' logs. */
+    /** Returns the tail of each agent's log. */
     public String logs() {
         return agents.logs(LINES);
     }
 
     // ---- what the cluster says
 
-    /** How the cluster stands, by the first agent that knows a coordinator; empty while none does. */
+    /** Returns the status from the first agent that knows a coordinator; empty if none does. */
     public Optional<GetStatusResponse> tryStatus() {
-        // Who answered last is asked first: one that is frozen or cut off costs a time limit each time.
+        // Try the agent that answered last first: a frozen or isolated one costs a timeout each time.
         List<String> names = new ArrayList<>(agents.names());
         if (names.remove(lastAnswered)) {
             names.add(0, lastAnswered);
@@ -159,9 +157,9 @@ public final class LabCluster implements AutoCloseable {
     }
 
     /**
-     * Waits until the cluster stands so.
+     * Waits until the cluster status matches.
      *
-     * @throws IllegalStateException if it does not in time; with the agents' last words
+     * @throws IllegalStateException on timeout, with the tail of the agents' logs
      */
     public GetStatusResponse awaitStatus(String what, Predicate<GetStatusResponse> wanted) {
         GetStatusResponse[] last = {GetStatusResponse.getDefaultInstance()};
@@ -176,7 +174,7 @@ public final class LabCluster implements AutoCloseable {
         return last[0];
     }
 
-    /** Waits until these nodes are up, all votes are in, and every VM that should run does. */
+    /** Waits until these nodes are up, all voters are alive, and every VM that should run is running. */
     public GetStatusResponse awaitAllWell(Set<String> up) {
         return awaitStatus("nodes " + up + " are up and every VM runs", status -> isWell(status, up));
     }
@@ -196,7 +194,7 @@ public final class LabCluster implements AutoCloseable {
                                 || vm.getDesired() != DesiredState.DESIRED_STATE_RUNNING);
     }
 
-    /** All events of the nodes whose agents run, the oldest first. */
+    /** Returns all events from nodes with a running agent, oldest first. */
     public List<Event> events() {
         return ask(stub -> stub.listEvents(
                         ListEventsRequest.newBuilder().setLimit(EVENTS).build()))
@@ -204,10 +202,10 @@ public final class LabCluster implements AutoCloseable {
     }
 
     /**
-     * Asks the coordinator, and the next one if it has gone.
+     * Calls the coordinator, or its successor if it has gone.
      *
-     * @throws StatusRuntimeException if it refuses
-     * @throws IllegalStateException if nobody answers
+     * @throws StatusRuntimeException if it rejects the call
+     * @throws IllegalStateException if no coordinator answers
      */
     public <T> T ask(Function<ClusterServiceBlockingStub, T> question) {
         List<T> answers = new ArrayList<>();
@@ -218,7 +216,7 @@ public final class LabCluster implements AutoCloseable {
         return answers.get(0);
     }
 
-    /** Of a request of the lab itself. */
+    /** Returns a context for a request made by the lab. */
     public static RequestContext context() {
         return RequestContext.newBuilder()
                 .setActor("lab")
@@ -229,7 +227,7 @@ public final class LabCluster implements AutoCloseable {
 
     // ---- what is done to it
 
-    /** Adds a guest that counts; what it is made of is put into the specification. Waits for nothing. */
+    /** Adds a counting guest, filling in the spec's image and disk. Does not wait. */
     public void addGuest(VmSpec spec, String node, DesiredState desired) {
         try {
             AddVmRequest request = AddVmRequest.newBuilder()
@@ -244,7 +242,7 @@ public final class LabCluster implements AutoCloseable {
         }
     }
 
-    /** Starts a node's agent; its host is switched on before, if it has a fencing device, and its cable put in. */
+    /** Plugs in a node's cable, switches on its host if it has a fencing device, and starts its agent. */
     public void powerOn(String node) {
         requireNotEnding();
         plug(node, true);
@@ -254,16 +252,16 @@ public final class LabCluster implements AutoCloseable {
         }
     }
 
-    /** A node's host loses its power; its fencing device, if there is one, keeps its own and says so. */
+    /** Cuts a host's power. Its fencing device, if any, stays powered and reports the host as off. */
     public void powerOff(String node) {
         Optional.ofNullable(switches.get(node)).ifPresent(PowerSwitch::switchOff);
         node(node).crash();
     }
 
     /**
-     * Everything of a node's host dies at once. Its fencing device, if there is one, still says that it is on.
+     * Kills everything on a host at once. Its fencing device, if any, still reports it as on.
      *
-     * @return the moment before, by {@link System#nanoTime()}
+     * @return the {@link System#nanoTime()} just before the crash
      */
     @CanIgnoreReturnValue
     public long crash(String node) {
@@ -271,9 +269,9 @@ public final class LabCluster implements AutoCloseable {
     }
 
     /**
-     * A node's host loses its power: everything dies at once, and its fencing device says that it is off.
+     * Simulates a power failure: everything on the host dies at once, and its fencing device reports it as off.
      *
-     * @return the moment before, by {@link System#nanoTime()}
+     * @return the {@link System#nanoTime()} just before the failure
      */
     public long losePower(String node) {
         long before = System.nanoTime();
@@ -282,14 +280,14 @@ public final class LabCluster implements AutoCloseable {
         return before;
     }
 
-    /** Kills a node's agent, and nothing else. */
+    /** Kills only a node's agent. */
     public void killAgent(String node) {
         if (node(node).agentRuns()) {
             node(node).killAgent();
         }
     }
 
-    /** Tells an agent to end, and waits until it has. */
+    /** Asks an agent to stop and waits for it to exit. */
     public void stopAgent(String node) {
         if (node(node).agentRuns()) {
             node(node).stopAgent();
@@ -303,7 +301,7 @@ public final class LabCluster implements AutoCloseable {
         node(node).startAgent();
     }
 
-    /** Stops an agent where it is, or lets it go on. */
+    /** Freezes or resumes an agent. */
     public void freezeAgent(String node, boolean isFrozen) {
         if (!node(node).agentRuns()) {
             return;
@@ -315,12 +313,12 @@ public final class LabCluster implements AutoCloseable {
         }
     }
 
-    /** Kills a guest's process on whatever node it is. */
+    /** Kills a guest's process on whichever node has it. */
     public void killGuest(String vm) {
         agents.killGuest(vm);
     }
 
-    /** Kills ZooKeeper servers and keeps them dead, or lets them start again. Numbers are those of nodes, from 1. */
+    /** Kills ZooKeeper servers and keeps them down, or lets them restart. Takes 1-based node numbers. */
     public void setServersDown(Set<Integer> numbers, boolean isDown) {
         Set<String> named = numbers.stream().map(number -> "node" + number).collect(Collectors.toSet());
         if (isDown) {
@@ -339,26 +337,26 @@ public final class LabCluster implements AutoCloseable {
         }
     }
 
-    /** What a guest has left on its serial ports and its disk. */
+    /** Reads what a guest wrote to its serial ports and disk. */
     GuestTruth truth(String vm) {
         return guests.truth(vm, agents.nodes());
     }
 
-    /** Pulls a node's cable out or puts it in; on loopback there is none. */
+    /** Unplugs or plugs in a node's cable. Does nothing on loopback. */
     public void plug(String node, boolean isIn) {
         if (network != null) {
             network.plug(number(node), isIn);
         }
     }
 
-    /** What one node sends to another is lost, or arrives again. */
+    /** Drops or restores traffic from one node to another. */
     public void cut(String from, String to, boolean isCut) {
         if (network != null) {
             network.cut(number(from), number(to), isCut);
         }
     }
 
-    /** All cuts between nodes end. */
+    /** Restores all cut links between nodes. */
     public void heal() {
         if (network != null) {
             network.heal();
@@ -379,7 +377,7 @@ public final class LabCluster implements AutoCloseable {
         Runtime.getRuntime().removeShutdownHook(lastResort);
     }
 
-    /** Agents first, so that they start nothing anew. */
+    /** Kills the agents first so that they restart nothing. */
     private synchronized void endAll() {
         if (isEnding) {
             return;

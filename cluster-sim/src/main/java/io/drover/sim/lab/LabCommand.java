@@ -15,7 +15,7 @@ public final class LabCommand implements Runnable {
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private CommandLine.Model.CommandSpec spec;
 
-    /** Made by picocli. */
+    /** Called by picocli. */
     public LabCommand() {}
 
     @Override

@@ -12,16 +12,17 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A network of its own for each node: a namespace with one cable to a common bridge. Needs root. What is cut is lost
- * without a word, as on a network whose cable is out; connections go on where they were when it is back in time.
+ * Gives each node a network namespace with one cable to a shared bridge. Requires root. A cut link drops traffic
+ * silently, like an unplugged cable; connections resume if it is restored in time.
  *
- * <p>Nodes know each other by names. Each has the hosts file that Debian's installer writes: its own name is at 127.0.1.1.
+ * <p>Nodes address each other by name. Each has the hosts file that Debian's installer writes, which maps its own name
+ * to 127.0.1.1.
  */
 final class LabNetwork implements AutoCloseable {
-    /** Nobody has this address: what is sent to it is dropped by everybody. */
+    /** An unassigned MAC address: every node drops frames sent to it. */
     private static final String NOBODY = "02:00:00:00:de:ad";
 
-    /** What {@code ip netns exec} puts in the place of files of {@code /etc}, in a folder for each namespace. */
+    /** Holds a directory per namespace, whose files {@code ip netns exec} substitutes for those in {@code /etc}. */
     private static final Path FILES = Path.of("/etc/netns");
 
     private static final String HOSTS = "hosts";
@@ -34,7 +35,7 @@ final class LabNetwork implements AutoCloseable {
     private final int nodes;
     private final Set<String> cuts = new TreeSet<>();
 
-    /** A way from one node to another. */
+    /** A one-way link between two nodes. */
     private record Way(int from, int to) {
         String text() {
             return from + ">" + to;
@@ -47,7 +48,7 @@ final class LabNetwork implements AutoCloseable {
         this.nodes = nodes;
     }
 
-    /** Why this machine cannot have such networks; empty if it can. */
+    /** Returns why this machine cannot create these networks; empty if it can. */
     static Optional<String> hindrance() {
         if (!Shell.run("id", "-u").strip().equals("0")) {
             return Optional.of("network namespaces need root");
@@ -67,9 +68,9 @@ final class LabNetwork implements AutoCloseable {
     }
 
     /**
-     * Makes the networks of so many nodes.
+     * Creates networks for this many nodes.
      *
-     * @throws IllegalStateException if that fails; nothing is left of it
+     * @throws IllegalStateException on failure; nothing is left behind
      */
     static LabNetwork of(int nodes) {
         if (nodes > NODES_MAX) {
@@ -137,22 +138,21 @@ final class LabNetwork implements AutoCloseable {
         return subnet + id;
     }
 
-    /** The address of this process, and of whatever else is no node. */
+    /** Returns the address of this process and of anything else that is not a node. */
     String gateway() {
         return subnet + GATEWAY;
     }
 
-    /** Where a node is. */
     LabSite site(int id) {
         return LabSite.inNamespace(namespace(id), host(id), address(id));
     }
 
-    /** Pulls a node's cable out, or puts it in. */
+    /** Unplugs or plugs in a node's cable. */
     void plug(int id, boolean isIn) {
         Shell.run("ip", "link", "set", cable(id), isIn ? "up" : "down");
     }
 
-    /** What one node sends to another is lost, or arrives again. */
+    /** Drops or restores traffic from one node to another. */
     void cut(int from, int to, boolean isCut) {
         String way = new Way(from, to).text();
         if (isCut && cuts.add(way)) {
@@ -174,7 +174,7 @@ final class LabNetwork implements AutoCloseable {
         }
     }
 
-    /** All cuts between nodes end; cables stay as they are. */
+    /** Restores all cut links between nodes. Cables are left as they are. */
     void heal() {
         for (int from = 1; from <= nodes; from++) {
             for (int to = 1; to <= nodes; to++) {
@@ -183,7 +183,7 @@ final class LabNetwork implements AutoCloseable {
         }
     }
 
-    /** Everything that runs in a namespace. */
+    /** Returns the live processes in a namespace. */
     static List<ProcessHandle> processes(String namespace) {
         return Shell.run("ip", "netns", "pids", namespace)
                 .lines()
@@ -194,7 +194,7 @@ final class LabNetwork implements AutoCloseable {
                 .toList();
     }
 
-    /** Removes the networks. Nothing may run in them any more. */
+    /** Removes the networks. No process may still be running in them. */
     @Override
     public void close() {
         IntStream.rangeClosed(1, nodes).forEach(id -> Shell.succeeds("ip", "link", "del", cable(id)));

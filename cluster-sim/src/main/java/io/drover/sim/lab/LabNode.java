@@ -19,9 +19,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One node of a {@link Lab}: its configuration, its agent's process, and the processes that outlive that. */
+/** One node of a {@link Lab}: its configuration, its agent process, and the processes that outlive the agent. */
 final class LabNode {
-    /** Says what the file says. With "flap" in it, every second check is critical. Writes down that it ran. */
+    /** Reports the probe file's contents and logs each run. With "flap", every other check is critical. */
     private static final String PROBE_PROGRAM = """
             echo ran >> "$1.runs"
             test -f "$1" || exit 0
@@ -72,17 +72,17 @@ final class LabNode {
         return name;
     }
 
-    /** Whether it votes and runs no guests: a node without memory for any. */
+    /** Returns whether the node only votes, because it has no guest memory. */
     boolean isWitness() {
         return memoryMiB == 0;
     }
 
-    /** Other agents reach this one by a way that can be cut, from its next configuration on. */
+    /** Routes other agents to this one through a proxy that can be cut. Applies to the next config written. */
     void setProxied() {
         proxy = new LabProxy(grpc);
     }
 
-    /** The way by which other agents reach this one. */
+    /** Returns the proxy through which other agents reach this one. */
     LabProxy proxy() {
         if (proxy == null) {
             throw new IllegalStateException(name + " has no proxy");
@@ -90,22 +90,21 @@ final class LabNode {
         return proxy;
     }
 
-    /** Other nodes and this one have these fencing devices, from its next configuration on: a part of a configuration. */
+    /** Sets the config section that lists all nodes' fencing devices. Applies to the next config written. */
     void setFencing(String section) {
         fencing = section;
     }
 
-    /** Where it is on the network. */
     LabSite site() {
         return site;
     }
 
-    /** Where the agent serves operators. */
+    /** Returns the address of the agent's operator API. */
     String address() {
         return site.address() + ":" + grpc;
     }
 
-    /** Port of its ZooKeeper server. */
+    /** Returns the ZooKeeper client port. */
     int zookeeperPort() {
         return Optional.ofNullable(servers.get(id)).orElseThrow().clientPort();
     }
@@ -115,12 +114,12 @@ final class LabNode {
         return root.resolve(name + ".yaml");
     }
 
-    /** What the node's own probe says: exit code, then words. There is nothing wrong while it is absent. */
+    /** Returns the file with the probe's exit code and message. The probe passes if it is absent. */
     Path probeFile() {
         return root.resolve(name + ".probe");
     }
 
-    /** What the node's own probe is to say from now on. */
+    /** Sets what the node's probe reports from now on. */
     void setProbe(String code, String words) {
         try {
             Path draft = root.resolve(name + ".probe.new");
@@ -131,7 +130,7 @@ final class LabNode {
         }
     }
 
-    /** How often the probe has run. */
+    /** Returns how many times the probe has run. */
     int probeRuns() {
         try {
             Path runs = root.resolve(name + ".probe.runs");
@@ -141,7 +140,7 @@ final class LabNode {
         }
     }
 
-    /** Folder of the node's guests. */
+    /** Returns the directory of the node's guests. */
     Path guests() {
         return root.resolve(name).resolve("guests");
     }
@@ -199,7 +198,7 @@ final class LabNode {
                         fencing));
     }
 
-    /** One of the servers, or, of a node that has none, where they are. */
+    /** Returns the config for an embedded server, or a connect string if the node runs none. */
     private String zookeeper(String all) {
         if (servers.containsKey(id)) {
             return "  embedded:%n    id: %d%n    servers:%n%s".formatted(id, all);
@@ -209,7 +208,9 @@ final class LabNode {
                 .collect(Collectors.joining(",", "  connect: \"", "\"\n"));
     }
 
-    /** Three checks that agree make it worse, two seconds of better ones make it better. */
+    /**
+     * Returns a probe config that degrades after three matching checks and recovers after two seconds of better ones.
+     */
     private String probe() {
         return """
                 probes:
@@ -228,7 +229,6 @@ final class LabNode {
         return root.resolve("probe.sh");
     }
 
-    /** Starts the agent. */
     void startAgent() {
         if (agent != null && agent.isAlive()) {
             throw new IllegalStateException("the agent of " + name + " runs already");
@@ -244,7 +244,6 @@ final class LabNode {
         }
     }
 
-    /** The agent's process. */
     Process agent() {
         if (agent == null) {
             throw new IllegalStateException("the agent of " + name + " was never started");
@@ -252,35 +251,34 @@ final class LabNode {
         return agent;
     }
 
-    /** Whether the agent runs. */
     boolean agentRuns() {
         Process known = agent;
         return known != null && known.isAlive();
     }
 
-    /** Tells the agent to end, and waits until it has. */
+    /** Asks the agent to stop and waits for it to exit. */
     void stopAgent() {
         agent().destroy();
         agent().onExit().join();
     }
 
-    /** Kills the agent, and nothing else. */
+    /** Kills only the agent. */
     void killAgent() {
         agent().destroyForcibly();
         agent().onExit().join();
     }
 
-    /** The process of the node's ZooKeeper server; empty if there is none. */
+    /** Returns the node's ZooKeeper server process, if any. */
     Optional<ProcessHandle> zookeeper() {
         return living(root.resolve(name).resolve("zookeeper").resolve("server.pid"));
     }
 
-    /** The process of the node's guard; empty if there is none. */
+    /** Returns the node's guard process, if any. */
     Optional<ProcessHandle> guard() {
         return living(root.resolve(name).resolve("guard").resolve("server.pid"));
     }
 
-    /** For how long the node's guests may run on if nothing more is heard from anybody; zero if they may not. */
+    /** Returns how long the node's guests may keep running without a renewal; zero if they may not run. */
     Duration leaseLeft() {
         try {
             Path file = root.resolve(name).resolve("guard").resolve("deadlines");
@@ -294,7 +292,6 @@ final class LabNode {
         }
     }
 
-    /** What the guard has said. */
     String guardLog() {
         try {
             return Files.readString(root.resolve(name).resolve("guard").resolve("server.log"));
@@ -304,17 +301,17 @@ final class LabNode {
     }
 
     /**
-     * The host loses its power: everything of this node ends at the same moment.
+     * Simulates a power failure by killing all of the node's processes at once.
      *
-     * @return the moment before, by {@link System#nanoTime()}
+     * @return the {@link System#nanoTime()} just before the crash
      */
     @CanIgnoreReturnValue
     long crash() {
         List<ProcessHandle> all = processes();
         long before = System.nanoTime();
-        // What one of them had begun to start when the list was made is on the next one.
+        // A child that was being spawned when the list was taken shows up in the next list.
         while (!all.isEmpty()) {
-            // Stopped first, so that none of them sees another one go.
+            // Stop them first, so that none sees another die.
             signal("STOP", all);
             all.forEach(ProcessHandle::destroyForcibly);
             all.forEach(process -> process.onExit().join());
@@ -323,12 +320,12 @@ final class LabNode {
         return before;
     }
 
-    /** Stops the agent where it is, and nothing else. */
+    /** Freezes only the agent. */
     void freezeAgent() {
         signal("STOP", List.of(agent().toHandle()));
     }
 
-    /** Lets the agent go on. */
+    /** Resumes the agent. */
     void thawAgent() {
         signal("CONT", List.of(agent().toHandle()));
     }
@@ -339,7 +336,7 @@ final class LabNode {
         processes.forEach(process -> command.add(Long.toString(process.pid())));
         try {
             int code = new ProcessBuilder(command).inheritIO().start().waitFor();
-            // One that ended just now is past all signals.
+            // A process that just exited cannot be signalled.
             if (code != 0 && processes.stream().allMatch(ProcessHandle::isAlive)) {
                 throw new AssertionError(command + " failed: " + code);
             }
@@ -351,12 +348,12 @@ final class LabNode {
         }
     }
 
-    /** The QEMU of a guest on this node; empty if there is none. */
+    /** Returns a guest's QEMU process on this node, if any. */
     Optional<ProcessHandle> guest(String vm) {
         return living(guests().resolve(vm).resolve("pid"));
     }
 
-    /** Everything of this node that lives. */
+    /** Returns the node's live processes. */
     List<ProcessHandle> processes() {
         if (site.namespace().isPresent()) {
             return LabNetwork.processes(site.namespace().get());
@@ -387,7 +384,7 @@ final class LabNode {
                     .flatMap(ProcessHandle::of)
                     .filter(ProcessHandle::isAlive);
         } catch (IOException | NumberFormatException e) {
-            // Being written or deleted just now.
+            // The file is being written or deleted.
             return Optional.empty();
         }
     }

@@ -37,17 +37,17 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Plays a scenario with real processes, and says what came of it. */
+/** Plays a scenario with real processes and reports the result. */
 final class LabPlay {
-    /** An executing guest speaks a hundred times a second; a busy machine takes its time. */
+    /** A running guest writes a hundred times a second, but a busy machine can lag. */
     private static final Duration SPEAKS = Duration.ofSeconds(2);
 
     private static final Duration LOOK_EVERY = Duration.ofMillis(200);
 
-    /** After the last thing that happened, at least so long is looked on: leases, sessions and settling are over. */
+    /** Minimum time to keep watching after the last act. It outlasts leases, sessions and settling. */
     private static final Duration QUIET = Duration.ofSeconds(30);
 
-    /** For so long what is expected has to be so before the rest of a quiet scenario is left out. */
+    /** How long the expectations must hold before the rest of a quiet scenario is skipped. */
     private static final Duration STEADY = Duration.ofSeconds(5);
 
     private final Scenario scenario;
@@ -77,11 +77,11 @@ final class LabPlay {
     }
 
     /**
-     * Plays a scenario that {@link Refusals} has nothing against.
+     * Plays a scenario that {@link Refusals} accepts.
      *
-     * @param root an empty folder for everything
-     * @param isWhole whether to play until its end also when all is as expected and nothing more happens
-     * @param tell what happens, as it does
+     * @param root an empty working directory
+     * @param isWhole whether to play to the end even if the expectations hold and nothing more happens
+     * @param tell receives progress as it happens
      */
     static Result play(Scenario scenario, Path root, boolean isNamespaced, boolean isWhole, Consumer<String> tell) {
         try (LabCluster lab = LabCluster.of(root, layout(scenario.plan(), isNamespaced));
@@ -126,7 +126,7 @@ final class LabPlay {
                     .putAllValues(texts)
                     .build()));
         }
-        // Before there are rules, or the first of those that are to be together could not be added alone.
+        // Add the VMs before the rules, or the first VM of an affinity group could not be added alone.
         scenario.plan().vms().forEach(vm -> operator.add(vm.spec(), vm.owner(), vm.isRunning()));
         settings.rules().forEach(rule -> {
             var unused = lab.ask(stub -> stub.addRule(AddRuleRequest.newBuilder()
@@ -171,7 +171,7 @@ final class LabPlay {
             }
             Waits.pass(LOOK_EVERY);
         }
-        // The end may fall into a change of coordinators, which says nothing about anything else.
+        // The scenario may end during a coordinator change, which is no sign of any other problem.
         last = lab.awaitStatus("a coordinator at the end", GetStatusResponse::getQuorate);
         return result();
     }
@@ -183,7 +183,7 @@ final class LabPlay {
     private void lookOnUntil(Duration moment) {
         while (elapsed().compareTo(moment) < 0) {
             Duration left = moment.minus(elapsed());
-            // A look may take long when nobody answers: not just before something has to happen in time.
+            // A poll can be slow when no agent answers, so skip it shortly before an act is due.
             if (left.compareTo(LOOK_EVERY.multipliedBy(20)) > 0) {
                 look();
             }
@@ -222,7 +222,7 @@ final class LabPlay {
         note("  " + command + (refusal.isEmpty() ? " is accepted" : " is refused: " + refusal));
     }
 
-    /** Asks the cluster how it stands, and remembers what passes. */
+    /** Polls the cluster status and records transient states. */
     private void look() {
         lab.tryStatus().ifPresent(status -> {
             String change = summary(status);
@@ -241,7 +241,7 @@ final class LabPlay {
         }
     }
 
-    /** How it stands, in one line. */
+    /** Summarizes the status in one line. */
     private static String summary(GetStatusResponse status) {
         String nodes = status.getNodesList().stream()
                 .map(node -> node.getName() + " " + word(node.getState(), "NODE_STATE_"))
@@ -318,7 +318,7 @@ final class LabPlay {
         return vms;
     }
 
-    /** What the guest's own disk says against what was found. */
+    /** Returns the ways in which the guest's disk contradicts the result. */
     private List<String> disk(String vm, Result.OfVm found) {
         List<String> faults = new ArrayList<>();
         GuestTruth truth = lab.truth(vm);

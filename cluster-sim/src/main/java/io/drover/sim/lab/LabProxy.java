@@ -12,8 +12,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The way to one port of a node. While it is cut nothing goes through, and nobody is told: as on a network whose cable is
- * out, what was sent meanwhile arrives once it is back.
+ * A proxy for one port of a node. While cut, it silently holds all traffic. As with an unplugged cable, data sent in
+ * the meantime arrives once the link is restored.
  */
 final class LabProxy implements AutoCloseable {
     private final ServerSocket listening;
@@ -38,7 +38,7 @@ final class LabProxy implements AutoCloseable {
         return listening.getLocalPort();
     }
 
-    /** Lets nothing through, or everything again. */
+    /** Blocks or restores all traffic. */
     void setCut(boolean cut) {
         lock.lock();
         try {
@@ -101,7 +101,7 @@ final class LabProxy implements AutoCloseable {
                 to.getOutputStream().flush();
             }
         } catch (IOException e) {
-            // One side has gone; so does the other.
+            // One side has closed, so close the other.
         } finally {
             awaitHealed();
             end(from, to);

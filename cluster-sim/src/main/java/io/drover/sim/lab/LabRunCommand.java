@@ -108,7 +108,7 @@ final class LabRunCommand implements Callable<Integer> {
         ResultPrinter printer = new ResultPrinter(out(), output);
         for (Scenario scenario : scenarios) {
             Result result = play(scenario, isNamespaced);
-            // Whoever looks on has read the journal as it came.
+            // The user has already seen the journal live.
             printer.add(output == Format.TABLE ? result.withoutJournal() : result);
         }
         return printer.end();
@@ -141,7 +141,7 @@ final class LabRunCommand implements Callable<Integer> {
         return spec.commandLine().getOut();
     }
 
-    /** For people who look on; the answer is on standard output. */
+    /** Prints progress to stderr; stdout carries the result. */
     private void tell(String text) {
         PrintWriter err = spec.commandLine().getErr();
         synchronized (err) {

@@ -88,12 +88,12 @@ public final class LabSetup {
                 .collect(Collectors.joining("", "fencing:\n  nodes:\n", ""));
     }
 
-    /** Why this machine cannot give nodes their own networks; empty if it can. */
+    /** Returns why this machine cannot give nodes their own networks; empty if it can. */
     public static Optional<String> namespaceHindrance() {
         return LabNetwork.hindrance();
     }
 
-    /** Why this machine cannot have fencing devices; empty if it can. */
+    /** Returns why this machine cannot run fencing devices; empty if it can. */
     public static Optional<String> deviceHindrance() {
         return PowerSwitch.hindrance();
     }

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Has faults happen to the cluster of the laboratory. */
+/** Injects faults into the lab cluster. */
 final class LabStage {
     private final LabCluster lab;
     private final Set<Integer> servers;
@@ -19,7 +19,7 @@ final class LabStage {
         this.servers = IntStream.rangeClosed(1, servers).boxed().collect(Collectors.toSet());
     }
 
-    /** Has a fault happen, or end. */
+    /** Injects or clears a fault. */
     void perform(Act act) {
         if (act instanceof Act.Power power) {
             if (power.isOn()) {
@@ -61,7 +61,7 @@ final class LabStage {
         }
     }
 
-    /** A node that is in no group reaches everybody. */
+    /** Applies a partition. A node in no group reaches all others. */
     private void partition(Act.Partition partition) {
         Map<String, Integer> groupOf = new HashMap<>();
         for (int group = 0; group < partition.groups().size(); group++) {

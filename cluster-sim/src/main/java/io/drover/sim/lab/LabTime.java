@@ -4,15 +4,13 @@ import io.drover.sim.scenario.Scenario;
 import java.time.Duration;
 
 /**
- * When what a scenario has at a moment of its own time happens in the laboratory, counted from when the cluster is ready.
- * A simulated cluster needs time to come up; a real one has been waited for, so that most of the time before the first
- * thing that happens is left out.
+ * Maps scenario time to lab time, which starts when the cluster is ready. A simulated cluster needs time to come up,
+ * but the lab has already waited for the real one, so most of the time before the first act is skipped.
  *
- * @param skipped what is left out
- * @param end of the scenario, here
+ * @param end the end of the scenario in lab time
  */
 record LabTime(Duration skipped, Duration end) {
-    /** Before the first thing that happens. */
+    /** Time kept before the first act. */
     private static final Duration LEAD = Duration.ofSeconds(3);
 
     static LabTime of(Scenario scenario) {
@@ -23,7 +21,7 @@ record LabTime(Duration skipped, Duration end) {
         return new LabTime(skipped, scenario.until().minus(skipped));
     }
 
-    /** When something happens here. */
+    /** Converts scenario time to lab time. */
     Duration at(Duration inScenario) {
         return inScenario.minus(skipped);
     }

@@ -10,7 +10,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Writes down what guests say, and when, until a file appears. */
+/** Records guest output and its timing until a file appears. */
 @Command(
         name = "observe",
         description =
@@ -35,7 +35,7 @@ public final class ObserveCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private Path output;
 
-    /** Made by picocli. */
+    /** Called by picocli. */
     public ObserveCommand() {}
 
     @Override
@@ -47,7 +47,7 @@ public final class ObserveCommand implements Callable<Integer> {
             if (nextLook[0] == 0) {
                 create(ready);
             }
-            // Looking for the file at each turn would cost more than reading the logs.
+            // Checking for the file on every pass would cost more than reading the logs.
             if (System.nanoTime() >= nextLook[0]) {
                 stop[0] = Files.exists(until);
                 nextLook[0] = System.nanoTime() + 50_000_000L;

@@ -28,7 +28,7 @@ import io.drover.proto.v1.VmSpec;
 import io.drover.sim.scenario.Act;
 import java.util.Optional;
 
-/** Gives an operator's commands to the cluster of the laboratory, as any client does. */
+/** Sends operator commands to the lab cluster as an ordinary client. */
 final class Operator {
     private final LabCluster lab;
     private final Scale scale;
@@ -39,10 +39,10 @@ final class Operator {
     }
 
     /**
-     * Has it done, and returns when the cluster has accepted it.
+     * Sends a command and returns once the cluster accepts it.
      *
-     * @throws io.grpc.StatusRuntimeException if it is refused
-     * @throws IllegalStateException if nobody answers
+     * @throws io.grpc.StatusRuntimeException if it is rejected
+     * @throws IllegalStateException if no coordinator answers
      */
     void order(Act.Command command) {
         if (command instanceof Act.Add add) {
@@ -53,7 +53,7 @@ final class Operator {
                 .orElseThrow(() -> new AssertionError("unhandled command: " + command));
     }
 
-    /** Adds a guest, scaled. */
+    /** Adds a scaled-down guest. */
     void add(io.drover.model.VmSpec spec, Optional<NodeId> node, boolean isRunning) {
         VmSpec small = VmCodec.toProto(spec).toBuilder()
                 .setMemory(scale.scaled(spec.memory()))

@@ -13,9 +13,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The baseboard controller of a node's host: OpenIPMI's {@code ipmi_sim}, which speaks IPMI over LAN. Switched off, it
- * kills everything in the node's network namespace; that the host died by itself it does not notice, as a controller does
- * not notice that an operating system has crashed.
+ * A host's BMC: OpenIPMI's {@code ipmi_sim}, which speaks IPMI over LAN. Powering off kills everything in the node's
+ * network namespace. It does not notice when the host dies on its own, just as a real BMC does not notice an OS crash.
  */
 final class PowerSwitch implements AutoCloseable {
     private static final String USER = "drover";
@@ -34,7 +33,7 @@ final class PowerSwitch implements AutoCloseable {
         this.controller = controller;
     }
 
-    /** Why this machine cannot have one; empty if it can. */
+    /** Returns why this machine cannot run a controller; empty if it can. */
     static Optional<String> hindrance() {
         for (String program : new String[] {"ipmi_sim", "ipmitool", "fence_ipmilan"}) {
             if (!Shell.succeeds("sh", "-c", "command -v " + program)) {
@@ -47,8 +46,8 @@ final class PowerSwitch implements AutoCloseable {
     /**
      * Starts the controller of a host that is on.
      *
-     * @param namespace of the node
-     * @param address at which the controller listens
+     * @param namespace the node's namespace
+     * @param address the address to listen on
      */
     static PowerSwitch start(Path folder, String namespace, String address) {
         try {
@@ -91,7 +90,9 @@ final class PowerSwitch implements AutoCloseable {
         }
     }
 
-    /** Stands for the host: lives while its power is on, and takes everything along when it is cut. */
+    /**
+     * Returns a script that stands in for the host. It runs while the power is on and kills everything when it is cut.
+     */
     private static String hostScript(Path folder, String namespace) {
         return """
                 #!/bin/sh
@@ -141,7 +142,7 @@ final class PowerSwitch implements AutoCloseable {
         }
     }
 
-    /** The device as the configuration of an agent has it. */
+    /** Returns this device's entry for an agent's configuration. */
     String device() {
         return """
                       - level: 1
@@ -153,7 +154,7 @@ final class PowerSwitch implements AutoCloseable {
                 """.formatted(address, port, USER, folder.resolve("password"));
     }
 
-    /** Whether the controller says that the host has power. */
+    /** Returns whether the controller reports the host as on. */
     boolean isOn() {
         return controller.isAlive() && ask("status").contains("is on");
     }
@@ -192,7 +193,7 @@ final class PowerSwitch implements AutoCloseable {
                 what);
     }
 
-    /** Ends the controller. The host has to be dead. */
+    /** Kills the controller. The host must already be dead. */
     @Override
     public void close() {
         controller.destroyForcibly();
@@ -200,7 +201,7 @@ final class PowerSwitch implements AutoCloseable {
         host().ifPresent(ProcessHandle::destroyForcibly);
     }
 
-    /** The power fails: no order goes to the controller, which notices by itself. */
+    /** Simulates a power failure. The controller gets no command and notices on its own. */
     void fail() {
         host().ifPresent(ProcessHandle::destroy);
     }
@@ -212,7 +213,7 @@ final class PowerSwitch implements AutoCloseable {
             return ProcessHandle.of(pid)
                     .filter(host -> host.info().commandLine().orElse("").contains(folder.toString()));
         } catch (IOException | NumberFormatException e) {
-            return Optional.empty(); // It never got so far.
+            return Optional.empty(); // The host script never got that far.
         }
     }
 }

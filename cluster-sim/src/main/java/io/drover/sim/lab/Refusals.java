@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What of a scenario cannot be played with real processes, found before anything is started. */
+/** Finds the parts of a scenario that cannot be played with real processes, before anything is started. */
 final class Refusals {
-    /** In real time. */
+    /** The longest run allowed, in real time. */
     static final Duration LONGEST = Duration.ofMinutes(30);
 
     private static final int NODES_MAX = 9;
@@ -31,9 +31,9 @@ final class Refusals {
     }
 
     /**
-     * All of them, each as {@code file:line: what: why}.
+     * Returns all refusals, each as {@code file:line: what: why}.
      *
-     * @param isNamespaced whether each node has a network of its own
+     * @param isNamespaced whether each node has its own network
      */
     static List<String> of(Path file, Scenario scenario, boolean isNamespaced) {
         Refusals refusals = new Refusals(file, scenario, isNamespaced);
@@ -97,7 +97,7 @@ final class Refusals {
         }
     }
 
-    /** Why something cannot happen here; empty if it can. */
+    /** Returns why the lab cannot perform an act; empty if it can. */
     private Optional<String> why(Act act) {
         boolean isAboutNetwork = act instanceof Act.Network
                 || act instanceof Act.Partition

@@ -11,41 +11,37 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Holds what Drover reports against what the guests lived through.
+ * Checks what Drover reports against what the guests experienced.
  *
- * @param rows one for each guest
+ * @param rows one per guest
  */
 public record ReportVerification(List<Row> rows) {
-    /** Copies the list. */
     public ReportVerification {
         rows = List.copyOf(rows);
     }
 
     /**
-     * One guest.
+     * The result for one guest.
      *
-     * @param vm its name
-     * @param moves moves that the guest itself shows
+     * @param moves moves seen in the guest's own output
      * @param reported the longest blackout that Drover reports
      * @param measured the longest gap in the guest's counting across a move
-     * @param tolerance what the measurement may add: the ticks between which the move fell, and the longest gap of the
-     *     same guest outside moves
-     * @param faults what is wrong; empty if nothing is
+     * @param tolerance allowed measurement error: the ticks on either side of the move, plus the guest's longest gap
+     *     outside moves
+     * @param faults problems found, if any
      */
     public record Row(
             String vm, int moves, Duration reported, Duration measured, Duration tolerance, List<String> faults) {
-        /** Copies the list. */
         public Row {
             faults = List.copyOf(faults);
         }
     }
 
     /**
-     * Compares.
+     * Compares an observation with the reported operations.
      *
-     * @param observation what was seen
-     * @param operations all operations of the time of the observation
-     * @param tick time between two ticks of a guest
+     * @param operations all operations during the observation
+     * @param tick time between two guest ticks
      */
     public static ReportVerification of(TickObservation observation, List<OperationRecord> operations, Duration tick) {
         Map<String, List<OperationStep>> moves = movesByVm(operations);
@@ -56,7 +52,7 @@ public record ReportVerification(List<Row> rows) {
         return new ReportVerification(rows);
     }
 
-    /** Whether nothing is wrong with any guest. */
+    /** Returns whether there are guests and none has a fault. */
     public boolean holds() {
         return !rows.isEmpty() && rows.stream().allMatch(row -> row.faults().isEmpty());
     }
@@ -119,7 +115,7 @@ public record ReportVerification(List<Row> rows) {
                 step.getBlackout().getSeconds(), step.getBlackout().getNanos());
     }
 
-    /** A duration in milliseconds, for people. */
+    /** Formats a duration in milliseconds. */
     public static String millis(Duration duration) {
         return String.format(java.util.Locale.ROOT, "%.1f ms", duration.toNanos() / 1e6);
     }

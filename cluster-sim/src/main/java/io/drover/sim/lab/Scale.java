@@ -3,13 +3,13 @@ package io.drover.sim.lab;
 import io.drover.sim.shell.ClusterPlan;
 
 /**
- * How much smaller everything is in the laboratory than in a scenario: the smallest VM becomes a guest that just counts,
- * and all other memory, of VMs and nodes, shrinks by the same factor, so that what fits where stays the same.
+ * The factor by which the lab shrinks a scenario. The smallest VM becomes a minimal counting guest, and all other VM
+ * and node memory shrinks in proportion, so the same VMs fit on the same nodes.
  *
  * @param factor at least 1
  */
 record Scale(long factor) {
-    /** The least that the guest which counts needs. */
+    /** Minimum memory of a counting guest. */
     static final long GUEST = 8L << 20;
 
     static Scale of(ClusterPlan plan) {
@@ -18,7 +18,7 @@ record Scale(long factor) {
         return new Scale(Math.max(1, smallest / GUEST));
     }
 
-    /** Bytes here, a whole number of MiB. */
+    /** Returns the lab size in bytes, a whole number of MiB. */
     long scaled(long bytes) {
         long mebibyte = 1L << 20;
         return Math.max(mebibyte, bytes / factor / mebibyte * mebibyte);

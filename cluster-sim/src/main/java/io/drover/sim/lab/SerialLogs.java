@@ -15,17 +15,17 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The files that guests of a laboratory write their ticks to, one for each start of a guest. */
+/** The files that lab guests write their ticks to, one per guest start. */
 final class SerialLogs {
     private static final Pattern NAME = Pattern.compile("serial-[0-9]+\\.log");
 
     private SerialLogs() {}
 
     /**
-     * All that are there now. Agents at work make files and folders and take them away: one that is gone by the time it is
-     * looked at is left out, and nothing else is.
+     * Lists the current logs. Running agents create and delete files and directories, so entries that vanish during the
+     * scan are skipped. Nothing else is.
      *
-     * @throws UncheckedIOException if the folders cannot be read
+     * @throws UncheckedIOException if the directories cannot be read
      */
     static List<Path> below(Path root, int depth) {
         List<Path> found = new ArrayList<>();

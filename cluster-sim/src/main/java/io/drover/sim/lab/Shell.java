@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Short commands of the system. */
+/** Runs short system commands. */
 final class Shell {
     private static final int SECONDS_MAX = 30;
 
     private Shell() {}
 
     /**
-     * Runs a command and returns what it wrote.
+     * Runs a command and returns its output.
      *
-     * @throws IllegalStateException with what it wrote, if it cannot be started or does not end with 0
+     * @throws IllegalStateException with the output, if the command cannot start or exits non-zero
      */
     static String run(String... command) {
         Outcome outcome = outcome(command)
@@ -27,12 +27,12 @@ final class Shell {
         return outcome.output();
     }
 
-    /** What a command writes, however it ends; empty if there is no such program. */
+    /** Returns a command's output whatever its exit code; empty if there is no such program. */
     static String output(String... command) {
         return outcome(command).map(Outcome::output).orElse("");
     }
 
-    /** Whether a command can be run and ends with 0. */
+    /** Returns whether a command starts and exits with 0. */
     static boolean succeeds(String... command) {
         return outcome(command).filter(outcome -> outcome.code() == 0).isPresent();
     }

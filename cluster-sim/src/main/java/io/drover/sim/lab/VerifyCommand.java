@@ -19,7 +19,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Holds an observation against what the cluster reports, and prints both. */
+/** Compares an observation with what the cluster reports, and prints both. */
 @Command(
         name = "verify",
         description = "Compares what guests observed with what the cluster reports. Exit code 1 if they differ.",
@@ -46,7 +46,7 @@ public final class VerifyCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private CommandLine.Model.CommandSpec spec;
 
-    /** Made by picocli. */
+    /** Called by picocli. */
     public VerifyCommand() {}
 
     @Override

@@ -4,29 +4,29 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/** Waits for what has no event: asks again and again. A thread that is interrupted stops waiting, with an exception. */
+/** Polls for conditions that have no event to wait on. An interrupt ends the wait with an exception. */
 public final class Waits {
     private static final Duration PAUSE = Duration.ofMillis(25);
 
     private Waits() {}
 
     /**
-     * Asks until the answer is yes.
+     * Polls until the condition holds.
      *
-     * @param what for the message
-     * @throws IllegalStateException if it does not come in time
+     * @param what text for the error message
+     * @throws IllegalStateException on timeout
      */
     static void until(String what, Duration limit, BooleanSupplier question) {
         until(what, PAUSE, limit, question);
     }
 
     /**
-     * Asks until the answer is yes.
+     * Polls until the condition holds.
      *
-     * @param what for the message
-     * @param pause between two questions
-     * @return nanoseconds by {@link System#nanoTime} at which the yes had come
-     * @throws IllegalStateException if it does not come in time
+     * @param what text for the error message
+     * @param pause time between polls
+     * @return the {@link System#nanoTime} at which the condition was seen to hold
+     * @throws IllegalStateException on timeout
      */
     @CanIgnoreReturnValue
     public static long until(String what, Duration pause, Duration limit, BooleanSupplier question) {
@@ -36,7 +36,7 @@ public final class Waits {
         return System.nanoTime();
     }
 
-    /** Asks until the answer is yes, and says whether it came in time. */
+    /** Polls until the condition holds. Returns false on timeout. */
     static boolean within(Duration limit, BooleanSupplier question) {
         return within(PAUSE, limit, question);
     }
@@ -52,7 +52,7 @@ public final class Waits {
         return true;
     }
 
-    /** Lets time pass where nothing but the time is waited for, such as the next moment of a scenario in real time. */
+    /** Sleeps. Use it only to wait for time itself, such as the next moment of a real-time scenario. */
     public static void pass(Duration length) {
         try {
             Thread.sleep(length.toMillis(), length.toNanosPart() % 1_000_000);
@@ -62,7 +62,7 @@ public final class Waits {
         }
     }
 
-    /** Milliseconds since a moment of {@link System#nanoTime}. */
+    /** Returns the milliseconds since a {@link System#nanoTime} value. */
     public static double millisSince(long nanos) {
         return (System.nanoTime() - nanos) / 1e6;
     }

@@ -4,50 +4,50 @@ import io.drover.sim.model.Variable.Dimension;
 import java.util.Set;
 
 /**
- * The variables: three nodes, their voters, the records, the coordinators.
+ * The model's variables: three nodes, their voters, the records and the coordinators.
  *
- * <p>Nothing is numbered that grows. Incarnations, versions, epochs and attempts are only ever compared for equality
- * with their present value, so that a copy is kept as one bit: whether it is still the present one. Whoever changes the
- * original clears the bits. So the number of joins, writes, elections and migrations has no bound.
+ * <p>There are no growing counters. Incarnations, versions, epochs and attempts are only ever compared for equality
+ * with their current value, so a copy is stored as one bit: whether it is still current. A rule that changes the
+ * original clears those bits. The number of joins, writes, elections and migrations is therefore unbounded.
  */
 final class ClusterVariables {
     static final int NODES = 3;
 
-    /** What is stored about a node. */
+    /** The stored state of a node. */
     enum Fencing {
         CLEAR,
         FENCING,
         FENCED
     }
 
-    /** What is stored about a VM. */
+    /** The stored state of a VM. */
     enum Phase {
         ASSIGNED,
         PLACED,
         MIGRATING
     }
 
-    /** What a host has of a VM. */
+    /** The state of a host's copy of a VM. */
     enum Guest {
         NONE,
         RUNNING,
-        /** Paused by the lease: can be resumed. */
+        /** Paused on lease expiry; can be resumed. */
         PAUSED,
-        /** Stands still at the source for the end of its copy: its hypervisor may let it go on by itself. */
+        /** Paused at the source to finish the copy. The hypervisor may resume it on its own. */
         SWITCHING,
-        /** Held at the source: its copy is complete at the target. */
+        /** Paused at the source; the copy at the target is complete. */
         DEPARTED,
         INCOMING,
-        /** Complete at the target; does not execute. */
+        /** Complete at the target, but not running. */
         ARRIVED
     }
 
-    /** What an agent has made sure that it may do, and is about to. */
+    /** An action that an agent has checked it may take and is about to take. */
     enum Plan {
         NOTHING,
         START,
         RESUME,
-        /** Of a mutant: to overwrite the record. */
+        /** Mutant only: overwrite the record. */
         ADOPT
     }
 
@@ -58,7 +58,7 @@ final class ClusterVariables {
         SENDING,
         HANDED_OVER,
         TAKING_BACK,
-        /** The agent that led it is dead. */
+        /** The agent that ran the session has died. */
         LOST
     }
 
@@ -76,13 +76,13 @@ final class ClusterVariables {
     /** What the target has noted in the record of the attempt. */
     enum Note {
         NONE,
-        /** It has destroyed a copy that never executed: the source may resume its own. */
+        /** The target destroyed a copy that never ran, so the source may resume its own. */
         UNTOUCHED,
-        /** It has nothing and does not know whether it had: the source may only start the guest anew. */
+        /** The target has no copy and does not know if it had one, so the source may only restart the guest. */
         NOTHING
     }
 
-    /** The stream between the two. */
+    /** The stream between source and target. */
     enum Stream {
         CLOSED,
         OPEN,
@@ -90,7 +90,7 @@ final class ClusterVariables {
         TARGET_FAILED_UNDER_WAY
     }
 
-    /** A coordinator's write that is under way. */
+    /** A coordinator's in-flight write. */
     enum Write {
         NONE,
         FENCING,
@@ -112,45 +112,45 @@ final class ClusterVariables {
     // ---- hosts and agents
     /** The host has power. */
     final Flag on;
-    /** Its agent runs. */
+    /** The agent is running. */
     final Flag up;
-    /** The agent has joined, in the present incarnation of the node's record. */
+    /** The agent has joined as the current incarnation in the node's record. */
     final Flag joined;
-    /** Ticks to the end of the lease by which the guests here execute, the guard's deadline; then of the kill time. */
+    /** Ticks left on the lease that the guests run under (the guard's deadline), then on the kill time. */
     final Count lease;
 
     // ---- promises
-    /** By the voter: ticks for which it keeps its last promise to a node. */
+    /** Voter's view: ticks left on its last promise to a node. */
     final Count promise;
-    /** On the voter's disk: it promises nothing more to the present incarnation of a node. */
+    /** On the voter's disk: it makes no more promises to a node's current incarnation. */
     final Flag revoked;
-    /** By the node, and for its present incarnation: ticks for which it counts on a voter's promise. */
+    /** Node's view, for its current incarnation: ticks left on a voter's promise. */
     final Count hold;
-    /** A request on its way: ticks since it was sent. */
+    /** Ticks since an in-flight request was sent. */
     final Count request;
-    /** An answer on its way: ticks since its request was sent. */
+    /** For an in-flight answer, ticks since its request was sent. */
     final Count answer;
 
     // ---- records
     final EnumVariable<Fencing> fencing;
     final EnumVariable<Phase> phase;
-    /** Of the VM; the source of its migration. */
+    /** The VM's owner, and the source of its migration. */
     final Count owner;
-    /** The record names the present incarnation of the owner. */
+    /** The record names the owner's current incarnation. */
     final Flag current;
 
     final Count target;
     final EnumVariable<Note> note;
-    /** The last migration ended failed, this was its source, and what it holds may be resumed. */
+    /** The source of the last migration, if it failed and the source may resume its copy. */
     final Count failedFrom;
-    /** Which set of voters counts, and whether a majority of the one before knows it. */
+    /** The voter set in force, and whether a majority of the previous set knows it. */
     final Count set;
 
     final Flag setKnown;
 
     // ---- guests
     final EnumVariable<Guest> guest;
-    /** The guest has executed elsewhere since this copy was made. */
+    /** The guest has run elsewhere since this copy was made. */
     final Flag old;
 
     final EnumVariable<Plan> plan;
@@ -163,18 +163,18 @@ final class ClusterVariables {
     // ---- coordinators
     final Count leader;
     final Flag leads;
-    /** Of a voter that has revoked: ticks until the coordinator counts its last promise, and the kill, as over. */
+    /** Ticks until the coordinator treats a revoking voter's last promise and the kill time as over. */
     final Count wait;
-    /** The coordinator has read that the device says off. */
+    /** The coordinator has seen the device report off. */
     final Flag seenOff;
     /** The device has acknowledged a power-off and not done it yet. */
     final Flag powerOff;
 
     final EnumVariable<Write> write;
     final Count writeVm;
-    /** About which it is; to which the VM is to go. */
+    /** The node that the write is about, or the VM's destination. */
     final Count writeNode;
-    /** What the write compares with is still as it was. */
+    /** The records that the write compares against are unchanged. */
     final Flag writeFresh;
     /** Ticks until the coordinator may change the voters again. */
     final Count changeWait;
@@ -182,9 +182,9 @@ final class ClusterVariables {
     // ---- sets of voters
     /** The newest set that a voter has on disk. */
     final Count knows;
-    /** The set by which a node counts. */
+    /** The voter set that a node counts promises from. */
     final Count counts;
-    /** Ticks of the lease that a node counted by the set before: it holds until it ends. */
+    /** Ticks left on the lease from the previous voter set, which stays valid until it expires. */
     final Count earlier;
 
     ClusterVariables(Setting setting, Set<Mutant> mutants) {
@@ -238,8 +238,7 @@ final class ClusterVariables {
         counts = layout.count("counts by voters", 0, lastSet, leased);
         earlier = layout.count("lease by the voters before", 0, lastSet > 0 ? length : 0, leased);
 
-        // What is by voter comes last: the search puts voters in order only where nothing before tells two states
-        // apart.
+        // Per-voter variables come last: the search sorts voters only when no earlier variable tells two states apart.
         promise = layout.count("promise", 0, length, voter, leased);
         revoked = layout.flag("revoked", true, voter, leased);
         hold = layout.count("counted promise", 0, length, leased, voter);
@@ -258,7 +257,7 @@ final class ClusterVariables {
         return setting.has(feature);
     }
 
-    /** All nodes run, hold their leases, and execute the VMs that they own. */
+    /** Returns a state in which all nodes are up, hold their leases and run their VMs. */
     State initial() {
         State s = layout.newState();
         for (int n = 0; n < NODES; n++) {

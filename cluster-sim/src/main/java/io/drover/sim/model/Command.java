@@ -4,10 +4,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Something that may happen: in every state in which its guard holds, it is one of the next steps.
+ * A guarded command: a possible next step in every state where its guard holds.
  *
- * @param name what a reader of a counterexample sees
- * @param guard whether it may happen
- * @param effect what it changes
+ * @param name the text shown in a counterexample
  */
 record Command(String name, Predicate<State> guard, Consumer<State> effect) {}

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Who leads; taking over a node; giving its VMs to others; sending VMs elsewhere. */
+/** Rules for elections, fencing a node, reassigning its VMs, and starting migrations. */
 final class CoordinatorRules extends Rules {
     CoordinatorRules(ClusterVariables cluster, List<Command> commands) {
         super(cluster, commands);
@@ -70,7 +70,7 @@ final class CoordinatorRules extends Rules {
                 });
     }
 
-    /** It remembers nothing, and takes nothing over from the one before. */
+    /** Resets a coordinator. It remembers nothing and inherits nothing from its predecessor. */
     private void begin(State s, int k) {
         dropWrite(s, k);
         c.changeWait.set(s, k, Count.NONE);
@@ -83,13 +83,13 @@ final class CoordinatorRules extends Rules {
         }
     }
 
-    /** As if the one before had asked every voter. */
+    /** Returns the wait as if the predecessor had asked every voter. */
     private int inherited(State s, int before, int n, int w) {
         int wait = c.wait.get(s, before, n, w);
         return wait == Count.NONE ? fullWait(setting.lease()) : wait;
     }
 
-    /** A coordinator that was replaced believes to lead until it hears of it; only its writes fail. */
+    /** A replaced coordinator believes it leads until it is notified; only its writes fail. */
     private boolean mayWrite(State s, int k) {
         return c.leader.get(s, 0) == k || c.is(Mutant.NO_EPOCH);
     }
@@ -214,7 +214,10 @@ final class CoordinatorRules extends Rules {
         return remainder + killTime + granularity;
     }
 
-    /** A majority of the voters has revoked and the last promise of each of these is over; or the device says off. */
+    /**
+     * Returns whether a majority of voters have revoked and their last promises have expired, or the device reports
+     * off.
+     */
     private boolean isProved(State s, int k, int n) {
         int members = setting.voterSets().get(c.set.get(s, 0));
         int over = 0;
@@ -279,7 +282,7 @@ final class CoordinatorRules extends Rules {
     private boolean isFree(State s, int k, int v, int to) {
         int owner = c.owner.get(s, v);
         return switch (c.phase.get(s, v)) {
-            // Nobody has claimed it: no proof is needed.
+            // No node has claimed the VM, so no proof is needed.
             case ASSIGNED -> owner != to;
             case PLACED -> isGone(s, owner) || (c.is(Mutant.NO_FENCING) && isWaitOver(s, k, owner));
             case MIGRATING -> isPairGone(s, v, owner, c.target.get(s, v));
@@ -291,8 +294,8 @@ final class CoordinatorRules extends Rules {
     }
 
     /**
-     * Both are gone; or the source is, and the target has noted that it holds nothing. As long as one of the two is there
-     * it decides, by its own rules.
+     * Returns whether both nodes are gone, or the source is gone and the target has noted that it has no copy. While
+     * either node remains, it decides by its own rules.
      */
     private boolean isPairGone(State s, int v, int source, int target) {
         boolean isNoted = !c.note.is(s, v, Note.NONE);
@@ -305,7 +308,7 @@ final class CoordinatorRules extends Rules {
     private void migration(int k, int v, int to) {
         writes(k, "vm " + v + " migrates to node " + to, s -> mayMigrate(s, v, to), Write.MIGRATE, v, to);
         if (to == 0) {
-            // In the stead of a target that is gone; by it the source decides.
+            // Written on behalf of a target that is gone. The source decides based on this note.
             writes(k, "vm " + v + " does not arrive", s -> isTargetGone(s, v), Write.NOTE, v, Count.NONE);
         }
     }

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A whole number from a small range; {@link #NONE} where there is none. */
+/** An integer from a small range, or {@link #NONE}. */
 final class Count extends Variable {
-    /** No number. Only of variables whose range includes it. */
+    /** No value. Only for variables whose range includes it. */
     static final int NONE = -100;
 
     private final int least;
@@ -61,7 +61,7 @@ final class Count extends Variable {
         return value - least;
     }
 
-    /** Its values are indices of a dimension. */
+    /** Marks the values as indices into a dimension. */
     Count of(Dimension indices) {
         refersTo = Optional.of(indices);
         return this;

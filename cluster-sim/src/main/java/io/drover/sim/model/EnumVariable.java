@@ -2,8 +2,8 @@ package io.drover.sim.model;
 
 import java.util.List;
 
-/** One of a few values; the first of them at the beginning. */
-@SuppressWarnings("EnumOrdinal") // lives as long as one search, and is packed by it
+/** An enum-valued variable, initially the first constant. */
+@SuppressWarnings("EnumOrdinal") // ordinals only pack states within one search
 final class EnumVariable<E extends Enum<E>> extends Variable {
     private final E[] all;
 

@@ -2,21 +2,21 @@ package io.drover.sim.model;
 
 /** A part of the world or of the protocol that a configuration includes. */
 public enum Feature {
-    /** A request for a promise takes time, and may be granted late. Without it: granted at once, or lost. */
+    /** A promise request takes time and may be granted late. Otherwise it is granted at once or lost. */
     LATE_REQUESTS,
-    /** The answer to it takes time. Without it: there at once, or lost. */
+    /** The answer to a request takes time. Otherwise it arrives at once or is lost. */
     LATE_ANSWERS,
     /** Voters restart, forgetting what they promised. */
     VOTER_RESTART,
-    /** The first voter loses its disk, any number of times, and with it what it revoked. */
+    /** The first voter loses its disk, and with it its revocations, any number of times. */
     LOST_DISK,
     /** The set of voters changes. */
     VOTER_CHANGE,
-    /** An agent takes any time between checking what it may do and doing it: so does a frozen one that wakes up. */
+    /** Any amount of time may pass between an agent's check and its action, as when it freezes and resumes. */
     SLOW_AGENT,
-    /** A node that was fenced, or whose agent has died, joins anew. Without it, its first incarnation is its last. */
+    /** A node rejoins after it is fenced or its agent dies. Otherwise it has only one incarnation. */
     REJOIN,
-    /** Agents die, and are started again by their host; guests live on. */
+    /** Agents die and their host restarts them; guests keep running. */
     AGENT_RESTART,
     /** Hosts lose power, and boot again. */
     REBOOT,

@@ -2,7 +2,7 @@ package io.drover.sim.model;
 
 import java.util.List;
 
-/** Yes or no. */
+/** A boolean variable. */
 final class Flag extends Variable {
     Flag(String name, List<Dimension> dimensions, boolean isUsed, int first) {
         super(name, dimensions, isUsed ? 2 : 1, first);

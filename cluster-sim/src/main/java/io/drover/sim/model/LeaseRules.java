@@ -2,7 +2,7 @@ package io.drover.sim.model;
 
 import java.util.List;
 
-/** Time, and how promises are asked for, given and counted. */
+/** Rules for time and for requesting, granting and counting promises. */
 final class LeaseRules extends Rules {
     LeaseRules(ClusterVariables cluster, List<Command> commands) {
         super(cluster, commands);
@@ -20,7 +20,7 @@ final class LeaseRules extends Rules {
         }
     }
 
-    /** A node whose kill time is over stops at once whatever executes: no time passes before. */
+    /** Time cannot advance until every node whose kill time is over has stopped its guests. */
     private boolean isTimeFree(State s) {
         for (int n = 0; n < leased; n++) {
             if (c.lease.get(s, n) == -Setting.KILL_TIME && hasToLetGo(s, n) && !c.is(Mutant.NO_GUARD)) {
@@ -40,7 +40,7 @@ final class LeaseRules extends Rules {
                 age(c.request, s, n, w);
                 age(c.answer, s, n, w);
                 if (c.answer.get(s, n, w) == setting.lease() && !c.is(Mutant.COUNT_FROM_ANSWER)) {
-                    // It would be counted as over already.
+                    // The promise would already count as expired.
                     c.answer.set(s, n, w, Count.NONE);
                 }
                 for (int k = 0; k < coordinators; k++) {
@@ -94,7 +94,7 @@ final class LeaseRules extends Rules {
         }
     }
 
-    /** An incarnation first adopts what the records give it. */
+    /** An incarnation must first adopt the VMs that the records assign to it. */
     private boolean mayAsk(State s, int n) {
         if (!acts(s, n)) {
             return false;
@@ -165,7 +165,10 @@ final class LeaseRules extends Rules {
         return c.knows.get(s, w) != Count.NONE;
     }
 
-    /** What it promised is forgotten: it counts every node as promised for one lease. What it revoked is on its disk. */
+    /**
+     * Restarts a voter. It forgets its promises, so it assumes a full lease for every node. Its revocations are on
+     * disk.
+     */
     private void restart(State s, int w) {
         for (int n = 0; n < leased; n++) {
             c.promise.set(s, w, n, c.is(Mutant.FORGET_PROMISES) ? 0 : setting.lease());

@@ -131,7 +131,9 @@ final class MigrationRules extends Rules {
                 && c.guest.is(s, target, v, Guest.NONE);
     }
 
-    /** The guest stayed; or it is held here without having been handed over; or the target has destroyed its copy. */
+    /**
+     * Returns whether the guest never left, is paused here without a hand-over, or the target has destroyed its copy.
+     */
     private boolean mayTakeBack(State s, int n, int v) {
         boolean isLost = !c.stream.is(s, v, Stream.OPEN);
         if (leads(s, n, v, Source.SENDING)) {
@@ -153,7 +155,7 @@ final class MigrationRules extends Rules {
         c.failedFrom.set(s, v, mayResume ? n : Count.NONE);
     }
 
-    /** The session is gone with the process that led it. */
+    /** Adds the rules for a source whose session died with its agent. */
     private void recoveringSource(int n, int v) {
         command(
                 "node " + n + " ends the sending of vm " + v + " that an earlier agent began",
@@ -195,7 +197,7 @@ final class MigrationRules extends Rules {
                 "node " + n + " commits the migration of vm " + v,
                 s -> (receives(s, n, v, Target.ENTITLED) || receives(s, n, v, Target.RECEIVING)) && hasBegun(s, n, v),
                 s -> arrive(s, n, v));
-        // Whatever was received, as long as it was not handed over; and when it cannot be made to execute.
+        // The target may destroy any copy that was not handed over, or one that it cannot get to run.
         command(
                 "node " + n + " gives up and destroys its copy of vm " + v,
                 s -> (receives(s, n, v, Target.RECEIVING) || receives(s, n, v, Target.ENTITLED)) && isReceived(s, n, v),
@@ -231,7 +233,7 @@ final class MigrationRules extends Rules {
         return c.guest.is(s, n, v, Guest.INCOMING) || c.guest.is(s, n, v, Guest.ARRIVED);
     }
 
-    /** The guest has executed here in this attempt, even if it was paused since, or turned off. */
+    /** Returns whether the guest has run here in this attempt, even if it is now paused or off. */
     private boolean hasBegun(State s, int n, int v) {
         boolean isTurnedOff = c.targetSide.is(s, v, Target.ENTITLED) && c.guest.is(s, n, v, Guest.NONE);
         return isTurnedOff || c.guest.is(s, n, v, Guest.RUNNING) || c.guest.is(s, n, v, Guest.PAUSED);

@@ -5,15 +5,14 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * What a search explores. Knows nothing of the search.
+ * The model that a search explores. It does not depend on the search.
  *
- * @param layout its variables
- * @param initial the only state at the beginning
- * @param commands all that may happen
- * @param invariants what must hold after each step
- * @param normalise turns a state into the one that stands for all that differ from it in nothing but names, or in what
- *     nobody can ever read again
- * @param isGood what must be reachable from every state, for the liveness check
+ * @param initial the only initial state
+ * @param commands all possible steps
+ * @param invariants conditions that must hold after each step
+ * @param normalise maps a state to the representative of all states that differ only in names or in values that can
+ *     never be read again
+ * @param isGood the condition that must be reachable from every state, for the liveness check
  */
 record Model(
         StateLayout layout,

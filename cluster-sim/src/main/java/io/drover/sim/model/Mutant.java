@@ -3,8 +3,8 @@ package io.drover.sim.model;
 import java.util.Locale;
 
 /**
- * A rule that a broken variant of the model does without. Which part of the code keeps the rule, and how soon the lack of
- * it shows, says docs/design/0009-formal-model.md.
+ * A rule that a broken variant of the model omits. See docs/design/0009-formal-model.md for the code that enforces each
+ * rule and how soon its absence shows.
  */
 public enum Mutant {
     MINORITY("a node counts a lease by one voter's promise", "lease"),
@@ -69,23 +69,26 @@ public enum Mutant {
         this.isNeeded = isNeeded;
     }
 
-    /** What is broken, in words. */
+    /** Describes what is broken. */
     public String meaning() {
         return meaning;
     }
 
-    /** As it is written on the command line. */
+    /** Returns the command-line name. */
     public String option() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** The setting in which it is looked for: one that shows soon what it breaks, if anything does. */
+    /** Returns the setting to search: one that quickly exposes a violation, if any setting does. */
     public Setting setting() {
         return Settings.named(setting)
                 .orElseThrow(() -> new IllegalStateException(this + ": " + setting + " (expected: a setting)"));
     }
 
-    /** Whether it breaks a promise. If not, the rule is a second net under others, as docs/design/0009 says of each. */
+    /**
+     * Returns whether omitting the rule breaks an invariant. If not, it only backs up other rules; see
+     * docs/design/0009.
+     */
     public boolean isNeeded() {
         return isNeeded;
     }

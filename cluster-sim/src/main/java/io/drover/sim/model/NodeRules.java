@@ -6,7 +6,7 @@ import io.drover.sim.model.ClusterVariables.Phase;
 import io.drover.sim.model.ClusterVariables.Plan;
 import java.util.List;
 
-/** What one node does with its own VMs: join, adopt, claim, start, let go, resume; and how it fails. */
+/** Rules for a node and its own VMs: join, adopt, claim, start, self-fence, resume and fail. */
 final class NodeRules extends Rules {
     NodeRules(ClusterVariables cluster, List<Command> commands) {
         super(cluster, commands);
@@ -60,7 +60,7 @@ final class NodeRules extends Rules {
         return isLost;
     }
 
-    /** A new incarnation: nothing that names the one before is about this one. */
+    /** Starts a new incarnation. Nothing that names the previous one applies to it. */
     private void join(State s, int n) {
         c.joined.set(s, n, true);
         c.fencing.set(s, n, Fencing.CLEAR);
@@ -75,7 +75,7 @@ final class NodeRules extends Rules {
         if (!c.is(Mutant.ANSWERS_OUTLIVE_JOIN) && !c.is(Mutant.NO_FENCING)) {
             forgetRevocations(s, n);
         }
-        // A device knows no incarnations: only the time at which it was asked ties its word to one.
+        // A device knows nothing of incarnations. Only the time of the query ties its answer to one.
         if (!c.is(Mutant.OFF_BEFORE_FENCING)) {
             forgetPower(s, n);
         }
@@ -97,7 +97,7 @@ final class NodeRules extends Rules {
         }
     }
 
-    /** What the agent is about to do ends only with the agent. */
+    /** The guard stops the guests. Only killing the agent cancels its pending actions. */
     private void guardActs(State s, int n) {
         for (int v = 0; v < vms; v++) {
             stopExecuting(s, n, v);
@@ -141,14 +141,14 @@ final class NodeRules extends Rules {
         return c.phase.is(s, v, Phase.ASSIGNED) && c.owner.get(s, v) == n && !c.is(Mutant.NO_CLAIM);
     }
 
-    /** No old copy is left here. */
+    /** Returns whether the node has no old copy left. */
     private boolean isRoomFor(State s, int n, int v) {
         return c.guest.is(s, n, v, Guest.NONE) || c.is(Mutant.CLAIM_OVER_COPY);
     }
 
     // ---- the hypervisor
 
-    /** First the agent makes sure that it may, then it acts; in between lies nothing, or any time. */
+    /** The agent checks, then acts: either atomically or after any delay. */
     private void acting(int n, int v) {
         if (c.has(Feature.SLOW_AGENT)) {
             command(

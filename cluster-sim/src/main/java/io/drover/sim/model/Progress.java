@@ -1,15 +1,15 @@
 package io.drover.sim.model;
 
-/** Is told how far a search is, and says whether it goes on. */
+/** Receives a search's progress and decides whether it continues. */
 @FunctionalInterface
 public interface Progress {
     /**
-     * Called each time another 65,536 states have been looked at.
+     * Called after every 65,536 explored states.
      *
-     * @param states that were found so far
-     * @param frontier how many of them are still to be looked at
-     * @param depth how many steps lead to those at the least
-     * @return whether the search goes on
+     * @param states states found so far
+     * @param frontier how many of them are still unexplored
+     * @param depth the minimum number of steps to reach those
+     * @return whether to continue
      */
     boolean reached(int states, int frontier, int depth);
 }

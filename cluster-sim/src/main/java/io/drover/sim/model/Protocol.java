@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Puts the rules of one configuration together, with what they promise. */
+/** Assembles the rules and invariants of one configuration. */
 final class Protocol {
     private final ClusterVariables c;
     private final Setting setting;
@@ -127,8 +127,8 @@ final class Protocol {
     }
 
     /**
-     * Nodes that may fail differ in nothing but their number, and so do those that never fail, the VMs and the
-     * coordinators; and the voters, as long as their set does not change.
+     * Nodes that may fail are interchangeable. So are nodes that never fail, VMs, coordinators and, as long as their
+     * set does not change, voters.
      */
     private Symmetry symmetry() {
         List<Map<Dimension, int[]>> renamings = new ArrayList<>();
@@ -141,7 +141,7 @@ final class Protocol {
                 }
             }
         }
-        // The first of them changes nothing.
+        // The first renaming is the identity.
         boolean areVotersAlike = !setting.has(Feature.VOTER_CHANGE);
         return new Symmetry(
                 c.layout, renamings.subList(1, renamings.size()), areVotersAlike ? c.voter : new Dimension("none", 1));

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** What the groups of rules share: facts about a state, and what follows from a change wherever it is made. */
+/** Shared by the rule groups: state predicates, and effects that apply wherever a change is made. */
 abstract class Rules {
     final ClusterVariables c;
     final Setting setting;
@@ -40,17 +40,17 @@ abstract class Rules {
 
     // ---- facts
 
-    /** The node's agent runs and has joined in the present incarnation. */
+    /** Returns whether the node's agent is running and has joined as the current incarnation. */
     final boolean acts(State s, int n) {
         return c.up.is(s, n) && c.joined.is(s, n);
     }
 
-    /** Ticks of its lease, by the node's count: by the voters by whom it counts, or left of the lease by those before. */
+    /** Returns the lease ticks left in the node's view, from its voter set or left over from the previous one. */
     final int counted(State s, int n) {
         return Math.max(promised(s, n), c.earlier.get(s, n));
     }
 
-    /** Ticks for which a majority of the voters by whom the node counts keeps its promises. */
+    /** Returns how many ticks the node has promises for from a majority of its voter set. */
     private int promised(State s, int n) {
         int members = setting.voterSets().get(c.counts.get(s, n));
         int needed = c.is(Mutant.MINORITY) ? 1 : majority(members);
@@ -68,12 +68,12 @@ abstract class Rules {
         return 0;
     }
 
-    /** The agent holds the lease of its incarnation. Nodes that never fail always do. */
+    /** Returns whether the agent holds its incarnation's lease. Nodes that never fail always do. */
     final boolean holdsLease(State s, int n) {
         return acts(s, n) && (n >= leased || counted(s, n) > 0);
     }
 
-    /** Stored as proved to execute nothing. */
+    /** Returns whether the node is recorded as proven to run nothing. */
     final boolean isGone(State s, int n) {
         return n < leased && c.fencing.is(s, n, Fencing.FENCED);
     }
@@ -82,7 +82,7 @@ abstract class Rules {
         return n >= leased || c.fencing.is(s, n, Fencing.CLEAR);
     }
 
-    /** Something that executes here or is about to: what has to be over when the lease is. */
+    /** Returns whether the node runs, or is about to run, anything that must stop when the lease ends. */
     final boolean hasToLetGo(State s, int n) {
         for (int v = 0; v < vms; v++) {
             boolean isSwitching = c.guest.is(s, n, v, Guest.SWITCHING) && !c.is(Mutant.SWITCHING_SPARED);
@@ -94,14 +94,14 @@ abstract class Rules {
         return false;
     }
 
-    /** A session has a copy here that has not begun to execute, and might. */
+    /** Returns whether a session has a copy here that has not run yet but might. */
     private boolean isReceiving(State s, int n, int v) {
         boolean hasSession = c.targetSide.is(s, v, Target.RECEIVING) || c.targetSide.is(s, v, Target.ENTITLED);
         boolean isHere = c.guest.is(s, n, v, Guest.INCOMING) || c.guest.is(s, n, v, Guest.ARRIVED);
         return isTarget(s, n, v) && hasSession && isHere && !c.is(Mutant.RECEPTION_OUTLIVES_LEASE);
     }
 
-    /** The record makes the node the owner, in its present incarnation. */
+    /** Returns whether the record names the node's current incarnation as owner. */
     final boolean owns(State s, int n, int v) {
         return c.phase.is(s, v, Phase.PLACED) && c.owner.get(s, v) == n && c.current.is(s, v);
     }
@@ -128,7 +128,7 @@ abstract class Rules {
 
     // ---- what follows from a change
 
-    /** The guest begins to execute, or goes on, on a node: what others have of it is out of date from now on. */
+    /** Starts or resumes the guest on a node, which makes all other copies stale. */
     final void execute(State s, int n, int v) {
         c.guest.set(s, n, v, Guest.RUNNING);
         for (int other = 0; other < nodes; other++) {
@@ -143,7 +143,7 @@ abstract class Rules {
         c.old.set(s, n, v, false);
     }
 
-    /** Nothing executes here any more, and nothing is about to. */
+    /** Self-fences the node: nothing runs on it any more, and nothing is about to. */
     final void letGo(State s, int n) {
         for (int v = 0; v < vms; v++) {
             c.plan.set(s, n, v, Plan.NOTHING);
@@ -154,14 +154,14 @@ abstract class Rules {
         }
     }
 
-    /** The target destroys what has not begun to execute, and will never commit this attempt. */
+    /** The target destroys a copy that has not run yet, and will never commit this attempt. */
     final void giveUpCopy(State s, int n, int v) {
         remove(s, n, v);
         c.copying.set(s, v, false);
         c.targetSide.set(s, v, Target.GAVE_UP);
     }
 
-    /** A guest in the switch-over cannot be paused for certain: it is turned off. */
+    /** Pauses a guest, or turns it off during switch-over, when pausing is unreliable. */
     final void stopExecuting(State s, int n, int v) {
         if (c.guest.is(s, n, v, Guest.RUNNING)) {
             c.guest.set(s, n, v, Guest.PAUSED);
@@ -178,7 +178,7 @@ abstract class Rules {
         }
     }
 
-    /** The agent's process ends; guests live on. */
+    /** Kills the agent. Its guests keep running. */
     final void agentDies(State s, int n) {
         c.up.set(s, n, false);
         c.joined.set(s, n, false);
@@ -204,7 +204,7 @@ abstract class Rules {
         }
     }
 
-    /** The host loses its power, and with it everything that executes there. */
+    /** Cuts the host's power, killing everything that runs on it. */
     final void powerFails(State s, int n) {
         agentDies(s, n);
         c.on.set(s, n, false);
@@ -219,7 +219,7 @@ abstract class Rules {
         }
     }
 
-    /** A VM's record is written: what others decided by the old one fails. */
+    /** Fails pending writes that were based on the VM's old record. */
     final void vmWritten(State s, int v) {
         for (int k = 0; k < coordinators; k++) {
             Write write = c.write.get(s, k);
@@ -230,12 +230,12 @@ abstract class Rules {
         }
     }
 
-    /** A node's record is written. */
+    /** Fails pending writes that were based on the node's old record. */
     final void nodeWritten(State s, int n) {
         for (int k = 0; k < coordinators; k++) {
             Write write = c.write.get(s, k);
             boolean isAboutNode = (write == Write.FENCING || write == Write.FENCED) && c.writeNode.get(s, k) == n;
-            // What stands on a node's being gone compares that node's record too.
+            // A write that relies on a node being gone also compares that node's record.
             boolean reliesOnNode = (write == Write.ASSIGN || write == Write.NOTE)
                     && isNamed(s, n, c.writeVm.get(s, k))
                     && !c.is(Mutant.NODE_UNCOMPARED);
@@ -260,7 +260,7 @@ abstract class Rules {
         c.writeFresh.set(s, k, false);
     }
 
-    /** A VM is placed on a node, in that node's present incarnation. */
+    /** Places a VM on a node's current incarnation. */
     final void place(State s, int n, int v) {
         c.phase.set(s, v, Phase.PLACED);
         c.owner.set(s, v, n);
@@ -269,7 +269,7 @@ abstract class Rules {
         vmWritten(s, v);
     }
 
-    /** The record leaves an attempt to migrate: its sessions mean nothing any more. */
+    /** Ends the record's migration attempt, which voids its sessions. */
     final void endAttempt(State s, int v) {
         c.target.set(s, v, Count.NONE);
         c.note.set(s, v, Note.NONE);
@@ -279,7 +279,7 @@ abstract class Rules {
         c.copying.set(s, v, false);
     }
 
-    /** What voters told a coordinator about an incarnation is about that one only. */
+    /** Drops the voters' answers to coordinators, which apply to one incarnation only. */
     final void forgetRevocations(State s, int n) {
         for (int k = 0; k < coordinators; k++) {
             for (int w = 0; w < voters; w++) {
@@ -288,7 +288,7 @@ abstract class Rules {
         }
     }
 
-    /** And so is what a device said while it was there. */
+    /** Drops the device's reports, which also apply to one incarnation only. */
     final void forgetPower(State s, int n) {
         for (int k = 0; k < coordinators; k++) {
             c.seenOff.set(s, k, n, false);

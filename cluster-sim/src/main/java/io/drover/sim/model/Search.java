@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reaches every state of a model, the nearest first, so that the first violation that it meets is one of the shortest.
- * All states are kept exactly: nothing is lost to a hash.
+ * Visits every state of a model breadth first, so the first violation found has a shortest trace. States are stored in
+ * full, so none is lost to a hash collision.
  */
 final class Search {
-    /** How many states lie between two reports of progress. */
+    /** Number of states between progress reports. */
     private static final int REPORT_EVERY = 1 << 16;
 
     private final Model model;
@@ -23,11 +23,6 @@ final class Search {
     private final State next;
     private final long[] packed;
 
-    /**
-     * Prepares one.
-     *
-     * @param progress is told now and then how far it is
-     */
     Search(Model model, Progress progress) {
         this.model = model;
         this.progress = progress;
@@ -39,9 +34,9 @@ final class Search {
     }
 
     /**
-     * Runs it.
+     * Runs the search.
      *
-     * @param most gives up when there are as many states as this
+     * @param most the number of states at which to give up
      */
     SearchResult run(int most) {
         next.become(model.initial());
@@ -82,7 +77,7 @@ final class Search {
         packer.unpack(packed, state);
     }
 
-    /** Takes what {@link #next} holds; which promise it breaks, if it is new and breaks one. */
+    /** Stores {@link #next}. If the state is new, returns the invariant it breaks, if any. */
     private Optional<String> add(int parent) {
         model.normalise().accept(next);
         packer.pack(next, packed);
@@ -98,16 +93,16 @@ final class Search {
     }
 
     /**
-     * After a complete run: a state from which no good one can be reached any more.
+     * After a complete run, finds a state from which no good state is reachable.
      *
-     * @return the shortest way to the first such state; empty if there is none
+     * @return the shortest path to the first such state; empty if there is none
      */
     Optional<List<SearchResult.Step>> stuck() {
         BitSet live = new BitSet(store.size());
         boolean hasGrown = true;
         while (hasGrown) {
             hasGrown = false;
-            // What leads to a good state mostly lies after it in the search: backwards, few rounds suffice.
+            // Paths to a good state mostly follow search order, so going backwards needs few passes.
             for (int number = store.size() - 1; number >= 0; number--) {
                 if (!live.get(number) && leadsOn(number, live)) {
                     live.set(number);
@@ -139,8 +134,8 @@ final class Search {
     }
 
     /**
-     * The way to a state. The states on it are kept as those that stand for others; the way is walked again from the
-     * beginning, so that a name means the same from the first step to the last.
+     * Returns the path to a state. The store holds only representatives, so the path is replayed from the start to keep
+     * names consistent across steps.
      */
     private List<SearchResult.Step> trace(int last) {
         Deque<Integer> way = new ArrayDeque<>();

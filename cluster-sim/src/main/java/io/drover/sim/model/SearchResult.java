@@ -4,27 +4,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a search found.
+ * The result of a search.
  *
- * @param states how many different ones were reached
- * @param depth of the last one: how many steps it takes at the least to get there
- * @param isComplete whether all that can be reached was reached
- * @param violation the shortest way to a state that must not be
+ * @param states number of distinct states reached
+ * @param depth minimum number of steps to the last state
+ * @param isComplete whether every reachable state was reached
+ * @param violation the shortest path to a forbidden state
  */
 public record SearchResult(int states, int depth, boolean isComplete, Optional<Violation> violation) {
     /**
-     * How a promise is broken.
+     * A counterexample.
      *
-     * @param broken which one
-     * @param steps that lead there, the first one first
+     * @param broken the violated invariant
+     * @param steps the steps that lead to it, in order
      */
     public record Violation(String broken, List<Step> steps) {}
 
-    /**
-     * One step.
-     *
-     * @param command that was taken
-     * @param changes what it changed, in words
-     */
+    /** One step: the command taken and a description of what it changed. */
     public record Step(String command, List<String> changes) {}
 }

@@ -5,16 +5,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * One configuration of the model: what is in it, and how much of it.
+ * One configuration of the model: its features and sizes.
  *
- * @param name short
- * @param lease its length, in ticks
- * @param voters how many
+ * @param lease lease length in ticks
  * @param leased how many of the three nodes can lose their lease and be fenced; the others never fail
- * @param vms how many
  * @param coordinators how many may believe that they lead
- * @param features what else is in it
- * @param voterSets who votes, in the order in which that changes; one bit for each voter
+ * @param voterSets the successive voter sets, with one bit per voter
  */
 public record Setting(
         String name,
@@ -26,10 +22,10 @@ public record Setting(
         Set<Feature> features,
         List<Integer> voterSets) {
 
-    /** Ticks that the hardest way of stopping a guest takes. */
+    /** Ticks needed for the most forceful way of stopping a guest. */
     static final int KILL_TIME = 1;
 
-    /** Ticks for a timer that fires late. */
+    /** Ticks by which a timer may fire late. */
     static final int GRANULARITY = 1;
 
     static Setting of(String name, int lease, int voters, int leased, int vms, int coordinators, Feature... features) {

@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The configurations that are searched. One that had everything in it would have more states than any machine visits, so
- * each combines a few parts; docs/design/0009-formal-model.md says which combinations that leaves out.
+ * The configurations to search. One with every feature would have too many states for any machine, so each combines a
+ * few. See docs/design/0009-formal-model.md for the combinations left out.
  */
 public final class Settings {
-    /** Searched to the end by each build. */
+    /** Searched exhaustively in every build. */
     public static final List<Setting> BUILD = List.of(
-            // Promises of three voters, late and lost in every way.
+            // Three voters whose promises are delayed and lost in every way.
             Setting.of(
                     "lease",
                     1,
@@ -24,7 +24,7 @@ public final class Settings {
                     Feature.LATE_REQUESTS,
                     Feature.LATE_ANSWERS,
                     Feature.VOTER_RESTART),
-            // Two nodes that fail in every way, and whose agents may take any time.
+            // Two nodes that fail in every way, with arbitrarily slow agents.
             Setting.of(
                     "node",
                     1,
@@ -37,7 +37,7 @@ public final class Settings {
                     Feature.SLOW_AGENT,
                     Feature.AGENT_RESTART,
                     Feature.REBOOT),
-            // Two coordinators, whose writes may take any time, and a fencing device.
+            // Two coordinators with arbitrarily slow writes, and a fencing device.
             Setting.of(
                     "device",
                     1,
@@ -62,23 +62,22 @@ public final class Settings {
                     Feature.MIGRATION,
                     Feature.AGENT_RESTART,
                     Feature.LATE_WRITES),
-            // Changes of the set of voters, without VMs: only that an incarnation that is fenced holds no lease.
+            // Voter set changes without VMs. These check only that a fenced incarnation holds no lease.
             Setting.of("shrink", 1, 3, 1, 0, 1, Feature.REJOIN).withVoterSets(0b111, 0b011, 0b001),
             Setting.of("move", 3, 3, 1, 0, 1, Feature.REJOIN).withVoterSets(0b001, 0b011, 0b010),
             Setting.of("replace", 1, 3, 1, 0, 1, Feature.LOST_DISK).withVoterSets(0b111, 0b110, 0b111));
 
-    /** Takes long, and much memory: three nodes, two of which may fail, two VMs, fencing devices, two coordinators. */
+    /** Slow and memory-hungry: three nodes (two may fail), two VMs, fencing devices and two coordinators. */
     public static final List<Setting> LARGE =
             List.of(Setting.of("large", 1, 1, 2, 2, 2, Feature.REJOIN, Feature.FAILOVER, Feature.DEVICE));
 
     private Settings() {}
 
-    /** One of them. */
     public static Optional<Setting> named(String name) {
         return all().filter(setting -> setting.name().equals(name)).findFirst();
     }
 
-    /** Those of the build first. */
+    /** Returns all settings, the build's first. */
     public static Stream<Setting> all() {
         return Stream.concat(BUILD.stream(), LARGE.stream());
     }

@@ -1,11 +1,11 @@
 package io.drover.sim.model;
 
 /**
- * One state of a model: the value of each variable, as {@link StateLayout} arranged them. A command's effect writes into it;
- * the search never lets two commands share one.
+ * One state of a model: the value of each variable, arranged by {@link StateLayout}. A command's effect mutates it; the
+ * search never lets two commands share one.
  */
 final class State {
-    /** One byte for each variable and index: what the variable's lowest value is counted from zero. */
+    /** One byte per variable and index, holding the offset from the variable's lowest value. */
     final byte[] cells;
 
     State(int size) {

@@ -3,8 +3,8 @@ package io.drover.sim.model;
 import java.util.function.Predicate;
 
 /**
- * What holds in every state that can be reached.
+ * A condition that holds in every reachable state.
  *
- * @param name the promise
+ * @param name the guarantee it expresses
  */
 record StateInvariant(String name, Predicate<State> holds) {}

@@ -17,12 +17,12 @@ final class StateLayout {
         return add(new Flag(name, List.of(dimensions), isUsed, size));
     }
 
-    /** A number from a range. */
+    /** Declares an integer in a range. */
     Count count(String name, int least, int most, Dimension... dimensions) {
         return add(new Count(name, List.of(dimensions), least, most, false, size));
     }
 
-    /** A number from 0, or none, which it is at first; never any if the highest is negative. */
+    /** Declares an optional integer from 0, initially none. It is always none if the maximum is negative. */
     Count optionalCount(String name, int most, Dimension... dimensions) {
         return add(new Count(name, List.of(dimensions), 0, Math.max(-1, most), true, size));
     }
@@ -41,7 +41,7 @@ final class StateLayout {
         return List.copyOf(variables);
     }
 
-    /** How many cells a state has. */
+    /** Returns the number of cells in a state. */
     int size() {
         return size;
     }
@@ -50,7 +50,7 @@ final class StateLayout {
         return new State(size);
     }
 
-    /** How many bits a packed state has. */
+    /** Returns the number of bits in a packed state. */
     int bits() {
         return variables.stream()
                 .mapToInt(variable -> variable.bits() * variable.size())
@@ -58,7 +58,7 @@ final class StateLayout {
     }
 
     int words() {
-        // A value does not cross from one word to the next: a few bits of each word may be lost.
+        // Values do not span words, so a few bits of each word may be wasted.
         return packer().words;
     }
 
@@ -70,7 +70,7 @@ final class StateLayout {
         return new Packer(widths);
     }
 
-    /** The cells that belong to each index of a dimension, in the same order for each index. */
+    /** Returns the cells of each index of a dimension, in the same order for every index. */
     int[][] cellsBy(Dimension dimension) {
         List<List<Integer>> found = new ArrayList<>();
         for (int index = 0; index < dimension.size(); index++) {
@@ -93,7 +93,7 @@ final class StateLayout {
                 .toArray(int[][]::new);
     }
 
-    /** What differs between two states, in words. */
+    /** Describes the differences between two states. */
     List<String> difference(State before, State after) {
         List<String> changes = new ArrayList<>();
         for (Variable variable : variables) {

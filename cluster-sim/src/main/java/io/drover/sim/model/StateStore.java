@@ -5,8 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Every state that was found, exactly, in the order in which it was found, and from which other state. A breadth-first
- * search needs no other queue.
+ * Stores every state in full, in discovery order, with its parent. It doubles as the queue of the breadth-first search.
  */
 final class StateStore {
     private static final int CHUNK_BITS = 16;
@@ -15,7 +14,7 @@ final class StateStore {
     private final int words;
     private final List<long[]> packed = new ArrayList<>();
     private final List<int[]> parents = new ArrayList<>();
-    /** Open addressing; number of a state plus one, 0: free. */
+    /** Open addressing. An entry is a state number plus one, or 0 if free. */
     private int[] table = new int[1 << 16];
 
     private int size;
@@ -36,13 +35,13 @@ final class StateStore {
         System.arraycopy(packed.get(number >>> CHUNK_BITS), (number & (CHUNK - 1)) * words, into, 0, words);
     }
 
-    /** The number of a state; -1 if it was never found. */
+    /** Returns a state's number, or -1 if it is not stored. */
     int find(long[] state) {
         return table[slot(state)] - 1;
     }
 
     /**
-     * Adds a state unless it is there.
+     * Adds a state if absent.
      *
      * @return whether it is new; its number is then {@code size() - 1}
      */

@@ -8,19 +8,19 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * States that differ only in who is called what behave alike: one of them stands for all. Of the images of a state under
- * the given renamings it is the least; voters, of which there are too many renamings, are put in order instead.
+ * Symmetry reduction. States that differ only in names behave alike, so one represents them all: the smallest image
+ * under the given renamings. Voters have too many renamings and are sorted instead.
  */
 final class Symmetry implements Consumer<State> {
     private final List<Image> images = new ArrayList<>();
     private final int[][] sorted;
-    /** How many cells at the beginning are not about the interchangeable ones. */
+    /** Number of leading cells that do not belong to the interchangeable dimension. */
     private final int prefix;
 
     private final State best;
     private final State tried;
 
-    /** A renaming, cell by cell: where the value comes from, and what it becomes; empty: it stays what it is. */
+    /** A renaming, per cell: the source cell and a value mapping. An empty mapping keeps the value. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Image(int[] from, byte[][] values) {
         void of(State s, State into) {
@@ -30,7 +30,7 @@ final class Symmetry implements Consumer<State> {
             }
         }
 
-        /** Compares the first cells of the image with those of another state, without making the image. */
+        /** Compares the image's first cells with another state's, without building the image. */
         int compare(State s, State other, int cells) {
             for (int cell = 0; cell < cells; cell++) {
                 byte value = s.cells[from[cell]];
@@ -44,10 +44,10 @@ final class Symmetry implements Consumer<State> {
     }
 
     /**
-     * For a model.
+     * Creates the reduction for a model.
      *
-     * @param renamings each of them says for some dimensions which index takes the place of which
-     * @param interchangeable a dimension whose indices no value refers to and that is put in order; of size 1: none
+     * @param renamings each gives an index permutation for some dimensions
+     * @param interchangeable a dimension to sort, whose indices no value refers to; size 1 means none
      */
     Symmetry(StateLayout layout, List<Map<Dimension, int[]>> renamings, Dimension interchangeable) {
         renamings.forEach(renaming -> images.add(image(layout, renaming)));

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.function.Consumer;
 
 /**
- * Sets to its first value what nobody can read any more. States that differ in nothing else behave alike, so one of them
- * stands for all; without this a search would tell apart what makes no difference.
+ * Resets variables that can never be read again. States that differ only in those behave alike, so one represents them
+ * all and the search avoids irrelevant distinctions.
  */
 final class Unread extends Rules implements Consumer<State> {
     private final int lastSet;
@@ -39,7 +39,7 @@ final class Unread extends Rules implements Consumer<State> {
         }
     }
 
-    /** Nothing that a replaced coordinator decides is carried out, and if it is elected again it begins anew. */
+    /** A replaced coordinator's decisions never take effect, and it starts over if re-elected. */
     private void forgetFindings(State s, int k) {
         dropWrite(s, k);
         c.changeWait.set(s, k, Count.NONE);
@@ -51,7 +51,7 @@ final class Unread extends Rules implements Consumer<State> {
         }
     }
 
-    /** In the set by which some node counts, in the one that has to be known, or in one that comes after. */
+    /** Returns whether the voter is in a set that some node uses, the set that must be known, or a later one. */
     private boolean mayVote(State s, int w) {
         int first = Math.max(0, c.set.get(s, 0) - 1);
         for (int n = 0; n < leased; n++) {

@@ -3,7 +3,7 @@ package io.drover.sim.model;
 import java.util.List;
 import java.util.Map;
 
-/** A variable of a model, or one for each of some nodes, VMs, voters, coordinators. */
+/** A model variable, optionally indexed by node, VM, voter or coordinator. */
 abstract sealed class Variable permits Flag, Count, EnumVariable {
     final String name;
     final List<Dimension> dimensions;
@@ -12,7 +12,7 @@ abstract sealed class Variable permits Flag, Count, EnumVariable {
     private final int second;
     private final int third;
 
-    /** What it is indexed by. */
+    /** An index range. */
     record Dimension(String name, int size) {}
 
     Variable(String name, List<Dimension> dimensions, int values, int first) {
@@ -28,12 +28,12 @@ abstract sealed class Variable permits Flag, Count, EnumVariable {
         return dimensions.stream().mapToInt(Dimension::size).reduce(1, (a, b) -> a * b);
     }
 
-    /** How many bits a packed state needs for one value; none if there is only one. */
+    /** Returns the bits needed to pack one value; zero if only one value is possible. */
     final int bits() {
         return 32 - Integer.numberOfLeadingZeros(values - 1);
     }
 
-    /** Where it is in a state. Indices that it does not have are zero. */
+    /** Returns the position in a state. Pass zero for unused indices. */
     final int cell(int i, int j, int k) {
         return dimensions.size() > 2 ? first + i * second + j * third + k : first + i * second + j;
     }
@@ -50,7 +50,7 @@ abstract sealed class Variable permits Flag, Count, EnumVariable {
         s.cells[cell(i, j, k)] = (byte) value;
     }
 
-    /** Where the value of a cell, counted from the variable's first, goes when indices are renamed. */
+    /** Returns where a cell moves under a renaming, relative to the variable's first cell. */
     final int moved(int cell, Map<Dimension, int[]> renaming) {
         int moved = 0;
         int weight = 1;
@@ -65,15 +65,15 @@ abstract sealed class Variable permits Flag, Count, EnumVariable {
         return moved;
     }
 
-    /** What becomes of each value when indices are renamed; empty if no value is an index. */
+    /** Returns the value mapping under a renaming; empty if the values are not indices. */
     byte[] renamed(Map<Dimension, int[]> renaming) {
         return new byte[0];
     }
 
-    /** The value in words. */
+    /** Formats a value. */
     abstract String text(int raw);
 
-    /** Its name with the indices of one of its cells, such as {@code promise[voter 1, node 0]}. */
+    /** Returns the name with a cell's indices, such as {@code promise[voter 1, node 0]}. */
     final String label(int cell) {
         if (dimensions.isEmpty()) {
             return name;

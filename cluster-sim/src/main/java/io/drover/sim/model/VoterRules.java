@@ -3,7 +3,7 @@ package io.drover.sim.model;
 import io.drover.sim.model.ClusterVariables.Fencing;
 import java.util.List;
 
-/** How the set of voters changes. */
+/** Rules for changing the voter set. */
 final class VoterRules extends Rules {
     private final List<Integer> sets;
 
@@ -73,8 +73,9 @@ final class VoterRules extends Rules {
     }
 
     /**
-     * No majority of the next set is without a voter that has revoked each incarnation that is fenced, or is being
-     * fenced, and whose last promise to it is over: a node that counts by the next set finds no lease any more.
+     * Returns whether, for each incarnation that is fenced or being fenced, every majority of the next set includes a
+     * voter that has revoked it and whose last promise to it has expired. Such a node cannot get a lease from the next
+     * set.
      */
     private boolean keepsRevocations(State s, int members) {
         for (int n = 0; n < leased; n++) {
@@ -92,9 +93,9 @@ final class VoterRules extends Rules {
     }
 
     /**
-     * No majority of the set before is without a voter that has this one on its disk and refuses whoever counts by an
-     * older one, or has nothing on its disk and refuses everybody. The voter that is added has it too, unless it is not
-     * needed to keep what was revoked.
+     * Returns whether every majority of the previous set includes a voter that either has the new set on disk and
+     * refuses nodes using an older one, or has an empty disk and refuses all nodes. An added voter must have the new
+     * set too, unless it is not needed to preserve the revocations.
      */
     private boolean isKnownByEnough(State s) {
         int version = c.set.get(s, 0);
@@ -128,7 +129,7 @@ final class VoterRules extends Rules {
         }
     }
 
-    /** In the same write to its disk: it may have lost what it was told before, and grants from now on. */
+    /** Stores revocations in the same disk write as the set: the voter may have lost them, and grants from now on. */
     private void revokeWithSet(State s, int w) {
         for (int n = 0; n < leased; n++) {
             if (!c.fencing.is(s, n, Fencing.CLEAR) && !c.is(Mutant.ADDED_UNTOLD)) {
@@ -137,7 +138,7 @@ final class VoterRules extends Rules {
         }
     }
 
-    /** One that was a member and remembers nothing has lost its disk: it takes part again only when it is added. */
+    /** A member that remembers nothing has lost its disk. It takes part again only when it is re-added. */
     private boolean isTold(State s, int w) {
         int version = c.set.get(s, 0);
         if (c.knows.get(s, w) == Count.NONE) {

@@ -14,29 +14,28 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Something that happens to a cluster: a fault, the end of one, or a command of an operator. */
+/** Something that happens to a cluster: a fault, a repair, or an operator command. */
 public sealed interface Act {
-    /** The power of a host goes or comes. Coming, the host is taken back into service: its network cable is in, too. */
+    /** A host loses or regains power. Power-on returns it to service, so it also plugs in the network cable. */
     record Power(NodeId node, boolean isOn) implements Act {}
 
-    /** A host is cut off from all others, or not any more. */
+    /** A host is cut off from all others, or reconnected. */
     record Network(NodeId node, boolean isUp) implements Act {}
 
     /** Only hosts of the same group reach each other. */
     record Partition(List<Set<NodeId>> groups) implements Act {
-        /** Copies the list. */
         public Partition {
             groups = List.copyOf(groups);
         }
     }
 
-    /** What one host sends does not reach the other, or does again. */
+    /** Traffic from one host to another is dropped, or restored. */
     record Link(NodeId from, NodeId to, boolean isUp) implements Act {}
 
-    /** What a host sends, or what is sent to it, gets lost, or does not any more. */
+    /** A host's outgoing or incoming traffic is dropped, or restored. */
     record OneWay(NodeId node, boolean isOutgoing, boolean isUp) implements Act {}
 
-    /** A host's way to the coordination service is cut, or mended; agents reach each other as before. */
+    /** A host's link to the coordination service is cut or restored. Links between agents are unaffected. */
     record StoreLink(NodeId node, boolean isUp) implements Act {}
 
     /** All hosts that are plugged in reach each other. */
@@ -45,19 +44,19 @@ public sealed interface Act {
     /** Something happens to an agent's process. */
     record ProcessFault(NodeId node, ProcessAct act) implements Act {}
 
-    /** An agent is frozen for a while just before it does something for the next time. */
+    /** An agent freezes for a while just before it next takes the given step. */
     record FreezeBefore(NodeId node, Machine.Step step, Duration length) implements Act {}
 
-    /** The next call of a node's hypervisor takes effect so much later. */
+    /** A node's next hypervisor call takes effect this much later. */
     record HangNextCall(NodeId node, Duration length) implements Act {}
 
     /**
-     * A host takes so long to let go of a guest from now on, and longer with each further one. It has measured that before,
-     * as a host has that was always so slow.
+     * From now on a host takes this long to pause or turn off a guest, and longer for each further guest. It has
+     * already measured this, as if it had always been this slow.
      */
     record SlowToLetGo(NodeId node, Duration pausing, Duration turningOff) implements Act {}
 
-    /** A host's hypervisor names so many of its guests from now on when it is asked for all. */
+    /** Sets how many of its guests a host's hypervisor lists when asked for all. */
     record ListGuests(NodeId node, GuestList.Extent extent) implements Act {}
 
     /** A host's guard dies, or hangs. */
@@ -72,82 +71,84 @@ public sealed interface Act {
     /** One server of the coordination service stops, or starts. */
     record Server(int number, boolean isUp) implements Act {}
 
-    /** The leader among the servers of the coordination service goes for a moment. */
+    /** The coordination service briefly loses its leader. */
     record LeaderChange() implements Act {}
 
-    /** The session of a node's agent ends. */
+    /** An agent's session expires. */
     record ExpireSession(NodeId node) implements Act {}
 
-    /** A host loses the shared storage, or reaches it again. */
+    /** A host loses or regains access to shared storage. */
     record Storage(NodeId node, boolean isUp) implements Act {}
 
-    /** What is written to a host's own disk takes so much longer; zero: as usual. */
+    /** Writes to a host's local disk take this much longer. Zero restores normal speed. */
     record SlowDisk(NodeId node, Duration length) implements Act {}
 
-    /** A host's own disk is replaced by an empty one, while it has no agent. */
+    /** A host's local disk is replaced by an empty one while no agent is running. */
     record WipeDisk(NodeId node) implements Act {}
 
-    /** A host is installed anew: it boots with an empty disk. */
+    /** A host is reinstalled and boots with an empty disk. */
     record Reinstall(NodeId node) implements Act {}
 
-    /** A second agent is started with a node's configuration and a data folder of its own, on the host of another node. */
+    /** A second agent starts on another node's host, with this node's configuration and its own data directory. */
     record Namesake(NodeId node, NodeId on) implements Act {}
 
-    /** A newer version writes a VM's record, or those of all operations, as only that one or as every version reads it. */
+    /**
+     * A newer version rewrites a VM's record, or all operation records, in a format that only it or every version can
+     * read.
+     */
     record Rewritten(Optional<VmId> vm, boolean isReadable) implements Act {}
 
-    /** A fencing device behaves otherwise from now on. */
+    /** A fencing device changes its behaviour. */
     record Device(NodeId node, Baseboard.Mood mood) implements Act {}
 
-    /** A host's clock runs at another rate. */
+    /** A host's clock changes its rate. */
     record ClockDrift(NodeId node, int ppm) implements Act {}
 
-    /** A guest ends by itself. */
+    /** A guest crashes. */
     record GuestCrash(VmId vm) implements Act {}
 
-    /** Somebody shuts a guest down from inside. */
+    /** A guest is shut down from inside. */
     record GuestShutdown(VmId vm) implements Act {}
 
-    /** A host is shut down in good order; it does not come back by itself. */
+    /** A host shuts down cleanly and stays off. */
     record Shutdown(NodeId node) implements Act {}
 
-    /** A host is shut down in good order and boots again. */
+    /** A host shuts down cleanly and boots again. */
     record Reboot(NodeId node) implements Act {}
 
     /** Everything that was broken works again, and everything is switched on. */
     record RepairAll() implements Act {}
 
     /**
-     * Something happens as soon as a cluster comes to a point, once.
+     * Triggers acts once, as soon as the cluster reaches a point.
      *
-     * @param then what, with times from that point on
+     * @param then the acts, timed from that point
      */
     record Ambush(Point point, List<Scenario.Moment> then) implements Act {
-        /** Copies the list. */
         public Ambush {
             then = List.copyOf(then);
         }
     }
 
-    /** Where a cluster may be when something happens to it. */
+    /** The cluster events that can trigger an ambush. */
     enum Point {
-        /** A node is being fenced from now on. */
+        /** Fencing of a node has started. */
         FENCING,
         /** A node is fenced. */
         FENCED,
-        /** A VM has been given to a node that has not claimed it yet. */
+        /** A VM is assigned to a node that has not claimed it yet. */
         ASSIGNED,
-        /** A VM is on its way. */
+        /** A VM is migrating. */
         MIGRATING,
         /** The set of voters has changed. */
         VOTERS,
-        /** Somebody has begun to coordinate. */
+        /** A new coordinator has taken over. */
         EPOCH,
         /** A guest has been paused. */
         PAUSED,
-        /** A guest has arrived, and does not execute yet. */
+        /** A guest has arrived but is not running yet. */
         ARRIVED,
-        /** A guest has begun to execute. */
+        /** A guest has started running. */
         EXECUTES
     }
 
@@ -157,25 +158,25 @@ public sealed interface Act {
     /** Pause a node and empty it. */
     record Drain(NodeId node, Optional<NodeId> to, Optional<Duration> deadline, boolean force) implements Command {}
 
-    /** Take a node back. */
+    /** Return a node to service. */
     record Resume(NodeId node, FailbackMode failback) implements Command {}
 
     /** Empty a node. */
     record Evacuate(NodeId node) implements Command {}
 
-    /** Prove that a node executes nothing. */
+    /** Prove that a node runs nothing. */
     record Fence(NodeId node) implements Command {}
 
-    /** Somebody has made sure that a node executes nothing. */
+    /** Confirm that a node has been checked and runs nothing. */
     record ConfirmDead(NodeId node) implements Command {}
 
     /** End a quarantine. */
     record ClearQuarantine(NodeId node) implements Command {}
 
-    /** Have a node vote, or vote no more. */
+    /** Add or remove a voter. */
     record Vote(NodeId node, boolean isVoter) implements Command {}
 
-    /** Have promises be of another length. */
+    /** Change the lease duration. */
     record LeaseLength(Duration length) implements Command {}
 
     /** Forget a node that is gone and owns nothing. */
@@ -199,31 +200,30 @@ public sealed interface Act {
     /** Forget a VM. */
     record Remove(VmId vm) implements Command {}
 
-    /** Treat a VM otherwise. */
+    /** Change a VM's settings. */
     record Treat(VmId vm, Map<String, String> values) implements Command {
-        /** Copies the map. */
         public Treat {
             values = Map.copyOf(values);
         }
     }
 
-    /** Act by itself again. */
+    /** Re-enable automatic actions. */
     record Arm() implements Command {}
 
-    /** Do not act by itself. */
+    /** Disable automatic actions. */
     record Disarm(Optional<Duration> length, String reason) implements Command {}
 
     /** What happens to a process. */
     enum ProcessAct {
-        /** It ends. */
+        /** The process dies. */
         KILL,
-        /** It is held. */
+        /** The process freezes. */
         FREEZE,
-        /** It goes on. */
+        /** The process resumes. */
         THAW,
-        /** It ends and begins anew. */
+        /** The process dies and starts again. */
         RESTART,
-        /** It is told to end, and may do something first. */
+        /** The process is asked to stop and may clean up first. */
         STOP
     }
 }

@@ -20,14 +20,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Reads what happens at one moment. */
+/** Parses the acts of one timeline entry. */
 final class ActReader {
     private final ValueKind<NodeId> node;
     private final ValueKind<VmId> vm;
     private final VmReader vms;
     private final Map<String, Function<Section, Act>> readers = new LinkedHashMap<>();
 
-    /** For a scenario that has these nodes and VMs. */
+    /** Creates a reader for a scenario with these nodes and VMs. */
     ActReader(Collection<NodeId> nodes, Collection<VmId> knownVms, VmReader vms) {
         this.node = ScenarioValues.node(nodes);
         this.vm = ScenarioValues.vm(knownVms);
@@ -38,7 +38,7 @@ final class ActReader {
         commandsAboutVms();
     }
 
-    /** What happens at a moment, in the order of the file. */
+    /** Returns an entry's acts in file order. */
     List<Act> read(Section entry) {
         List<Act> acts = new ArrayList<>();
         for (String key : entry.keys()) {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Lets what has been laid in wait happen as soon as the cluster comes to the point that it waits for. */
+/** Triggers each pending ambush as soon as the cluster reaches its point. */
 final class Ambushes {
     private final Kernel kernel;
     private final Consumer<Act> perform;
@@ -37,7 +37,7 @@ final class Ambushes {
         laid.add(ambush);
     }
 
-    /** Everything is repaired: nothing more happens. */
+    /** Cancels all ambushes once everything is repaired. */
     void end() {
         isOver = true;
         laid.clear();
@@ -81,7 +81,7 @@ final class Ambushes {
     }
 
     private void plan(Scenario.Moment moment) {
-        // Not at once, even if it says so: what has brought the cluster to this point is not over.
+        // Defer even a zero delay, because the triggering event is still being handled.
         kernel.plan(kernel.now() + Math.max(1, moment.at().toNanos()), () -> {
             if (!isOver) {
                 moment.acts().forEach(perform);

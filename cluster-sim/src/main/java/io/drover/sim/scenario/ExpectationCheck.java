@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 
-/** Compares what came of a scenario with what was expected. */
+/** Compares a scenario's outcome with its expectations. */
 public final class ExpectationCheck {
     private final List<String> broken = new ArrayList<>();
     private final SortedMap<VmId, Result.OfVm> vms;
@@ -23,7 +23,7 @@ public final class ExpectationCheck {
         this.nodes = nodes;
     }
 
-    /** What does not hold, in words; empty: all is as expected. */
+    /** Describes the unmet expectations; empty if all hold. */
     public static List<String> of(
             Expectations expected,
             SortedMap<VmId, Result.OfVm> vms,
@@ -91,7 +91,7 @@ public final class ExpectationCheck {
         }
     }
 
-    /** A length for people. */
+    /** Formats a duration in seconds. */
     public static String seconds(Duration time) {
         return String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1000.0);
     }

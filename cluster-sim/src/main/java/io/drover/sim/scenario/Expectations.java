@@ -10,14 +10,13 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * What is to be so at the end of a scenario.
+ * The expected state at the end of a scenario.
  *
- * @param vms by VM
- * @param nodes the state of nodes, in words
- * @param fenced exactly these nodes have been proved dead; empty: not looked at
- * @param maxOutage by VM: the longest time that it may have stood still
- * @param separate groups of VMs of which no two are on one node
- * @param together groups of VMs that are all on one node
+ * @param nodes each node's state name
+ * @param fenced exactly the nodes that were proven dead; not checked if absent
+ * @param maxOutage the longest outage allowed for each VM
+ * @param separate groups in which no two VMs share a node
+ * @param together groups in which all VMs share one node
  */
 public record Expectations(
         Map<VmId, OfVm> vms,
@@ -27,16 +26,15 @@ public record Expectations(
         List<List<VmId>> separate,
         List<List<VmId>> together) {
     /**
-     * What is expected of one VM; what is empty is not looked at.
+     * Expectations for one VM. Empty values are not checked.
      *
-     * @param nodes the nodes on which it may be
-     * @param state in words
-     * @param restarts times that it was started although it had run before
-     * @param migrations times that it went on executing on another node
+     * @param nodes the nodes it may be on
+     * @param restarts starts after it had already run
+     * @param migrations times it continued running on another node
      */
     public record OfVm(Set<NodeId> nodes, Optional<String> state, OptionalInt restarts, OptionalInt migrations) {}
 
-    /** Words for the state of a VM. */
+    /** VM state names. */
     public static final List<String> VM_STATES = List.of(
             "running",
             "off",
@@ -49,11 +47,11 @@ public record Expectations(
             "migrating",
             "unmonitored");
 
-    /** Words for the state of a node. */
+    /** Node state names. */
     public static final List<String> NODE_STATES =
             List.of("joining", "up", "paused", "isolated", "quarantined", "down");
 
-    /** Nothing is expected. */
+    /** No expectations. */
     public static final Expectations NONE =
             new Expectations(Map.of(), Map.of(), Optional.empty(), Map.of(), List.of(), List.of());
 }

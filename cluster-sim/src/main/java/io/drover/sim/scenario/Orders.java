@@ -6,16 +6,16 @@ import io.drover.model.LeaseTerms;
 import java.time.Duration;
 import java.util.TreeMap;
 
-/** An operator's commands as requests to the coordinator. */
+/** Converts operator commands to coordinator requests. */
 final class Orders {
     private static final String ACTOR = "operator";
 
     private Orders() {}
 
     /**
-     * The request that a command becomes.
+     * Returns the request for a command.
      *
-     * @param id by which repeats of it are known
+     * @param id identifies retries of the request
      */
     static Request request(Act.Command command, String id) {
         Request.Context context = new Request.Context(ACTOR, "as the scenario says", false, id);

@@ -27,9 +27,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Plays a scenario from its beginning to its end, and says what came of it. */
+/** Plays a scenario from start to finish and reports the result. */
 public final class Play {
-    /** So many failures are meant as all of them. */
+    /** This many failures means that every attempt fails. */
     private static final int ALWAYS = 99;
 
     private static final long SETTLING = 60_000_000_000L;
@@ -63,7 +63,7 @@ public final class Play {
 
     private Result play() {
         cluster.runUntil(scenario.until().toNanos());
-        // The end may fall into a change of coordinators, which says nothing about anything else.
+        // The scenario may end during a coordinator change, which is no sign of any other problem.
         long patience = scenario.until().toNanos() + SETTLING;
         while (cluster.coordinator().isEmpty() && cluster.world().kernel().now() < patience) {
             cluster.runUntil(cluster.world().kernel().now() + 1_000_000_000L);
@@ -127,7 +127,7 @@ public final class Play {
         return ScenarioValues.word(NodeStates.of(known, view.get()));
     }
 
-    /** One that runs outside of the cluster. */
+    /** Returns the result for an unmanaged guest. */
     private Result.OfVm stranger(VmId vm, Ledger.Account account) {
         return new Result.OfVm(
                 account.hosts().stream().findFirst(),

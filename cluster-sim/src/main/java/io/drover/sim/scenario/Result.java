@@ -8,16 +8,14 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * What came of a scenario.
+ * The outcome of a scenario.
  *
- * @param name of the scenario
  * @param vms every clustered VM
- * @param nodes every node
- * @param fenced nodes that were proved dead at some time
- * @param refused commands that were refused, and why
- * @param broken expectations that do not hold and promises that were broken; empty: all is well
- * @param journal the newest lines of what happened
- * @param fingerprint of all that happened; {@link #UNREPEATABLE} of what happened in real time
+ * @param fenced nodes that were proven dead at some point
+ * @param refused rejected commands, with reasons
+ * @param broken unmet expectations and violated invariants; empty on success
+ * @param journal the latest journal lines
+ * @param fingerprint a hash of everything that happened; {@link #UNREPEATABLE} for a real-time run
  */
 public record Result(
         String name,
@@ -28,10 +26,9 @@ public record Result(
         List<String> broken,
         List<String> journal,
         long fingerprint) {
-    /** The fingerprint of what no seed repeats. */
+    /** The fingerprint of a run that no seed reproduces. */
     public static final long UNREPEATABLE = 0;
 
-    /** Copies the lists. */
     public Result {
         fenced = List.copyOf(fenced);
         refused = List.copyOf(refused);
@@ -40,14 +37,13 @@ public record Result(
     }
 
     /**
-     * One VM.
+     * The outcome for one VM.
      *
-     * @param node where it executes, or is owned
-     * @param state in words
-     * @param message what it waits for; empty if for nothing
-     * @param restarts times that it was started although it had run before
-     * @param migrations times that it went on executing on another node
-     * @param longestOutage the longest time that it stood still while it should have run
+     * @param node the node that runs or owns it
+     * @param message what it is waiting for, or empty
+     * @param restarts starts after it had already run
+     * @param migrations times it continued running on another node
+     * @param longestOutage its longest downtime while it should have been running
      */
     public record OfVm(
             Optional<NodeId> node,
@@ -57,15 +53,15 @@ public record Result(
             int migrations,
             Duration longestOutage) {}
 
-    /** One node's state in words. */
+    /** One node's state name. */
     public record OfNode(String state) {}
 
-    /** The same without what happened, which was told while it did. */
+    /** Returns a copy without the journal, for when that was printed live. */
     public Result withoutJournal() {
         return new Result(name, vms, nodes, fenced, refused, broken, List.of(), fingerprint);
     }
 
-    /** Whether every expectation holds. */
+    /** Returns whether every expectation holds. */
     public boolean isGood() {
         return broken.isEmpty();
     }

@@ -10,19 +10,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Prints what came of scenarios. */
+/** Prints scenario results. */
 public final class ResultPrinter {
     private final PrintWriter out;
     private final Format format;
     private final List<Result> results = new ArrayList<>();
 
-    /** To a place, in a format. */
     public ResultPrinter(PrintWriter out, Format format) {
         this.out = out;
         this.format = format;
     }
 
-    /** Takes one in: for people it is printed at once, for programs all are at the end. */
+    /** Adds a result. Tables are printed immediately, machine-readable formats at the end. */
     public void add(Result result) {
         results.add(result);
         if (format == Format.TABLE) {
@@ -32,9 +31,9 @@ public final class ResultPrinter {
     }
 
     /**
-     * Prints what comes after the last one.
+     * Finishes the output.
      *
-     * @return the exit code: 0 if every expectation of all holds, else 1
+     * @return the exit code: 0 if all expectations of all scenarios hold, otherwise 1
      */
     public int end() throws JsonProcessingException {
         long good = results.stream().filter(Result::isGood).count();

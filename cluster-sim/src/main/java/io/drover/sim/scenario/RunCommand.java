@@ -44,7 +44,7 @@ public final class RunCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private CommandLine.Model.CommandSpec spec;
 
-    /** Made by picocli. */
+    /** Called by picocli. */
     public RunCommand() {}
 
     @Override

@@ -10,14 +10,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A story about a cluster.
+ * A scripted run of a cluster.
  *
- * @param name for people
- * @param plan the cluster at its beginning
- * @param faults what goes wrong with named VMs
- * @param timeline what happens, by time
- * @param until when it ends
- * @param expectations what is to be so then
+ * @param plan the initial cluster
+ * @param faults failures of specific VMs
+ * @param timeline the acts, in time order
+ * @param until the end time
+ * @param expectations the expected final state
  */
 public record Scenario(
         String name,
@@ -27,20 +26,19 @@ public record Scenario(
         Duration until,
         Expectations expectations) {
     /**
-     * So many attempts at something fail.
+     * Makes this many attempts at an action fail.
      *
-     * @param onlyOn where; empty: everywhere
-     * @param line of the file that says so
+     * @param onlyOn the affected nodes; empty for all
+     * @param line the line in the scenario file
      */
     public record GuestFault(VmId vm, GuestFaults.Act act, int times, Set<NodeId> onlyOn, int line) {}
 
     /**
-     * Things that happen at the same moment, in this order.
+     * Acts that happen at the same moment, in order.
      *
-     * @param line of the file that says so; 0 if no file does
+     * @param line the line in the scenario file; 0 if there is no file
      */
     public record Moment(Duration at, List<Act> acts, int line) {
-        /** Copies the list. */
         public Moment {
             acts = List.copyOf(acts);
         }

@@ -15,18 +15,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Scenarios as files. */
+/** Loads scenario files. */
 public final class ScenarioFiles {
     private static final long BYTES_MAX = SizeText.parse("1MiB");
 
     private ScenarioFiles() {}
 
     /**
-     * Reads files, and all {@code *.yaml} of folders.
+     * Reads the given files, and every {@code *.yaml} in the given directories.
      *
-     * @param problems where every mistake of every file is printed
-     * @return by file, in their order; empty if there was a mistake
-     * @throws IOException if a folder cannot be read
+     * @param problems receives all errors of all files
+     * @return the scenarios by file, in order; empty if there was any error
+     * @throws IOException if a directory cannot be read
      */
     public static Optional<Map<Path, Scenario>> read(List<Path> files, PrintWriter problems) throws IOException {
         Map<Path, Scenario> scenarios = new LinkedHashMap<>();

@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Reads a scenario from YAML. Every mistake is found in one reading, with its line and column. */
+/** Parses a scenario from YAML. Finds all errors in one pass, each with its line and column. */
 public final class ScenarioReader {
     private static final long USUAL_MEMORY = SizeText.parse("64GiB");
     private static final int USUAL_CPUS = 16;
@@ -46,10 +46,10 @@ public final class ScenarioReader {
     }
 
     /**
-     * Reads a scenario.
+     * Parses a scenario.
      *
-     * @param file named in messages; the scenario is called like it unless it has a name
-     * @throws io.drover.config.ConfigException with every mistake
+     * @param file used in error messages and as the default scenario name
+     * @throws io.drover.config.ConfigException listing every error
      */
     public static Scenario read(String text, Path file) {
         ConfigProblems problems = new ConfigProblems(file);
@@ -152,7 +152,7 @@ public final class ScenarioReader {
         knownVms.addAll(vms.keySet());
     }
 
-    /** VMs that the timeline adds may be named everywhere. */
+    /** Registers the VMs that the timeline adds, so that any section can refer to them. */
     private void addedLater(List<Section> entries) {
         for (Section entry : entries) {
             List<Section> added = entry.isList("add")
@@ -251,7 +251,7 @@ public final class ScenarioReader {
         return expectations;
     }
 
-    /** A mapping whose keys are names. */
+    /** Reads a mapping whose keys are names. */
     private static <K extends Comparable<K>> Map<K, Section> keys(Section section, ValueKind<K> kind) {
         Map<K, Section> found = new TreeMap<>();
         for (String key : section.keys()) {

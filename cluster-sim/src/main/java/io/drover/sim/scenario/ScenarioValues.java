@@ -19,7 +19,7 @@ final class ScenarioValues {
 
     private ScenarioValues() {}
 
-    /** The name of a node that the scenario has. */
+    /** Accepts the name of one of the scenario's nodes. */
     static ValueKind<NodeId> node(Collection<NodeId> known) {
         return new ValueKind<>("one of the nodes " + new TreeSet<>(known), new NodeId("x"), text -> {
             NodeId node = new NodeId(text);
@@ -31,7 +31,7 @@ final class ScenarioValues {
         });
     }
 
-    /** The name of a VM that the scenario has, or adds. */
+    /** Accepts the name of a VM that the scenario has or adds. */
     static ValueKind<VmId> vm(Collection<VmId> known) {
         return new ValueKind<>("one of the VMs " + new TreeSet<>(known), new VmId("x"), text -> {
             VmId vm = new VmId(text);
@@ -43,7 +43,7 @@ final class ScenarioValues {
         });
     }
 
-    /** The name of a VM. */
+    /** Accepts any valid VM name. */
     static final ValueKind<VmId> NEW_VM = new ValueKind<>(
             ValueKind.NAME_TEXT.expected(),
             new VmId("x"),
@@ -54,7 +54,7 @@ final class ScenarioValues {
         return nearest.map(ValueKind::suggestion).orElse("");
     }
 
-    /** A constant of an enumeration, written in small letters, {@code -} or nothing between its words. */
+    /** Accepts an enum constant in lower case, with {@code -} or nothing between its words. */
     static <E extends Enum<E>> ValueKind<E> constant(E standIn, E[] constants) {
         TreeSet<String> words = new TreeSet<>();
         for (E constant : constants) {
@@ -75,7 +75,7 @@ final class ScenarioValues {
         return text.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
     }
 
-    /** A constant as scenario files write it. */
+    /** Returns a constant's spelling in scenario files. */
     static String word(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

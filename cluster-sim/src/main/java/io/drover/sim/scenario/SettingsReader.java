@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads the cluster's settings: each under its own name, those of leases and of failover also in a mapping of their own
- * or with a dot, {@code lease.duration}; those of failover also without either.
+ * Reads the cluster settings by name. Lease and failover settings may be nested in their own mapping or dotted, as in
+ * {@code lease.duration}. Failover settings may also appear unqualified.
  */
 final class SettingsReader {
     private static final ValueKind<Duration> TIME = ValueKind.duration(Duration.ZERO, Duration.ofDays(3660));

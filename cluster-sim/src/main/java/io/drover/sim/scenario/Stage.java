@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Has things happen to a cluster. What makes no sense to a host or process as it is does nothing. */
+/** Applies acts to a cluster. An act that makes no sense in a host's or process's current state is ignored. */
 public final class Stage {
     private final SimCluster cluster;
     private final World world;
@@ -26,13 +26,12 @@ public final class Stage {
     private int asked;
 
     /**
-     * What became of a command.
+     * The outcome of a command.
      *
-     * @param refusal why it was refused; empty if it was accepted
+     * @param refusal why it was rejected; empty if it was accepted
      */
     public record Answered(long atNanos, String command, String refusal) {}
 
-    /** For a cluster. */
     public Stage(SimCluster cluster) {
         this.cluster = cluster;
         this.world = cluster.world();
@@ -40,12 +39,12 @@ public final class Stage {
         this.hosts = new HostTroubles(cluster);
     }
 
-    /** What became of the commands, in the order of the answers. */
+    /** Returns the command outcomes in the order they arrived. */
     public List<Answered> answers() {
         return List.copyOf(answers);
     }
 
-    /** Has something happen now. */
+    /** Performs an act now. */
     public void perform(Act act) {
         world.journal().note("* " + act);
         if (act instanceof Act.Command command) {
@@ -242,7 +241,7 @@ public final class Stage {
         }
     }
 
-    /** Whether an agent runs and can do something. */
+    /** Returns whether an agent is running and not frozen. */
     static boolean isResponsive(SimAgent agent) {
         return agent.machine().agent().isResponsive();
     }

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Reads a VM: what it is made of, and how it is to be treated. */
+/** Parses a VM's resources and policies. */
 final class VmReader {
     private static final long USUAL_MEMORY = SizeText.parse("4GiB");
     private static final ValueKind<String> STATE = ValueKind.oneOf("running", "off");
@@ -59,7 +59,7 @@ final class VmReader {
                 "");
     }
 
-    /** Changes of how a VM is treated, as the command line takes them. */
+    /** Reads changes to a VM's settings, in command-line form. */
     Map<String, String> changes(Section section) {
         Map<String, String> changes = new TreeMap<>();
         section.optional("priority", ScenarioValues.constant(Priority.MEDIUM, Priority.values()))

@@ -1,4 +1,4 @@
-/** Scenario files: what a cluster is, what happens to it, and what is expected of it in the end. */
+/** Scenario files: a cluster, what happens to it, and the expected outcome. */
 @NullMarked
 package io.drover.sim.scenario;
 

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/** What an agent asks the agents of other hosts, over the simulated network. */
+/** An agent's calls to other agents over the simulated network. */
 final class AgentCalls implements VoterCalls, ReportLine {
     private final SimCluster cluster;
     private final NodeId self;
@@ -36,14 +36,13 @@ final class AgentCalls implements VoterCalls, ReportLine {
         this.defects = cluster.defects();
     }
 
-    /** Where an agent is reached. */
     static String addressOf(NodeId node) {
         return node + ":7443";
     }
 
     // ---- voters
 
-    /** A renewal that nobody answers is never heard of again: the next one is on its way. */
+    /** An unanswered renewal never completes, since the next one follows anyway. */
     @Override
     public CompletionStage<Renewed> renew(String address, Request request, Duration deadline) {
         long version = defects.has(Defect.COUNT_BY_OLD_VOTERS) ? Long.MAX_VALUE : request.votersVersion();
@@ -90,7 +89,7 @@ final class AgentCalls implements VoterCalls, ReportLine {
         if (!defects.has(Defect.COUNT_FROM_ANSWER)) {
             return answer;
         }
-        // The answer to the request before counts as one to this, which has been sent later.
+        // Treat the answer to the previous request as the answer to this later one.
         Renewed last = lastAnswers.remove(asked);
         var unused = answer.thenAccept(found -> lastAnswers.put(asked, found));
         return last == null ? answer : CompletableFuture.completedStage(last);
@@ -100,7 +99,7 @@ final class AgentCalls implements VoterCalls, ReportLine {
         boolean isGood(T answer);
     }
 
-    /** One voter speaks for all. */
+    /** Uses one voter's answer for all voters. */
     private static <T> void answerAllAtOnce(
             List<CompletableFuture<T>> waiting, CompletableFuture<T> answer, Test<T> counts) {
         waiting.removeIf(CompletableFuture::isDone);

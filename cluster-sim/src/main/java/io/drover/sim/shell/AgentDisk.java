@@ -9,13 +9,9 @@ import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/**
- * The disk of an agent's host, as defects let the agent have it.
- *
- * @param disk the host's
- */
+/** An agent's view of its host's disk, with defects applied. */
 record AgentDisk(SimDisk disk, Defects defects) implements Disk {
-    /** What the voter wrote last. */
+    /** Returns the record that the voter wrote last. */
     VoterRecord voter() {
         VoterRecord kept = disk.voterAtStart();
         return defects.has(Defect.REVOCATIONS_FORGOTTEN_ON_RESTART)

@@ -28,7 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/** The hypervisor of an agent's host. Its workers may be found frozen before a call, and before they look at its permit. */
+/** The hypervisor of an agent's host. Workers can be frozen before a call and before checking its permit. */
 final class AgentGuests implements Guests, GuestMoves {
     private static final String PORT = ":49152";
     private static final long DISPATCH = 30_000L;
@@ -104,7 +104,7 @@ final class AgentGuests implements Guests, GuestMoves {
 
     @Override
     public void learn(VmSpec vm) {
-        // Names are all that there is here.
+        // The simulator identifies guests by name only.
     }
 
     @Override
@@ -179,7 +179,7 @@ final class AgentGuests implements Guests, GuestMoves {
         });
     }
 
-    /** Lets a guest go on that nobody has said may. */
+    /** Resumes a guest without permission. */
     void resumeNow(VmId vm) {
         hypervisor.resume(program, vm, cluster.world().kernel().now(), failed -> {});
     }

@@ -22,17 +22,17 @@ final class AgentNetwork {
         nodesAt.put(AgentCalls.addressOf(node), node);
     }
 
-    /** Whose agent is reached at an address; empty at that of a second agent, which answers nobody. */
+    /** Returns the node at an address; empty for a duplicate agent, which answers no calls. */
     Optional<NodeId> nodeAt(String address) {
         return Optional.ofNullable(nodesAt.get(address));
     }
 
-    /** From now on what agents ask each other is answered at once, or again only over the network. */
+    /** Sets whether calls between agents are answered instantly instead of over the network. */
     void isInstant(boolean isInstant) {
         this.isInstant = isInstant;
     }
 
-    /** Asks the agent at an address something that it answers when it can; nothing comes back if it cannot be asked. */
+    /** Calls the agent at an address, which answers when it can. No answer comes if it is unreachable. */
     <T> void ask(NodeId from, String address, BiConsumer<SimAgent, Consumer<T>> question, Consumer<T> answer) {
         nodeAt(address).ifPresent(to -> ask(from, to, question, answer));
     }

@@ -11,9 +11,8 @@ import java.util.concurrent.CompletionStage;
 /**
  * The fencing devices of the other hosts.
  *
- * @param cluster of all of them
- * @param program that asks
- * @param nodes that have a device
+ * @param program the calling process
+ * @param nodes the nodes that have a device
  */
 record AgentPower(SimCluster cluster, Program program, Collection<NodeId> nodes) implements Power {
     @Override

@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/** An agent's connection to the coordination service. A coordinator may be found frozen just before it writes. */
+/** An agent's connection to the coordination service. A coordinator can be frozen just before it writes. */
 final class AgentStore implements Coordination, RecordStore {
     private static final int ANY_VERSION = -1;
 
@@ -167,7 +167,7 @@ final class AgentStore implements Coordination, RecordStore {
         return defects.has(Defect.NO_VERSION_CHECK_BY_AGENT) ? unchecked(said) : said;
     }
 
-    @SuppressWarnings("unchecked") // whoever calls has looked
+    @SuppressWarnings("unchecked") // the caller has checked the type
     private static Versioned<VmRecord> vm(Versioned<?> record) {
         return (Versioned<VmRecord>) record;
     }

@@ -13,7 +13,7 @@ import io.drover.sim.world.SimConnection;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** Opens streams to the agents of moves' targets, over the simulated network. */
+/** Opens streams to the agents of migration targets over the simulated network. */
 final class AgentStreams implements MoveStreams {
     private static final long PROBE_EVERY = 100_000_000L;
 
@@ -77,7 +77,7 @@ final class AgentStreams implements MoveStreams {
         return source;
     }
 
-    /** One end; whoever has it looks now and then whether the other is still there. */
+    /** One end of a stream. It periodically checks that the peer is still there. */
     private static final class End implements Stream {
         private final SimConnection.End wire;
         private final Kernel.Periodic probing;
@@ -89,7 +89,7 @@ final class AgentStreams implements MoveStreams {
             this.probing = program.every(PROBE_EVERY, PROBE_EVERY, this::probe);
         }
 
-        /** Who hears at the other end what is said at this one. */
+        /** Sets the peer's listener for messages sent from this end. */
         void hears(Consumer<MigrationEvent> listener) {
             other = listener;
         }
@@ -120,7 +120,7 @@ final class AgentStreams implements MoveStreams {
         }
     }
 
-    /** What the other side hears when something is said. */
+    /** Converts a sent message to the event that the peer receives. */
     private static MigrationEvent heard(MigrationAction said) {
         if (said instanceof MigrationAction.SendProgress progress) {
             return new MigrationEvent.ProgressReported(progress.progress());

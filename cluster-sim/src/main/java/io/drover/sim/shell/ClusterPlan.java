@@ -7,24 +7,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The cluster at the beginning of a run.
+ * The cluster at the start of a run.
  *
- * @param nodes in the order of their numbers
+ * @param nodes ordered by number
  * @param vms all clustered VMs
- * @param settings of the cluster
- * @param servers how many of the first nodes run a ZooKeeper server and vote; odd
- * @param driftPpm how far clocks run apart at the most
- * @param hasRegistrations whether a host that lives and has executed a VM last keeps others from starting it until it hands
- *     the registration over, as with Hyper-V
+ * @param servers how many nodes, from the first, run a ZooKeeper server and vote; odd
+ * @param driftPpm the maximum drift between clocks
+ * @param hasRegistrations whether, as with Hyper-V, a live host that last ran a VM blocks others from starting it until
+ *     it hands over the registration
  */
 public record ClusterPlan(
         List<Node> nodes, List<Vm> vms, ClusterSettings settings, int servers, int driftPpm, boolean hasRegistrations) {
-    /** The same cluster of other nodes. */
     public ClusterPlan withNodes(List<Node> others) {
         return new ClusterPlan(others, vms, settings, servers, driftPpm, hasRegistrations);
     }
 
-    /** The same cluster with other VMs. */
     public ClusterPlan withVms(List<Vm> others) {
         return new ClusterPlan(nodes, others, settings, servers, driftPpm, hasRegistrations);
     }
@@ -33,7 +30,7 @@ public record ClusterPlan(
      * A node.
      *
      * @param memory bytes
-     * @param isPowered whether it has power at the beginning; a node without has left the cluster in good order before
+     * @param isPowered whether it starts powered on; if not, it left the cluster cleanly before the run
      * @param hasFencing whether it has a fencing device
      * @param isWitness whether it only votes
      */
@@ -42,18 +39,17 @@ public record ClusterPlan(
     /**
      * A VM.
      *
-     * @param owner the node that has it, or had it last
-     * @param isRunning whether it should run; it does so from the beginning if its owner has power
+     * @param owner its current or last owner
+     * @param isRunning whether it should run; it runs from the start if its owner has power
      */
     public record Vm(VmSpec spec, Optional<NodeId> owner, boolean isRunning) {}
 
-    /** Copies the lists. */
     public ClusterPlan {
         nodes = List.copyOf(nodes);
         vms = List.copyOf(vms);
     }
 
-    /** How many servers a cluster of so many nodes has: the first three, or five. */
+    /** Returns the default number of servers for this many nodes: one, three or five. */
     public static int usualServers(int nodes) {
         return nodes >= 5 ? 5 : nodes >= 3 ? 3 : 1;
     }

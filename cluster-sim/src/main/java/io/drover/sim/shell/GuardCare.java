@@ -4,7 +4,7 @@ import io.drover.node.guard.GuardCheck;
 import io.drover.sim.kernel.Program;
 import io.drover.sim.world.Machine;
 
-/** What an agent's process does for its guard, as on a host: one that has died begins anew, and one that hangs is replaced. */
+/** Supervises an agent's guard as on a real host: restarts it if it dies and replaces it if it hangs. */
 final class GuardCare {
     private static final long LOOK_EVERY = 1_000_000_000L;
 

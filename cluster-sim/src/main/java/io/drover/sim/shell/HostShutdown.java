@@ -5,8 +5,8 @@ import io.drover.sim.world.Machine;
 import java.util.Optional;
 
 /**
- * A host that shuts down in good order: its agent is told, and asked until nothing is left here; then it is stopped, and
- * the power goes. A host does not wait for ever.
+ * A clean host shutdown. The agent is notified and polled until the host is empty; then it is stopped and the host
+ * powers off. The wait has a timeout.
  */
 final class HostShutdown {
     private static final long SECOND = 1_000_000_000L;

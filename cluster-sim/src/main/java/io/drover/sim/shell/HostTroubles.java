@@ -6,19 +6,18 @@ import io.drover.sim.world.Machine;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What befalls a host beside its power, its network and its agent. */
+/** Host faults other than those of power, network and agent. */
 public final class HostTroubles {
-    /** Agents look at their guests several times in it, and tell their lease how long it takes to let go of them. */
+    /** Long enough for agents to poll their guests several times and report the self-fencing time to their lease. */
     private static final long RECKONED = 10_000_000_000L;
 
     private final SimCluster cluster;
 
-    /** Of the hosts of a cluster. */
     public HostTroubles(SimCluster cluster) {
         this.cluster = cluster;
     }
 
-    /** A host that has measured how long it takes to let go of a guest takes that long, once its lease reckons with it. */
+    /** Records a slower measured time to pause or turn off a guest, and applies it once the lease allows for it. */
     public void slowToLetGo(NodeId node, Duration pausing, Duration turningOff) {
         Machine machine = cluster.machine(node);
         if (!machine.isAwake()) {
@@ -32,7 +31,7 @@ public final class HostTroubles {
         int cycle = machine.powerCycles();
         int life = machine.agent().life();
         cluster.world().kernel().after(RECKONED, () -> {
-            // An agent that was held, or has measured something else meanwhile, may not have told its lease.
+            // An agent that was frozen, or has since measured a different time, may not have updated its lease.
             boolean isReckoned = machine.agent().life() == life
                     && machine.agent().isResponsive()
                     && isAtLeast(machine.page().holding(), pausing)
@@ -43,7 +42,7 @@ public final class HostTroubles {
         });
     }
 
-    /** The guard of a host dies, or hangs. */
+    /** Kills or hangs a host's guard. */
     public void loseGuard(NodeId node, boolean hangs) {
         Machine machine = cluster.machine(node);
         boolean hasDeadlines = machine.page().read().isPresent();
@@ -52,14 +51,14 @@ public final class HostTroubles {
         }
     }
 
-    /** A host is suspended. One that takes long to let go of its guests has them execute for long when it wakes up. */
+    /** Suspends a host, unless it is slow to self-fence: its guests would run for a long time after it wakes. */
     public void suspend(NodeId node) {
         if (!cluster.machine(node).hypervisor().calls().isSlowToLetGo()) {
             cluster.machine(node).suspend();
         }
     }
 
-    /** A host that is suspended wakes up. */
+    /** Wakes a suspended host. */
     public void wake(NodeId node) {
         cluster.machine(node).wake(cluster.defects().has(Defect.CLOCK_STANDS_STILL_IN_SLEEP));
     }

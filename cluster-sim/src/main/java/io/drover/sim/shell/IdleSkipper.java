@@ -25,9 +25,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Passes over quiet stretches: nothing is on its way, nobody is about to notice anything, every VM is as it should be, the
- * coordinator would decide nothing now nor at the end of the stretch. What would have happened in it, renewals and reports
- * that say the same, is done once at its end.
+ * Skips idle periods: nothing is in flight, no component is about to notice anything, every VM is in its desired state,
+ * and the coordinator would decide nothing either now or at the end of the period. The identical renewals and reports
+ * of the period are run once at its end.
  */
 final class IdleSkipper {
     private static final long MILLI = 1_000_000L;
@@ -48,7 +48,7 @@ final class IdleSkipper {
         this.kernel = cluster.world().kernel();
     }
 
-    /** Passes over what can be passed over now; the present is at most {@code end} afterwards. */
+    /** Skips ahead if possible, but not past {@code end}. */
     void tryLeap(long end) {
         if (kernel.now() < lookAt || !kernel.isQuiet()) {
             return;
@@ -65,7 +65,7 @@ final class IdleSkipper {
         long length = quietLength(Math.min(stride, latest - kernel.now()));
         if (length >= SHORTEST) {
             leap(kernel.now() + length);
-            // What is periodic happens at least once before the next one.
+            // Periodic tasks run at least once before the next skip.
             lookAt = kernel.now() + LOOK_EVERY;
             stride = Math.min(LONGEST, stride * 2);
         } else {
@@ -77,7 +77,7 @@ final class IdleSkipper {
         return leaps;
     }
 
-    /** Virtual time passed over. */
+    /** Returns the virtual time skipped. */
     long leapt() {
         return leapt;
     }
@@ -111,7 +111,7 @@ final class IdleSkipper {
         return agent.isAtRest() && (isHeld || isCutOff);
     }
 
-    /** Whether its lease has a while to go. */
+    /** Returns whether the agent's lease is not close to expiry. */
     private boolean isSafe(SimAgent agent) {
         LeaseTerms terms = cluster.terms();
         Duration least = terms.pauseBefore().plus(terms.renewEvery());
@@ -122,20 +122,20 @@ final class IdleSkipper {
                 .isPresent();
     }
 
-    /** A node without a lease gets one at its next request, or learns whom to ask. */
+    /** Returns whether a node without a lease will get one on its next request, or learn whom to ask. */
     private boolean isAboutToBeGranted(SimAgent agent) {
         LeaseKeeper keeper = agent.lease().keeper();
         boolean canAsk = keeper.voters().version() > 0 && !keeper.isRevoked(agent.incarnation());
         return canAsk ? isRenewedByAll(agent) : agent.store().canConnect();
     }
 
-    /** Every voter is either asked in vain, for good, or grants. */
+    /** Returns whether a majority grants. Each voter either grants or fails permanently. */
     private boolean isRenewedByAll(SimAgent agent) {
         VoterSet voters = agent.lease().keeper().voters();
         return voters.members().stream().filter(voter -> grants(agent, voter)).count() >= voters.majority();
     }
 
-    /** Asks a voter as the node itself does all the time: one may be reached and have nothing to grant. */
+    /** Sends a real renewal, as the node does constantly, because a reachable voter may still not grant. */
     private boolean grants(SimAgent agent, NodeId voter) {
         Optional<SimAgent> other = cluster.agent(voter)
                 .filter(found -> found.machine().agent().isResponsive())
@@ -180,7 +180,7 @@ final class IdleSkipper {
                 && hosts.contains(placed.owner());
     }
 
-    /** How long nobody would decide anything; at most so long. */
+    /** Returns how long no decision would be made, up to {@code most}. */
     private long quietLength(long most) {
         Optional<SimAgent> coordinator = cluster.coordinator();
         if (coordinator.isEmpty()) {
@@ -206,7 +206,7 @@ final class IdleSkipper {
                 && FencingDuties.of(view.get()).isEmpty();
     }
 
-    /** What a coordinator will know after a while in which everybody goes on as now: who is silent has been so for longer. */
+    /** Projects the coordinator's view ahead, assuming nothing changes: silent nodes have been silent for longer. */
     private Optional<ClusterView> viewThen(SimAgent leader, Duration ahead) {
         Optional<ClusterView> now = leader.node().seat().view();
         if (now.isEmpty() || ahead.isZero()) {
@@ -251,7 +251,7 @@ final class IdleSkipper {
         cluster.network().isInstant(false);
     }
 
-    /** The agents whose reports come to a coordinator. */
+    /** Returns the agents whose reports reach a coordinator. */
     private List<SimAgent> reporting(SimAgent coordinator) {
         NodeId leader = coordinator.machine().id();
         return cluster.agents().stream()

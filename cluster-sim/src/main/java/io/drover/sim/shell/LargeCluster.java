@@ -34,10 +34,10 @@ public final class LargeCluster {
     }
 
     /**
-     * Adds equal hosts.
+     * Adds identical hosts.
      *
-     * @param running VMs on each
-     * @param room further VMs that each has memory for
+     * @param running VMs on each host
+     * @param room additional VMs that each host has memory for
      */
     public LargeCluster hosts(int count, int running, int room) {
         for (int i = 0; i < count; i++) {

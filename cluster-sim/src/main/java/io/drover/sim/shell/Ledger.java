@@ -14,13 +14,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Counts what really becomes of each VM: where it executes, how often it was started, how long it stood still. */
+/** Tracks the ground truth for each VM: where it runs, how often it started, and how long it was down. */
 public final class Ledger implements Truth {
     private final Map<VmId, Account> accounts = new TreeMap<>();
     private final List<Truth> others = new ArrayList<>();
     private @Nullable World world;
 
-    /** What became of one VM. */
+    /** The history of one VM. */
     public static final class Account {
         private final Set<NodeId> hosts = new TreeSet<>();
         private boolean isWanted;
@@ -31,22 +31,22 @@ public final class Ledger implements Truth {
         private int migrations;
         private @Nullable NodeId last;
 
-        /** The hosts that execute it now. */
+        /** Returns the hosts running the VM now. */
         public Set<NodeId> hosts() {
             return Collections.unmodifiableSet(hosts);
         }
 
-        /** The host that executed it last. */
+        /** Returns the host that ran the VM last. */
         Optional<NodeId> last() {
             return Optional.ofNullable(last);
         }
 
-        /** Times that it was started from its disks although it had run before and should have gone on. */
+        /** Returns how often the VM booted from disk when it had run before and should have kept running. */
         public int restarts() {
             return restarts;
         }
 
-        /** Times that it went on executing on another host. */
+        /** Returns how often the VM continued running on another host. */
         public int migrations() {
             return migrations;
         }
@@ -62,19 +62,19 @@ public final class Ledger implements Truth {
         return world == null ? 0 : world.kernel().now();
     }
 
-    /** Tells somebody else as well. */
+    /** Forwards events to another observer. */
     public void observe(Truth other) {
         others.add(other);
     }
 
-    /** A VM belongs to the cluster. */
+    /** Records that a VM joined the cluster. */
     public void added(VmId vm, boolean isWanted) {
         Account account = account(vm);
         account.isWanted = isWanted;
         account.stillSince = isWanted && account.hosts.isEmpty() ? now() : -1;
     }
 
-    /** A VM is wanted to run from now on, or not. */
+    /** Sets whether a VM should be running. */
     public void wanted(VmId vm, boolean isWanted) {
         Account account = account(vm);
         if (account.isWanted == isWanted) {
@@ -97,19 +97,17 @@ public final class Ledger implements Truth {
         account.stillSince = -1;
     }
 
-    /** The longest time that a VM stood still while it should have run, nanoseconds; up to now. */
+    /** Returns a VM's longest downtime so far while it should have been running, in nanoseconds. */
     public long longestOutage(VmId vm) {
         Account account = account(vm);
         closeAt(account, now());
         return account.longestOutage;
     }
 
-    /** What became of a VM. */
     public Account account(VmId vm) {
         return accounts.computeIfAbsent(vm, unused -> new Account());
     }
 
-    /** All of them. */
     public Map<VmId, Account> accounts() {
         return Collections.unmodifiableMap(accounts);
     }

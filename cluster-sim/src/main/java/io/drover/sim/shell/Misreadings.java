@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** What defects make of what is read and heard; without a defect everything stays as it is. */
+/** Applies defects to reads and reports. Without a defect, they pass through unchanged. */
 final class Misreadings {
     private final SimCluster cluster;
 
@@ -23,21 +23,21 @@ final class Misreadings {
         this.cluster = cluster;
     }
 
-    /** A record as an agent reads it. */
+    /** Returns a record as an agent sees it. */
     <T> Versioned<T> record(Versioned<T> stored) {
         return cluster.defects().has(Defect.NEW_RECORD_PASSES_FOR_OLD)
                 ? new Versioned<>(stored.key(), stored.value(), stored.version(), stored.stored())
                 : stored;
     }
 
-    /** All records of a kind as an agent reads them. */
+    /** Returns all records of a kind as an agent sees them. */
     <T> Listing<T> records(Listing<T> found) {
         return new Listing<>(
                 found.records().stream().map(this::record).toList(),
                 cluster.defects().has(Defect.UNREADABLE_IS_ABSENT) ? new TreeMap<>() : found.unreadable());
     }
 
-    /** What comes of a reading. */
+    /** Returns the result of a read as an agent sees it. */
     <T> CompletionStage<Optional<T>> absentIfUnreadable(CompletionStage<Optional<T>> reading) {
         return cluster.defects().has(Defect.UNREADABLE_IS_ABSENT)
                 ? reading.exceptionallyCompose(failure -> Failures.cause(failure) instanceof UnreadableRecordException
@@ -46,7 +46,7 @@ final class Misreadings {
                 : reading;
     }
 
-    /** What a voter finds on its disk. */
+    /** Returns the record that a voter finds on its disk. */
     Disk.VoterRecord voter(Disk.VoterRecord kept) {
         boolean isLost = kept.longestPromise().isZero();
         return isLost && cluster.defects().has(Defect.LOST_DISK_WAITS_FOR_PRESENT_LEASE)
@@ -54,7 +54,7 @@ final class Misreadings {
                 : kept;
     }
 
-    /** What a coordinator has decided, as it writes it. */
+    /** Returns a coordinator's change as it is written. */
     Change decided(Change change) {
         return change instanceof Change.Update<?> update
                         && update.next() instanceof ClusterSettings next
@@ -63,7 +63,7 @@ final class Misreadings {
                 : change;
     }
 
-    @SuppressWarnings("unchecked") // whoever calls has looked
+    @SuppressWarnings("unchecked") // the caller has checked the type
     private static Versioned<ClusterSettings> settings(Versioned<?> record) {
         return (Versioned<ClusterSettings>) record;
     }
@@ -72,7 +72,7 @@ final class Misreadings {
         return cluster.world().ensemble().truth(RecordKey.CONFIG).orElse(ClusterSettings.DEFAULTS);
     }
 
-    /** A node's report as the coordinator hears it. */
+    /** Returns a node's report as the coordinator receives it. */
     NodeReport report(NodeReport said) {
         return cluster.defects().has(Defect.ADDED_VM_IS_TAKEN_TO_BE_OFF)
                 ? NodeReportBuilder.builder(said)

@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Second agents that were started with a copy of another node's configuration. */
+/** Duplicate agents, started with a copy of another node's configuration. */
 public final class Namesakes {
-    /** How the data folders of second agents are called. */
+    /** Name prefix of the data directories of duplicate agents. */
     private static final String COPY = "copy on ";
-    /** Agents under the names of other nodes, by the host that they are on. */
+    /** Duplicate agents by the host they run on. */
     private final Map<NodeId, List<Namesake>> namesakes = new TreeMap<>();
 
     private final SimCluster cluster;
@@ -27,9 +27,9 @@ public final class Namesakes {
     }
 
     /**
-     * Starts a second agent with the configuration of a node and a data folder of its own.
+     * Starts a duplicate agent with a node's configuration and its own data directory.
      *
-     * @param on whose host it is on
+     * @param on the node whose host runs it
      */
     public void start(NodeId node, NodeId on) {
         if (cluster.agent(on).isPresent()) {
@@ -46,7 +46,7 @@ public final class Namesakes {
         }
     }
 
-    /** Nodes that are not proved gone, and whose names second agents had last that have been ended. */
+    /** Returns the unfenced nodes whose names were last held by duplicate agents that have since been stopped. */
     public List<NodeId> ended() {
         return cluster.world().ensemble().truth(RecordKind.NODES).stream()
                 .filter(node -> node.fencing() != FencingState.FENCED
@@ -56,7 +56,7 @@ public final class Namesakes {
                 .toList();
     }
 
-    /** Ends all agents that go by the names of other nodes. */
+    /** Stops all duplicate agents. */
     public void endAll() {
         namesakes.values().forEach(all -> all.forEach(Namesake::end));
         namesakes.clear();

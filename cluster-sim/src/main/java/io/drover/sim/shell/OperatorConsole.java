@@ -13,11 +13,11 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/** Sends requests to the coordinator as an operator would, and repeats them while there is none. */
+/** Sends requests to the coordinator as an operator would, and retries while there is none. */
 public final class OperatorConsole {
     private static final long SECOND = 1_000_000_000L;
 
-    /** An operator asks once a second, for longer than hosts take to boot and to elect a coordinator. */
+    /** Attempts, one per second: enough for hosts to boot and elect a coordinator. */
     private static final int ASKS = 90;
 
     private int shift;
@@ -29,15 +29,15 @@ public final class OperatorConsole {
     }
 
     /**
-     * Asks the coordinator for something, whoever that is; waits a while for there to be one.
+     * Submits a request to the current coordinator, waiting a while for one if necessary.
      *
-     * @param answer takes why it is refused, or not answered; empty if it is accepted
+     * @param answer receives why the request was rejected or not answered; empty if it was accepted
      */
     public void submit(Request request, Consumer<String> answer) {
         submit(request, answer, 0, shift);
     }
 
-    /** Whoever waits for an answer now asks no more. */
+    /** Stops retrying all pending requests. */
     public void changeShift() {
         shift++;
     }
@@ -78,7 +78,7 @@ public final class OperatorConsole {
                 .after(10 * SECOND, () -> found.completeExceptionally(new TimeoutException("no answer")));
     }
 
-    /** A node as it really is, in words. */
+    /** Describes a node's actual state. */
     public String describe(NodeId node) {
         Machine machine = cluster.machine(node);
         String process = !machine.isPowered()

@@ -5,17 +5,17 @@ import io.drover.sim.world.Machine;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** An agent that is told to end, by its service manager or since its host shuts down, and the ZooKeeper server that ends with it. */
+/** Cleanly stops an agent and its ZooKeeper server, for the service manager or a host shutdown. */
 final class OrderlyStop {
-    /** As long as a service manager waits for an agent that stops. */
+    /** How long a service manager waits for an agent to stop. */
     private static final long LIMIT = 90_000_000_000L;
 
     private OrderlyStop() {}
 
     /**
-     * Tells it to end.
+     * Asks the agent to stop.
      *
-     * @param ended told how that went, in words; the process is still there
+     * @param ended receives a description of the outcome while the process still exists
      */
     static void begin(SimCluster cluster, Machine machine, Node node, Consumer<String> ended) {
         int life = machine.agent().life();

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What defects make of a coordinator's view and of its decisions; without a defect everything stays as it is. */
+/** Applies defects to a coordinator's view and decisions. Without a defect, they pass through unchanged. */
 final class Sabotage {
     private final Defects defects;
 

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
-/** One life of an agent's process: production's node, and the ports that it stands on here. */
+/** One life of an agent process: the production node, wired to simulated ports. */
 public final class SimAgent {
     private static final NodeObserver NOBODY = new NodeObserver() {};
 
@@ -89,7 +89,7 @@ public final class SimAgent {
         Loop loop = new VirtualLoop(machine.agent());
         AgentDisk disk = new AgentDisk(machine.disk(), defects);
         Disk.LeaseRecord kept = machine.disk().leaseAtStart();
-        // A voter that forgets to wait takes itself to have been started long ago.
+        // To skip its wait, the voter believes that it started long ago.
         long early = defects.has(Defect.NO_WAIT_AFTER_VOTER_RESTART)
                 ? cluster.terms().duration().toNanos()
                 : 0;
@@ -116,17 +116,15 @@ public final class SimAgent {
                         machine.clock().instant()));
     }
 
-    /** Its host. */
     public Machine machine() {
         return machine;
     }
 
-    /** Its node. */
     public Node node() {
         return node;
     }
 
-    /** Its connection to the coordination service. */
+    /** Returns the connection to the coordination service. */
     public StoreClient store() {
         return store.client();
     }
@@ -135,32 +133,30 @@ public final class SimAgent {
         return lease;
     }
 
-    /** As which it joined; 0 before it has. */
+    /** Returns the incarnation that the agent joined as; 0 before it joins. */
     public long incarnation() {
         return node.incarnation();
     }
 
-    /** How it stands to its lease. */
     public LeaseState leaseState() {
         return lease.keeper().state(node.incarnation());
     }
 
-    /** Whether nothing is under way in it. */
+    /** Returns whether the agent has no work in progress. */
     boolean isAtRest() {
         return node.isAtRest() && lease.desk().isIdle();
     }
 
-    /** Renews its lease now; the node looks at it again once all answers have been counted. */
+    /** Renews the lease now. The node rechecks it once all answers are counted. */
     void renewNow() {
         loop.execute(lease.keeper()::renew);
     }
 
-    /** Reports now. */
     void reportNow() {
         loop.execute(node::report);
     }
 
-    /** Its process ends, in good order or not. */
+    /** Called when the process exits, cleanly or not. */
     void end() {
         store.client().drop();
     }

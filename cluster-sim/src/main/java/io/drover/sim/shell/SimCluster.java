@@ -29,7 +29,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 
-/** A whole cluster in its world: hosts, agents, records, and what operators ask. */
+/** A whole simulated cluster: hosts, agents, records and operator requests. */
 public final class SimCluster {
     private static final long SECOND = 1_000_000_000L;
     private static final long WALL_OFFSET = 2 * SECOND;
@@ -44,7 +44,7 @@ public final class SimCluster {
     private final TreeSet<NodeId> fenceable = new TreeSet<>();
     private final TreeSet<NodeId> voters = new TreeSet<>();
     private final TreeSet<NodeId> witnesses = new TreeSet<>();
-    /** How often the data folder of a node was empty since the beginning. */
+    /** How many times each node's data directory has been wiped. */
     private final Map<NodeId, Integer> emptied = new HashMap<>();
 
     private final Map<NodeId, Long> announced = new TreeMap<>();
@@ -59,9 +59,9 @@ public final class SimCluster {
     private Runnable onDecision = () -> {};
 
     /**
-     * A cluster at its beginning: its nodes have just been started, its VMs run.
+     * Creates a cluster whose nodes have just started and whose VMs are running.
      *
-     * @param seed of all chance
+     * @param seed the seed for all randomness
      * @param journalKept lines that the world's journal keeps
      */
     public SimCluster(ClusterPlan plan, long seed, Defects defects, int journalKept) {
@@ -114,7 +114,7 @@ public final class SimCluster {
         }
     }
 
-    /** What a hypervisor does by itself that is set to start after a boot what ran before. */
+    /** Mimics a hypervisor that is set to auto-start, after a boot, the guests it ran before. */
     private void startWhatRan(Machine machine) {
         ledger.accounts().forEach((vm, account) -> {
             if (account.last().filter(machine.id()::equals).isPresent()) {
@@ -140,7 +140,7 @@ public final class SimCluster {
         agents.put(machine.id(), new SimAgent(this, machine));
     }
 
-    /** An agent ends since it cannot go on; its host's service manager starts it again. */
+    /** Kills an agent after a fatal error. The host's service manager restarts it. */
     void failed(NodeId node, String why) {
         world.journal().note("[" + node + "] ends: " + why);
         int life = machine(node).agent().life();
@@ -165,27 +165,25 @@ public final class SimCluster {
 
     // ---- its parts
 
-    /** What it stands in. */
     public World world() {
         return world;
     }
 
-    /** What became of its VMs, in truth. */
+    /** Returns the ground truth about the VMs. */
     public Ledger ledger() {
         return ledger;
     }
 
-    /** How it began. */
+    /** Returns the initial plan. */
     public ClusterPlan plan() {
         return plan;
     }
 
-    /** Where operators give their commands. */
     public OperatorConsole console() {
         return console;
     }
 
-    /** Second agents under the names of its nodes. */
+    /** Returns the duplicate agents. */
     public Namesakes namesakes() {
         return namesakes;
     }
@@ -198,7 +196,6 @@ public final class SimCluster {
         return defects;
     }
 
-    /** By which leases are held. */
     public LeaseTerms terms() {
         return plan.settings().lease();
     }
@@ -211,7 +208,7 @@ public final class SimCluster {
         return witnesses.contains(node);
     }
 
-    /** What a node's data folder and its host say of its agent. */
+    /** Returns an agent's identity according to its data directory and host. */
     Folder folder(NodeId node) {
         String id = node + " " + emptied.getOrDefault(node, 0);
         return new Folder(id, cards(node), false, 0, Optional.empty(), "identity", Optional.empty());
@@ -225,22 +222,21 @@ public final class SimCluster {
         return Collections.unmodifiableSet(fenceable);
     }
 
-    /** A host. */
     public Machine machine(NodeId id) {
         return world.machine(id);
     }
 
-    /** The agent that runs on a node, frozen or not. */
+    /** Returns a node's running agent, even if frozen. */
     public Optional<SimAgent> agent(NodeId node) {
         return Optional.ofNullable(agents.get(node));
     }
 
-    /** All agents that run, frozen or not. */
+    /** Returns all running agents, including frozen ones. */
     public Collection<SimAgent> agents() {
         return Collections.unmodifiableCollection(agents.values());
     }
 
-    /** The node that coordinates: of several that believe so, the one with the newest epoch. */
+    /** Returns the coordinator. If several agents claim the role, the newest epoch wins. */
     public Optional<SimAgent> coordinator() {
         return agents.values().stream()
                 .filter(agent -> agent.node().seat().isSeated())
@@ -258,17 +254,17 @@ public final class SimCluster {
         return decisions;
     }
 
-    /** Calls back after each decision of a coordinator. Replaces the one before. */
+    /** Sets the listener called after each coordinator decision, replacing the previous one. */
     public void onDecision(Runnable listener) {
         onDecision = listener;
     }
 
-    /** Lets time pass. */
+    /** Advances virtual time. */
     public void runUntil(long end) {
         runUntil(end, () -> false);
     }
 
-    /** Lets time pass up to a moment, or until something is so; that is asked after every happening. */
+    /** Advances time to {@code end}, or until the condition holds. It is checked after every event. */
     public void runUntil(long end, BooleanSupplier isOver) {
         Kernel kernel = world.kernel();
         while (kernel.nextAt() <= end) {
@@ -283,17 +279,17 @@ public final class SimCluster {
         kernel.runUntil(end);
     }
 
-    /** Whether quiet stretches are passed over; so at first. */
+    /** Sets whether idle periods are skipped. They are by default. */
     public void leaps(boolean isLeaping) {
         this.isLeaping = isLeaping;
     }
 
-    /** Virtual time that has been passed over, nanoseconds. */
+    /** Returns the virtual time skipped, in nanoseconds. */
     public long leapt() {
         return leaper.leapt();
     }
 
-    /** Whether a node goes on renewing its lease as things are. */
+    /** Returns whether a node will keep renewing its lease if nothing changes. */
     boolean isRenewing(NodeId node) {
         return agent(node)
                 .filter(agent -> agent.leaseState() == LeaseState.HELD
@@ -303,14 +299,14 @@ public final class SimCluster {
 
     // ---- faults of processes
 
-    /** Ends an agent's process. */
+    /** Kills an agent's process. */
     public void kill(NodeId node) {
         world.journal().note("the agent of " + node + " is killed");
         machine(node).agent().kill();
         agentLost(node);
     }
 
-    /** Stops an agent in order, as before an upgrade; its guests go on. */
+    /** Stops an agent cleanly, as for an upgrade. Its guests keep running. */
     public void stop(NodeId node) {
         Machine machine = machine(node);
         agent(node)
@@ -327,24 +323,24 @@ public final class SimCluster {
                 });
     }
 
-    /** Whether an agent runs and is not about to end. */
+    /** Returns whether an agent is running and not stopping. */
     public boolean isServing(NodeId node) {
         return agents.containsKey(node) && !stopping.contains(node);
     }
 
-    /** Holds an agent's process. */
+    /** Freezes an agent's process. */
     public void freeze(NodeId node) {
         world.journal().note("the agent of " + node + " is frozen");
         machine(node).agent().freeze();
     }
 
-    /** Lets an agent's process go on. */
+    /** Resumes an agent's process. */
     public void thaw(NodeId node) {
         world.journal().note("the agent of " + node + " goes on");
         machine(node).agent().thaw();
     }
 
-    /** Starts an agent anew, ending the one that runs. */
+    /** Restarts an agent, killing it first if it is running. */
     public void restart(NodeId node) {
         if (machine(node).isAwake()) {
             kill(node);
@@ -352,7 +348,7 @@ public final class SimCluster {
         }
     }
 
-    /** Replaces a host's own disk by an empty one, while it has no agent. */
+    /** Replaces a host's local disk with an empty one, if no agent is running. */
     public void wipeDisk(NodeId node) {
         Machine machine = machine(node);
         // A guard that is started on an empty disk knows of no deadlines.
@@ -363,7 +359,7 @@ public final class SimCluster {
         }
     }
 
-    /** Somebody lets a guest go on, wherever it is paused. */
+    /** Manually resumes a guest wherever it is paused. */
     public void resumeByHand(VmId vm) {
         for (Machine machine : world.machines()) {
             if (machine.hypervisor().state(vm).equals(Optional.of(GuestState.PAUSED))) {
@@ -372,24 +368,24 @@ public final class SimCluster {
         }
     }
 
-    /** Installs a host anew: nothing that was on its disk is there when it boots. */
+    /** Reinstalls a host, so that it boots with an empty disk. */
     public void reinstall(NodeId node) {
         machine(node).powerOff("it is installed anew");
         wipeDisk(node);
         machine(node).powerOn();
     }
 
-    /** A voter has said to a coordinator that it has a set of voters, and what goes with it, on its disk. */
+    /** Records that a voter told a coordinator it has a voter set and the accompanying data on disk. */
     void announced(NodeId voter, long version) {
         announced.merge(voter, version, Math::max);
     }
 
-    /** Whether a voter has told a coordinator that it has a set of voters on its disk. */
+    /** Returns whether a voter has told a coordinator that it has a voter set on disk. */
     public boolean isAnnounced(NodeId voter, long version) {
         return announced.getOrDefault(voter, 0L) >= version;
     }
 
-    /** Shuts a host down in good order. */
+    /** Shuts a host down cleanly. */
     public void shutDown(NodeId node, boolean boots) {
         Machine machine = machine(node);
         if (machine.isAwake()) {

@@ -1,7 +1,4 @@
-/**
- * A node's agent in the simulated world: production's own node, on adapters to that world. What a defect leaves out or
- * changes, it does at these adapters.
- */
+/** Runs the production node in the simulated world through adapters. Defects are injected in these adapters. */
 @NullMarked
 package io.drover.sim.shell;
 

@@ -6,25 +6,25 @@ import io.drover.sim.kernel.Kernel;
 import java.util.function.Consumer;
 
 /**
- * A host's fencing device: it says whether the host has power, and switches it. It answers on a network of its own, and
- * acknowledges a command before the power is off.
+ * A host's fencing device, which reports and switches the host's power. It uses a separate network and acknowledges a
+ * command before the power is off.
  */
 public final class Baseboard {
     private static final long ANSWER_SLOWEST = 400_000_000L;
     private static final long OFF_SLOWEST = 3_000_000_000L;
     private static final long GIVE_UP = 5_000_000_000L;
 
-    /** How it behaves. */
+    /** The device's behaviour. */
     public enum Mood {
-        /** As it should. */
+        /** Works correctly. */
         WELL,
-        /** It takes its time. */
+        /** Responds slowly. */
         SLOW,
-        /** It acknowledges, and never switches off. */
+        /** Acknowledges but never switches off. */
         DEAF,
-        /** It does not answer. */
+        /** Does not answer. */
         SILENT,
-        /** It does what it is told, and cannot say whether there is power. */
+        /** Obeys commands but cannot report the power state. */
         VAGUE
     }
 
@@ -39,12 +39,10 @@ public final class Baseboard {
         this.machine = machine;
     }
 
-    /** How it behaves from now on. */
     public void mood(Mood mood) {
         this.mood = mood;
     }
 
-    /** How it behaves. */
     public Mood mood() {
         return mood;
     }
@@ -55,7 +53,7 @@ public final class Baseboard {
             kernel.after(giveUp(), () -> answer.accept(PowerState.UNKNOWN));
             return;
         }
-        // What it says was so when it looked, not when the answer arrives.
+        // The answer gives the state when it was sampled, not when the answer arrives.
         kernel.after(patience(ANSWER_SLOWEST) / 2, () -> {
             PowerState state = state();
             kernel.after(patience(ANSWER_SLOWEST) / 2, () -> answer.accept(state));
@@ -69,7 +67,7 @@ public final class Baseboard {
         return machine.isPowered() ? PowerState.ON : PowerState.OFF;
     }
 
-    /** Commands the power off; the answer says only whether the command was taken. */
+    /** Requests a power-off. The answer says only whether the command was accepted. */
     public void powerOff(Consumer<Boolean> acknowledged) {
         if (mood == Mood.SILENT) {
             kernel.after(giveUp(), () -> acknowledged.accept(false));
@@ -88,7 +86,7 @@ public final class Baseboard {
         });
     }
 
-    /** It refuses at once, or whoever asks has waited for long enough. */
+    /** Returns the time until a call fails: either a quick refusal or the caller's timeout. */
     private long giveUp() {
         return dice.chance(0.5) ? dice.between(1, GIVE_UP / 50) : GIVE_UP;
     }

@@ -23,9 +23,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A ZooKeeper ensemble. What a majority has written is never lost; a follower may show what was so a moment ago; a session
- * is ended by the leader, by its clock, and each new leader gives every session its whole time again; a follower that is
- * cut off goes on answering reads until it notices; what the leader had not finished when it went is done or not.
+ * A simulated ZooKeeper ensemble. Writes stored by a majority are never lost. A follower may serve slightly stale
+ * reads, and an isolated one keeps serving until it notices. The leader expires sessions by its own clock, and each new
+ * leader resets every session's timeout. Writes left unfinished by a lost leader may or may not commit.
  */
 public final class Ensemble {
     private static final long MILLI = 1_000_000L;
@@ -35,14 +35,14 @@ public final class Ensemble {
     private static final long ELECTION_FASTEST = 250 * MILLI;
     private static final long ELECTION_SLOWEST = 1_200 * MILLI;
 
-    /** What is told of each transaction. */
+    /** Notified of each transaction. */
     public interface Observer {
         /**
-         * A transaction is stored.
+         * Called when a transaction commits.
          *
-         * @param writer who sent it
-         * @param epoch of the coordinator that sent it; empty: not sent as a coordinator
-         * @param changed each record that it changed
+         * @param writer the sender
+         * @param epoch the sender's coordinator epoch; empty if not sent as a coordinator
+         * @param changed the changed records
          */
         void committed(NodeId writer, Optional<Long> epoch, List<Changed> changed);
     }
@@ -66,7 +66,7 @@ public final class Ensemble {
     /** Servers that were stopped with the agents of their hosts. */
     private final Set<Integer> stopped = new HashSet<>();
 
-    /** Numbers of those that a majority is counted of. */
+    /** The servers that count towards a majority. */
     private EnsembleMembers members;
 
     int leader;
@@ -86,26 +86,24 @@ public final class Ensemble {
         kernel.every(LOOK_EVERY, LOOK_EVERY, this::look);
     }
 
-    /** Its sessions. */
     public StoreSessions sessions() {
         return sessions;
     }
 
-    /** Its transactions. */
     public WritePipeline writes() {
         return writes;
     }
 
     // ---- the ground truth
 
-    /** What a record says, by the newest transaction. */
+    /** Returns a record as of the latest transaction. */
     @SuppressWarnings("unchecked") // a key's kind fixes the type of its record
     public <T> Optional<T> truth(RecordKey<T> key) {
         Stamp stamp = tree.latest(key);
         return stamp == null ? Optional.empty() : Optional.ofNullable((T) stamp.value());
     }
 
-    /** All records of a kind, by the newest transaction. */
+    /** Returns all records of a kind as of the latest transaction. */
     public <T> List<T> truth(RecordKind<T> kind) {
         return tree.list(kind, tree.zxid()).values().stream()
                 .map(Stamp::value)
@@ -113,13 +111,13 @@ public final class Ensemble {
                 .toList();
     }
 
-    /** Stores something before the beginning. */
+    /** Stores a record before the run starts. */
     public void seed(RecordKey<?> key, Object value) {
         tree.apply(List.of(Write.create(key, value, 0)), 0);
         servers.forEach(server -> server.applied = tree.zxid());
     }
 
-    /** Stores a node's assignment before the beginning. */
+    /** Stores a node's assignment before the run starts. */
     public void seedAssignment(VmRecord record, NodeId node) {
         RecordKey<Assignments> key = RecordKey.assignmentsOf(node);
         Assignments next = truth(key).orElseGet(() -> Assignments.none(node)).follow(record);
@@ -137,7 +135,7 @@ public final class Ensemble {
         }
     }
 
-    /** Stops or starts one server; what it has on its disk stays. */
+    /** Stops or starts one server. Its data on disk is kept. */
     public void run(int server, boolean isRunning) {
         servers.get(server).isRunning = isRunning;
         if (!isRunning) {
@@ -146,7 +144,7 @@ public final class Ensemble {
         }
     }
 
-    /** Stops the server on a host, if it has one, or starts it again if it was stopped by this. */
+    /** Stops a host's server, if it has one, or restarts it if this method stopped it. */
     public void run(Machine host, boolean isRunning) {
         numbers(server -> server.host == host).forEach(number -> {
             boolean isStopped = isRunning ? stopped.remove(number) : stopped.add(number);
@@ -156,24 +154,24 @@ public final class Ensemble {
         });
     }
 
-    /** How many servers it has. */
+    /** Returns the number of servers. */
     public int size() {
         return servers.size();
     }
 
-    /** The leader goes for a moment: another is elected, or the same again. */
+    /** Forces an election, which the same leader may win. */
     public void changeLeader() {
         if (leader >= 0) {
             dismiss("asked to");
         }
     }
 
-    /** The number of the server that leads; -1 if none does. */
+    /** Returns the leader's server number, or -1 if there is none. */
     public int leader() {
         return leader;
     }
 
-    /** Whether nothing is under way in it and nothing is about to be noticed. */
+    /** Returns whether nothing is in progress and no change is about to be detected. */
     public boolean isSettled() {
         if (!writes.isIdle() || (leader < 0 && canElect())) {
             return false;
@@ -202,7 +200,7 @@ public final class Ensemble {
         return false;
     }
 
-    /** A quiet stretch has been passed over, in which everything went on as it was. */
+    /** Accounts for a skipped idle period in which nothing changed. */
     public void leapt(long nanos) {
         sessions.leapt(nanos);
         servers.forEach(server -> server.contactAt += nanos);
@@ -219,7 +217,7 @@ public final class Ensemble {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The server on a host is about to be stopped in order, and others stay. */
+    /** Called before a host's server stops cleanly while others keep running. */
     public void leave(Machine host) {
         numbers(server -> server.host == host).forEach(number -> {
             if (servers.get(number).isServing) {
@@ -228,7 +226,7 @@ public final class Ensemble {
         });
     }
 
-    /** Servers that serve without being members are members again. */
+    /** Restores the membership of servers that are serving but are not members. */
     private void takeBack() {
         SortedSet<Integer> all = new TreeSet<>(members.servers());
         if (all.addAll(numbers(server -> server.isServing))) {
@@ -287,7 +285,7 @@ public final class Ensemble {
             server.contactAt = now;
             server.isServing = true;
             if (server.busyUntil <= now && server.applied < tree.zxid()) {
-                // What was sent while it was cut off has got through in the end.
+                // Transactions sent while the server was cut off have finally arrived.
                 catchUp(number, tree.zxid());
             }
         } else if (server.isServing && (!server.isAlive() || now - server.contactAt > SYNC_LIMIT)) {
@@ -347,7 +345,7 @@ public final class Ensemble {
         }
     }
 
-    /** A record as somebody finds it who asks the leader after everything that was before; null if there is none. */
+    /** Returns a record as read from the leader after all earlier writes; null if absent. */
     @Nullable
     Stamp latest(RecordKey<?> key) {
         return tree.latest(key);
@@ -355,7 +353,7 @@ public final class Ensemble {
 
     // ---- reading
 
-    /** How often a record of a kind has been made or deleted so far. */
+    /** Returns how many times a record of this kind has been created or deleted. */
     long changes(RecordKind<?> kind) {
         return tree.changes(kind);
     }
@@ -368,12 +366,15 @@ public final class Ensemble {
         clients.remove(client);
     }
 
-    /** Whether a client gets anything from a server. */
+    /** Returns whether a server answers clients. */
     boolean isServing(int server) {
         return servers.get(server).isServing && servers.get(server).isAlive();
     }
 
-    /** How often a server has closed all its connections: a client that was cut off then learns it when it asks again. */
+    /**
+     * Returns how often a server has closed all connections. A client cut off at the time finds out on its next
+     * request.
+     */
     int hangUps(int server) {
         return servers.get(server).hangUps;
     }

@@ -3,18 +3,18 @@ package io.drover.sim.world;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
- * How badly the world behaves all the time, beside the faults that come at a moment. Probabilities are 0 to 1.
+ * Background fault rates, in addition to scheduled faults. Probabilities range from 0 to 1.
  *
  * @param loss a message between two hosts is lost
  * @param doubling a message arrives twice
  * @param delay a message takes much longer than usual
- * @param delayNanos how much longer at the most
- * @param callFailure a call of a hypervisor fails without effect
- * @param callHang a call of a hypervisor has its effect only much later
- * @param hangNanos how much later at the most
+ * @param delayNanos the maximum extra delay
+ * @param callFailure a hypervisor call fails without effect
+ * @param callHang a hypervisor call takes effect much later
+ * @param hangNanos the maximum hang
  * @param lag a ZooKeeper server applies a write much later than the others
- * @param lagNanos how much later at the most
- * @param refusal a ZooKeeper server has too much to do, and refuses to read
+ * @param lagNanos the maximum lag
+ * @param refusal a ZooKeeper server is overloaded and rejects a read
  */
 @RecordBuilder
 public record FaultRates(
@@ -29,15 +29,15 @@ public record FaultRates(
         long lagNanos,
         double refusal) {
 
-    /** A world that does what it is asked. */
+    /** No background faults. */
     public static final FaultRates FAIR = new FaultRates(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
-    /** Whether it is {@link #FAIR}: then quiet stretches hold no surprises. */
+    /** Returns whether this is {@link #FAIR}, which makes idle periods predictable. */
     public boolean isFair() {
         return equals(FAIR);
     }
 
-    /** With the network of another. */
+    /** Returns a copy with the other's network rates. */
     public FaultRates withNetwork(FaultRates other) {
         return FaultRatesBuilder.builder(this)
                 .loss(other.loss)
@@ -47,7 +47,7 @@ public record FaultRates(
                 .build();
     }
 
-    /** With the hypervisors of another. */
+    /** Returns a copy with the other's hypervisor rates. */
     public FaultRates withHypervisor(FaultRates other) {
         return FaultRatesBuilder.builder(this)
                 .callFailure(other.callFailure)
@@ -56,7 +56,7 @@ public record FaultRates(
                 .build();
     }
 
-    /** With the coordination service of another. */
+    /** Returns a copy with the other's ZooKeeper rates. */
     public FaultRates withZooKeeper(FaultRates other) {
         return FaultRatesBuilder.builder(this)
                 .lag(other.lag)

@@ -3,26 +3,27 @@ package io.drover.sim.world;
 import io.drover.engine.guard.Deadlines.Duty;
 
 /**
- * A guard that has died, or hangs. Its host bears that while its agent lives; if guests have to be held before the agent can
- * have replaced it, the host has lost more than the design can bear, and so the guard is there again in that moment.
+ * A dead or hung guard. A host tolerates this while its agent is alive. If guests must be paused before the agent could
+ * have replaced the guard, the faults exceed what the design tolerates, so the simulator restores the guard at that
+ * moment.
  */
 final class GuardLoss {
     private static final long LOOK_EVERY = 100_000_000L;
 
-    /** An agent that lives replaces it in less. */
+    /** A live agent replaces the guard in less than this. */
     private static final long REPLACED_AFTER = 33_000_000_000L;
 
     private final Machine machine;
     private int agentLife;
 
-    /** How long one agent has lived without a break since then. */
+    /** How long one agent has run without interruption since the loss. */
     private long chance;
 
     GuardLoss(Machine machine) {
         this.machine = machine;
     }
 
-    /** Looks again and again whether the guard is missed, until its agent has had the time to replace it. */
+    /** Polls whether the guard is needed, until the agent has had time to replace it. */
     void watch() {
         if (!machine.isGuardLost() || chance > REPLACED_AFTER) {
             return;

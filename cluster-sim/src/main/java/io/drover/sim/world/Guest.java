@@ -12,19 +12,19 @@ final class Guest {
     @Nullable
     SimMigration sending;
 
-    /** Whether it is to run as soon as it has arrived. */
+    /** Whether the guest should run as soon as it arrives. */
     boolean isAwaited;
 
-    /** Whether somebody has shut it down from inside. */
+    /** Whether the guest was shut down from inside. */
     boolean isShutDown;
 
     /** How often its disks had been opened when its memory was saved. */
     int savedAfter;
 
-    /** The same, by hosts that might not execute it any more. */
+    /** How many of those opens were by hosts that were no longer allowed to run it. */
     int intrusionsThen;
 
-    /** Grows with each change, so that what was begun before one can tell. */
+    /** Incremented on each change, so that pending actions can detect one. */
     int changes;
 
     Guest(VmSpec spec, GuestState state) {
@@ -36,7 +36,7 @@ final class Guest {
         return state != GuestState.OFF && state != GuestState.SAVED;
     }
 
-    /** Whether it has its disks open. */
+    /** Returns whether the guest has its disks open. */
     boolean holdsDisks() {
         return state == GuestState.RUNNING || state == GuestState.PAUSED;
     }

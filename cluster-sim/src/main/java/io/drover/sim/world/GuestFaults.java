@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What goes wrong with named VMs: so many attempts fail, everywhere or on some nodes only. */
+/** Injected failures for specific VMs: a given number of attempts fail, on all or some nodes. */
 public final class GuestFaults {
-    /** What fails. */
+    /** The action that fails. */
     public enum Act {
-        /** Starting it. */
+        /** Starting the guest. */
         START,
-        /** Sending it live. */
+        /** Live migration. */
         MIGRATE,
-        /** Shutting it down or turning it off. */
+        /** Shutting down or turning off the guest. */
         STOP
     }
 
@@ -34,19 +34,18 @@ public final class GuestFaults {
 
     private final Map<Key, List<Rule>> rules = new HashMap<>();
 
-    /** Nothing fails. */
     public GuestFaults() {}
 
     /**
-     * So many attempts fail.
+     * Makes this many attempts fail.
      *
-     * @param onlyOn where; empty: everywhere
+     * @param onlyOn the affected nodes; empty for all
      */
     public void fail(VmId vm, Act act, int times, Set<NodeId> onlyOn) {
         rules.computeIfAbsent(new Key(vm, act), unused -> new ArrayList<>()).add(new Rule(Set.copyOf(onlyOn), times));
     }
 
-    /** Whether this attempt fails; counts it. */
+    /** Counts an attempt and returns whether it fails. */
     boolean isDue(VmId vm, Act act, NodeId host) {
         for (Rule rule : rules.getOrDefault(new Key(vm, act), List.of())) {
             if (rule.left > 0 && (rule.onlyOn.isEmpty() || rule.onlyOn.contains(host))) {
@@ -57,7 +56,7 @@ public final class GuestFaults {
         return false;
     }
 
-    /** Nothing fails any more. */
+    /** Removes all failures. */
     public void clear() {
         rules.clear();
     }

@@ -15,7 +15,7 @@ public final class GuestListings {
         this.calls = calls;
     }
 
-    /** Looks at all guests, for a caller. */
+    /** Lists the guests for a caller. */
     public void look(Program caller, Consumer<GuestList> found) {
         int life = caller.life();
         calls.after(calls.quickTime(), () -> {
@@ -39,7 +39,7 @@ public final class GuestListings {
         };
     }
 
-    /** It names so many of its guests from now on. */
+    /** Sets how many guests the hypervisor lists from now on. */
     public void lists(GuestList.Extent extent) {
         lists = extent;
     }

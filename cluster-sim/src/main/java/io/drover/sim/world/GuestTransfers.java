@@ -29,7 +29,7 @@ public final class GuestTransfers {
         this.calls = calls;
     }
 
-    /** Which other host that lives has a VM registered, having executed it last. */
+    /** Returns the other live host, if any, that ran the VM last and has it registered. */
     Optional<NodeId> registeredElsewhere(VmId vm) {
         if (!host.world.hasRegistrations()) {
             return Optional.empty();
@@ -80,9 +80,9 @@ public final class GuestTransfers {
     }
 
     /**
-     * Target: lets a guest run as soon as all of its state is here; a pause takes that word back.
+     * On the target, resumes a guest once all its state has arrived. A pause cancels the request.
      *
-     * @param decidedAt virtual time at which the caller saw that it may
+     * @param decidedAt virtual time at which the caller checked that it may do so
      */
     public void resumeArriving(Program caller, VmId vm, long decidedAt, Done done) {
         Guest meant = host.guests.get(vm);
@@ -106,7 +106,7 @@ public final class GuestTransfers {
         }
     }
 
-    /** Makes ready to receive a guest. */
+    /** Prepares to receive a guest. */
     public void receive(Program caller, VmSpec vm, Done done) {
         calls.call(caller, host.dice.between(50 * MILLI, 200 * MILLI), done, () -> {
             Guest present = host.guests.get(vm.id());
@@ -123,7 +123,7 @@ public final class GuestTransfers {
         });
     }
 
-    /** Begins to send a guest, which goes on as it is; the listener is told of progress and of the outcome. */
+    /** Starts sending a guest without changing its state. The listener receives progress and the outcome. */
     public void send(Program caller, VmId vm, Machine target, SendOptions options, SendListener listener, Done done) {
         calls.callOn(vm, caller, calls.quickTime(), done, () -> {
             Guest guest = host.guests.get(vm);
@@ -136,7 +136,7 @@ public final class GuestTransfers {
         });
     }
 
-    /** Asks for the end of a sending; what it comes to is told to its listener. */
+    /** Requests cancellation of a transfer. Its listener receives the outcome. */
     public void cancelSending(Program caller, VmId vm, Done done) {
         calls.callOn(vm, caller, calls.quickTime(), done, () -> {
             Guest guest = host.guests.get(vm);
@@ -147,7 +147,7 @@ public final class GuestTransfers {
         });
     }
 
-    /** Destroys what has been received. */
+    /** Destroys a received copy. */
     public void discard(Program caller, VmId vm, Done done) {
         calls.callOn(vm, caller, calls.quickTime(), done, () -> {
             Guest guest = host.guests.get(vm);

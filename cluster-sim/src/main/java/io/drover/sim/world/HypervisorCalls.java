@@ -20,7 +20,7 @@ public final class HypervisorCalls {
     private static final long FORCED_FASTEST = 30 * MILLI;
     private static final long FORCED_SLOWEST = 200 * MILLI;
 
-    /** What each further guest adds to the time that a slow host takes to let go of one. */
+    /** The extra time per additional guest that a slow host needs to pause or turn off one. */
     private static final long FURTHER = 10 * MILLI;
 
     private long nextCallHangs;
@@ -41,7 +41,7 @@ public final class HypervisorCalls {
         return host.dice.between(START_FASTEST, START_SLOWEST);
     }
 
-    /** How long callers wait for a call beyond its usual time, nanoseconds; at first as long as it takes. */
+    /** Sets how long callers wait beyond a call's usual time, in nanoseconds. The default is unlimited. */
     public void patience(long nanos) {
         patience = nanos;
     }
@@ -50,18 +50,18 @@ public final class HypervisorCalls {
         return host.kernel.now() - decidedAt > START_SLOWEST + LATE;
     }
 
-    /** Whether a lease may live again that had ended when somebody turned a guest off. */
+    /** Returns whether a lease that had expired when the turn-off was requested may be valid again. */
     boolean isSlow(long decidedAt) {
         return host.kernel.now() - decidedAt > LATE;
     }
 
-    /** Letting go of a single guest takes so long from now on, and longer with each further one; zero: as usual. */
+    /** Sets the time to pause or turn off one guest; more guests take longer. Zero means the usual time. */
     public void letsGoIn(long pausing, long turningOff) {
         this.pausing = pausing;
         this.turningOff = turningOff;
     }
 
-    /** Whether it takes longer than usual. */
+    /** Returns whether pausing or turning off takes longer than usual. */
     public boolean isSlowToLetGo() {
         return pausing > 0 || turningOff > 0;
     }
@@ -76,7 +76,7 @@ public final class HypervisorCalls {
                 : turningOff + FURTHER * host.guests.size();
     }
 
-    /** A call about a guest that is here: it does nothing to one that has been started or received since. */
+    /** Makes a call on the current guest. It has no effect on one started or received later. */
     void callOn(VmId vm, Program caller, long time, Done done, Supplier<Optional<HypervisorException>> effect) {
         Guest meant = host.guests.get(vm);
         call(caller, time, done, () -> host.guests.get(vm) == meant ? effect.get() : gone(vm));
@@ -86,7 +86,7 @@ public final class HypervisorCalls {
         return SimHypervisor.failure(Kind.NO_SUCH_GUEST, "VM '" + vm + "' on " + host.self + " is not there any more");
     }
 
-    /** The next call takes effect so much later; zero: as usual. */
+    /** Delays the next call's effect by this much; zero for no delay. */
     public void hangNextCall(long nanos) {
         nextCallHangs = nanos;
     }
@@ -96,8 +96,8 @@ public final class HypervisorCalls {
     }
 
     /**
-     * Carries out a call after its time, and tells the caller if it lives. One that hangs takes effect much later, when its
-     * caller may have given it up.
+     * Performs a call after its delay and notifies the caller if it is alive. A hung call takes effect much later,
+     * possibly after the caller has given up.
      */
     void begin(Program caller, long time, Done done, Consumer<Done> effect) {
         FaultRates faultRates = host.machine.faultRates();
@@ -132,7 +132,7 @@ public final class HypervisorCalls {
         });
     }
 
-    /** It does nothing while its host is suspended. */
+    /** Schedules an action, deferring it while the host is suspended. */
     void after(long time, Runnable action) {
         host.kernel.after(time, () -> host.machine.whenAwake(action));
     }

@@ -6,9 +6,9 @@ import io.drover.sim.kernel.Journal;
 import java.util.function.Supplier;
 
 /**
- * What a process tells people, in the world's journal.
+ * Writes a process's log to the world's journal.
  *
- * @param who tells it
+ * @param who the process name
  */
 public record JournalLog(Journal journal, String who) implements Log {
     @Override
@@ -20,7 +20,7 @@ public record JournalLog(Journal journal, String who) implements Log {
 
     @Override
     public void detail(Supplier<String> text) {
-        // The journal says it already, from the side of the world.
+        // The world already writes these details to the journal.
     }
 
     @Override

@@ -7,13 +7,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the records tell about writes whose answer was lost, with the port's real adapter's reasoning: it knows no more
- * than can be read back.
+ * Determines the fate of writes whose answer was lost. It uses the real adapter's logic and knows only what can be read
+ * back.
  */
 final class LostWriteCheck {
     private LostWriteCheck() {}
 
-    /** Finds it out, from the records as they are after everything that was sent before. */
+    /** Determines the fate from the records as they are after all earlier requests. */
     static Fate of(List<Write> writes, long writeId, boolean isSameSession, Function<Write, @Nullable Stamp> present) {
         List<WriteEvidence> evidence = writes.stream()
                 .map(write -> evidence(write, writeId, present.apply(write)))

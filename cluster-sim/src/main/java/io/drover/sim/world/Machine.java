@@ -11,33 +11,33 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Optional;
 
-/** A host: power, clock, disk, hypervisor, fencing device, and the processes of Drover on it. */
+/** A host: power, clock, disk, hypervisor, fencing device and Drover's processes. */
 public final class Machine {
     private static final long BOOT_FASTEST = 20_000_000_000L;
     private static final long BOOT_SLOWEST = 40_000_000_000L;
-    /** As the QEMU adapter: a caller gives up, the hypervisor does not. */
+    /** As with the QEMU adapter, the caller times out but the hypervisor carries on. */
     private static final long PATIENCE = 5_000_000_000L;
-    /** How long a thread may lag behind the others of its process once that goes on: there is much to catch up with. */
+    /** How far a thread may lag behind the others while a resumed process works off its backlog. */
     private static final long THREAD_LAG = 1_000_000_000L;
 
     private static final GuardPage.Taken USUAL = new GuardPage.Taken(Duration.ofMillis(200), 1);
 
-    /** What a host is. */
+    /** A host's resources. */
     public record Size(long memory, int cpus) {}
 
-    /** What an agent may be found frozen before. */
+    /** The steps before which an agent can be frozen. */
     public enum Step {
-        /** A call of the hypervisor, after the last look whether it may be made. */
+        /** A hypervisor call, after the final check that it is allowed. */
         CALL,
-        /** That last look. */
+        /** That final check. */
         CHECK,
-        /** A coordinator's write of what it has decided. */
+        /** A coordinator's write of a decision. */
         WRITE
     }
 
-    /** Told of a host's boots and ends. */
+    /** Notified when a host boots or loses power. */
     public interface Listener {
-        /** The operating system runs; the agent is to be started. */
+        /** The operating system is up and the agent should be started. */
         void booted();
 
         /** The power is gone, and with it every process. */
@@ -90,17 +90,16 @@ public final class Machine {
         this.guard = new SimGuard(this, new Program(kernel, clock, "guard of " + id), world.journal());
     }
 
-    /** Its name. */
     public NodeId id() {
         return id;
     }
 
-    /** Its number in the network. */
+    /** Returns the host's number in the network. */
     public int number() {
         return number;
     }
 
-    /** Bytes that guests can have. */
+    /** Returns the memory available to guests, in bytes. */
     public long memory() {
         return size.memory();
     }
@@ -110,12 +109,11 @@ public final class Machine {
         return size.cpus();
     }
 
-    /** Its clock. */
     public Clock clock() {
         return clock;
     }
 
-    /** Chance of its own. */
+    /** Returns the host's own source of randomness. */
     public Dice dice() {
         return dice;
     }
@@ -125,50 +123,49 @@ public final class Machine {
         return agent;
     }
 
-    /** Its hypervisor. */
     public SimHypervisor hypervisor() {
         return hypervisor;
     }
 
-    /** Its fencing device. */
+    /** Returns the fencing device. */
     public Baseboard baseboard() {
         return baseboard;
     }
 
-    /** Its own disk. */
+    /** Returns the local disk. */
     public SimDisk disk() {
         return disk;
     }
 
-    /** The memory that its agent and its guard share. */
+    /** Returns the memory shared by the agent and the guard. */
     public GuardPage page() {
         return page;
     }
 
-    /** The last deadlines that an agent has written since the host was started, whatever became of them. */
+    /** Returns the last deadlines that an agent wrote since boot, even if they were wiped. */
     public Optional<Deadlines> latestDeadlines() {
         return page.read().or(() -> wipedDeadlines);
     }
 
-    /** Whether nothing may execute on it any more, by these deadlines. */
+    /** Returns whether the latest deadlines forbid running any guest. */
     boolean isLeaseOver() {
         return latestDeadlines()
                 .filter(deadlines -> clock.read() - deadlines.killAt() < 0)
                 .isEmpty();
     }
 
-    /** What agents find in it is gone. */
+    /** Clears the page as agents see it. */
     void wipePage() {
         wipedDeadlines = latestDeadlines();
         page.begin(1 + powerCycles);
     }
 
-    /** Starts its guard, as its agent does when there is none. */
+    /** Starts the guard, as the agent does when there is none. */
     public void guard() {
         guard.start();
     }
 
-    /** Its guard dies, or hangs. */
+    /** Kills or hangs the guard. */
     public void loseGuard(boolean hangs) {
         world.journal().note("the guard of " + id + (hangs ? " hangs" : " dies"));
         if (hangs) {
@@ -179,45 +176,44 @@ public final class Machine {
         new GuardLoss(this).watch();
     }
 
-    /** Whether nobody looks at the deadlines although its operating system runs. */
+    /** Returns whether the host is up but no guard is watching the deadlines. */
     public boolean isGuardLost() {
         return isUp && !guard.isWell();
     }
 
-    /** Ends its guard; another one is to be started. */
+    /** Kills the guard so that it can be replaced. */
     public void endGuard(String why) {
         world.journal().note("the guard of " + id + " is replaced: " + why);
         guard.end();
     }
 
-    /** Time has been passed over in which its guard would have looked at the deadlines. */
+    /** Accounts for skipped time in which the guard would have checked the deadlines. */
     public void leapt() {
         if (guard.isWell()) {
             guard.beat();
         }
     }
 
-    /** Told of its boots and ends. */
+    /** Sets the listener for boots and power loss. */
     public void listen(Listener listener) {
         this.listener = listener;
     }
 
-    /** Whether it has power. */
     public boolean isPowered() {
         return isPowered;
     }
 
-    /** Whether its operating system runs. */
+    /** Returns whether the operating system is running. */
     public boolean isUp() {
         return isUp;
     }
 
-    /** Whether its operating system runs, and is not suspended. */
+    /** Returns whether the operating system is running and not suspended. */
     public boolean isAwake() {
         return isUp && !sleep.isAsleep();
     }
 
-    /** It is suspended, with everything on it. */
+    /** Suspends the host and everything on it. */
     public void suspend() {
         if (isAwake()) {
             world.journal().note(id + " is suspended");
@@ -228,9 +224,9 @@ public final class Machine {
     }
 
     /**
-     * It wakes up, if it is suspended.
+     * Wakes the host if it is suspended.
      *
-     * @param stoodStill whether its monotonic clock has stood still meanwhile
+     * @param stoodStill whether its monotonic clock stopped during the suspend
      */
     public void wake(boolean stoodStill) {
         if (!sleep.isAsleep()) {
@@ -245,27 +241,26 @@ public final class Machine {
         agent.wake();
     }
 
-    /** How it sleeps and wakes up. */
     Sleep sleep() {
         return sleep;
     }
 
-    /** Does something on it now, or as soon as it wakes up. */
+    /** Runs an action now, or as soon as the host wakes up. */
     public void whenAwake(Runnable action) {
         sleep.whenAwake(action);
     }
 
-    /** How often its power has gone; tells lives of the host apart. */
+    /** Returns the number of power losses, which tells one boot from another. */
     public int powerCycles() {
         return powerCycles;
     }
 
-    /** The next time that the agent does this it is found frozen for so many nanoseconds just before it. */
+    /** Freezes the agent for this many nanoseconds just before it next takes the step. */
     public void freezeBefore(Step step, long nanos) {
         freezesBefore.put(step, nanos);
     }
 
-    /** Whatever it does next, it is not frozen before. */
+    /** Cancels all pending freezes. */
     public void freezeBeforeNothing() {
         freezesBefore.clear();
     }
@@ -276,8 +271,8 @@ public final class Machine {
     }
 
     /**
-     * The coordinator on this host writes what it has decided: now, or once the process goes on. Then the thread that
-     * writes may come after the one that has opened a new session in the meantime.
+     * Performs a coordinator's write, now or when the process resumes. After a freeze, the writing thread may run after
+     * another thread has opened a new session.
      */
     public void write(Runnable write) {
         long frozenFor = takeFreeze(Step.WRITE);
@@ -288,12 +283,12 @@ public final class Machine {
         frozen(frozenFor, "a write", () -> agent.after(dice.between(0, THREAD_LAG), write));
     }
 
-    /** The agent is about to look whether it may make a call: now, or once it goes on. */
+    /** Runs the agent's check that a call is allowed, now or when the agent resumes. */
     public void check(Runnable check) {
         frozen(takeFreeze(Step.CHECK), "a check", check);
     }
 
-    /** The agent makes a call: now, or once it goes on. */
+    /** Runs the agent's call, now or when the agent resumes. */
     public void call(Runnable call) {
         frozen(takeFreeze(Step.CALL), "a call", call);
     }
@@ -312,34 +307,34 @@ public final class Machine {
         agent.run(call);
     }
 
-    /** Whether it reaches the shared storage. */
+    /** Returns whether shared storage is reachable. */
     public boolean reachesStorage() {
         return hasStorage;
     }
 
-    /** Takes the shared storage away, or gives it back. */
+    /** Disconnects or reconnects shared storage. */
     public void storage(boolean isReached) {
         hasStorage = isReached;
     }
 
-    /** How its hypervisor behaves. */
+    /** Returns the hypervisor's fault rates. */
     FaultRates faultRates() {
         return faultRates;
     }
 
-    /** How its hypervisor behaves from now on. */
+    /** Sets the hypervisor's fault rates. */
     public void faultRates(FaultRates faultRates) {
         this.faultRates = faultRates;
     }
 
-    /** It takes no longer to let go of guests than other hosts, and has measured that. */
+    /** Resets the actual and measured times to pause or turn off guests to normal. */
     public void letsGoAsUsual() {
         hypervisor.calls().letsGoIn(0, 0);
         page.setHolding(USUAL);
         page.setKilling(USUAL);
     }
 
-    /** The power goes: guests and processes end at once. */
+    /** Cuts the power, killing all guests and processes at once. */
     public void powerOff(String why) {
         if (!isPowered) {
             return;
@@ -352,12 +347,12 @@ public final class Machine {
         guard.end();
         sleep.lost();
         hypervisor.powerLost();
-        // What a host has measured is forgotten when it boots: until then it keeps to what the settings say.
+        // A host forgets its measurements on boot, so it keeps to the configured times until it has new ones.
         hypervisor.calls().letsGoIn(0, 0);
         listener.lost();
     }
 
-    /** The power comes; the operating system runs a while later. */
+    /** Powers the host on. The operating system comes up a while later. */
     public void powerOn() {
         if (isPowered) {
             return;

@@ -6,8 +6,8 @@ import io.drover.model.NodeRecord;
 import java.util.Optional;
 
 /**
- * A second agent on a host, whose configuration was copied from another node's, the name included. Of a whole agent it has
- * what counts here: it tries to join. If it is let in, nobody keeps that node's lease any more.
+ * A second agent on a host, with another node's configuration and name. It models only the relevant part of an agent:
+ * the attempt to join. If it is admitted, nothing maintains that node's lease any more.
  */
 public final class Namesake {
     private static final long AGAIN = 1_000_000_000L;
@@ -20,9 +20,9 @@ public final class Namesake {
     private final NodeRecord first;
 
     /**
-     * It begins to try, as long as the host's own agent runs.
+     * Starts trying to join, for as long as the host's own agent runs.
      *
-     * @param first the record with which it would join
+     * @param first the record it would join with
      */
     public Namesake(World world, Machine host, NodeRecord first) {
         this.world = world;
@@ -49,12 +49,12 @@ public final class Namesake {
                 });
     }
 
-    /** Somebody notices the mistake and ends it. */
+    /** Stops the duplicate, as an operator would on noticing the mistake. */
     public void end() {
         client.close();
     }
 
-    /** Its process has ended with its host's own. */
+    /** Called when the duplicate dies along with the host's own agent. */
     public void lost() {
         client.drop();
     }

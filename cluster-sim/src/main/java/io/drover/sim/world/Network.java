@@ -4,7 +4,7 @@ import io.drover.sim.kernel.Dice;
 import io.drover.sim.kernel.Kernel;
 import io.drover.sim.kernel.Program;
 
-/** The network between hosts, which are known by their numbers. Each direction between two of them can be cut. */
+/** The network between hosts, which are identified by number. Each direction of a link can be cut. */
 public final class Network {
     private static final long FASTEST = 150_000;
     private static final long SLOWEST = 600_000;
@@ -19,7 +19,7 @@ public final class Network {
     private FaultRates faultRates = FaultRates.FAIR;
     private Runnable changed = () -> {};
 
-    /** Everybody reaches everybody. */
+    /** Creates a fully connected network. */
     public Network(Kernel kernel, Dice dice, int hosts) {
         this.kernel = kernel;
         this.dice = dice;
@@ -30,45 +30,44 @@ public final class Network {
         java.util.Arrays.fill(attached, true);
     }
 
-    /** Calls back whenever somebody is reached or not reached any more. */
+    /** Sets the listener for changes in reachability. */
     public void onChange(Runnable listener) {
         changed = listener;
     }
 
-    /** How it behaves from now on. */
     public void faultRates(FaultRates faultRates) {
         this.faultRates = faultRates;
     }
 
-    /** Plugs a host in or out. */
+    /** Plugs in or unplugs a host. */
     public void attach(int host, boolean isAttached) {
         attached[host] = isAttached;
         changed.run();
     }
 
-    /** Whether a host is plugged in. */
+    /** Returns whether a host is plugged in. */
     public boolean isAttached(int host) {
         return attached[host];
     }
 
-    /** Cuts or mends one direction. */
+    /** Cuts or restores one direction. */
     public void cut(int from, int to, boolean isCut) {
         cut[from][to] = isCut;
         changed.run();
     }
 
-    /** Cuts a host's way to the coordination service, or mends it: what agents say to each other gets through. */
+    /** Cuts or restores a host's link to the coordination service. Traffic between agents is unaffected. */
     public void cutFromStore(int host, boolean isCut) {
         isCutFromStore[host] = isCut;
         changed.run();
     }
 
-    /** Whether a host and a server of the coordination service on another reach each other. */
+    /** Returns whether a host and a coordination server on another host can reach each other. */
     boolean linksToStore(int host, int server) {
         return !isCutFromStore[host] && links(host, server);
     }
 
-    /** Mends every direction; what is unplugged stays so. */
+    /** Restores all links. Unplugged hosts stay unplugged. */
     public void heal() {
         java.util.Arrays.fill(isCutFromStore, false);
         for (boolean[] row : cut) {
@@ -77,7 +76,7 @@ public final class Network {
         changed.run();
     }
 
-    /** Cuts everything between different groups; hosts in no group reach everybody. */
+    /** Cuts all links between different groups. Hosts in no group reach all others. */
     public void partition(int[] groupOf) {
         for (int from = 0; from < hosts; from++) {
             for (int to = 0; to < hosts; to++) {
@@ -87,17 +86,17 @@ public final class Network {
         changed.run();
     }
 
-    /** Whether what one host sends comes to the other. */
+    /** Returns whether traffic from one host reaches the other. */
     public boolean reaches(int from, int to) {
         return from == to || (attached[from] && attached[to] && !cut[from][to]);
     }
 
-    /** Whether two hosts reach each other. */
+    /** Returns whether two hosts can reach each other. */
     public boolean links(int one, int other) {
         return reaches(one, other) && reaches(other, one);
     }
 
-    /** How long a message takes now. */
+    /** Returns the latency of a message sent now. */
     public long latency(int from, int to) {
         if (from == to) {
             return LOOPBACK;
@@ -106,7 +105,7 @@ public final class Network {
         return dice.chance(faultRates.delay()) ? usual + dice.between(0, faultRates.delayNanos()) : usual;
     }
 
-    /** Sends a message; it is lost, late, twice or out of order as chance has it. */
+    /** Sends a message, which may randomly be lost, delayed, duplicated or reordered. */
     public void send(int from, int to, Program receiver, Runnable arrival) {
         if (!reaches(from, to) || (from != to && dice.chance(faultRates.loss()))) {
             return;
@@ -117,7 +116,7 @@ public final class Network {
         }
     }
 
-    /** Sends a message that only one life of its receiver takes, such as an answer. */
+    /** Sends a message, such as an answer, that only one life of the receiver accepts. */
     public void send(int from, int to, Program receiver, int life, Runnable arrival) {
         send(from, to, receiver, () -> receiver.run(life, arrival));
     }

@@ -6,8 +6,8 @@ import java.util.Deque;
 import java.util.function.BooleanSupplier;
 
 /**
- * One direction of a connection between two hosts: what is sent arrives in order, late if the way is cut for a while. It
- * does not notice by itself that nothing gets through; whoever uses it does, and closes it.
+ * One direction of a connection between two hosts. Messages arrive in order, and late if the link is cut for a while.
+ * The pipe does not detect a dead link; its user does, and closes it.
  */
 final class Pipe {
     private static final long RESEND = 200_000_000L;
@@ -23,9 +23,9 @@ final class Pipe {
     private boolean isClosed;
 
     /**
-     * From one host to another.
+     * Creates a pipe.
      *
-     * @param isOpen whether something that is sent now arrives
+     * @param isOpen whether a message sent now would arrive
      */
     Pipe(Kernel kernel, Network network, int from, int to, BooleanSupplier isOpen) {
         this.isOpen = isOpen;
@@ -35,7 +35,7 @@ final class Pipe {
         this.to = to;
     }
 
-    /** What has not arrived never will. */
+    /** Closes the pipe and drops undelivered messages. */
     void close() {
         isClosed = true;
         unsent.clear();

@@ -6,14 +6,14 @@ import io.drover.model.NodeId;
 import java.util.Locale;
 
 /**
- * A node's place in the queue for the leadership.
+ * A node's place in the leader election queue.
  *
- * @param mark by which its owner knows it again if the answer to its making was lost
+ * @param mark lets the owner recognize it if the answer to the create was lost
  */
 record Place(NodeId node, long mark) {
     static final RecordKind<Place> KIND = new RecordKind<>("leader", Place.class);
 
-    /** Names a place that is to be made: it becomes the last in the queue. */
+    /** The key for creating a place at the end of the queue. */
     static final RecordKey<Place> NEXT = key("");
 
     static RecordKey<Place> numbered(int number) {

@@ -18,7 +18,7 @@ public final class SavedGuests {
         this.calls = calls;
     }
 
-    /** Writes a guest's memory to the disk and ends it. */
+    /** Writes a guest's memory to disk and stops the guest. */
     public void save(Program caller, VmId vm, Done done) {
         long decidedAt = host.kernel.now();
         calls.callOn(vm, caller, calls.startTime(), done, () -> {
@@ -37,9 +37,9 @@ public final class SavedGuests {
     }
 
     /**
-     * Brings a saved guest back and lets it go on.
+     * Restores and resumes a saved guest.
      *
-     * @param decidedAt virtual time at which the caller saw that it may
+     * @param decidedAt virtual time at which the caller checked that it may do so
      */
     public void restore(Program caller, VmId vm, long decidedAt, Done done) {
         calls.call(caller, calls.startTime(), done, () -> {

@@ -7,11 +7,11 @@ import java.util.Deque;
 import java.util.function.Consumer;
 
 /**
- * A connection between two processes: what is sent arrives in order, or the connection breaks. It survives a cut that is
- * mended before {@link #PATIENCE} is over. What was sent last before it breaks may have arrived or not.
+ * A connection between two processes. Messages arrive in order, or the connection breaks. It survives a cut shorter
+ * than {@link #PATIENCE}. The last messages before a break may or may not have arrived.
  */
 public final class SimConnection {
-    /** An end that hears nothing for so long takes the connection for broken. */
+    /** An end that receives nothing for this long treats the connection as broken. */
     public static final long PATIENCE = 10_000_000_000L;
 
     private static final long RESEND = 200_000_000L;
@@ -30,12 +30,10 @@ public final class SimConnection {
         this.server = new End(serverHost, server);
     }
 
-    /** The end of whoever connected. */
     public End client() {
         return client;
     }
 
-    /** The other end. */
     public End server() {
         return server;
     }
@@ -63,17 +61,17 @@ public final class SimConnection {
             this.life = program.life();
         }
 
-        /** Told once when the connection has ended, by the other end or by itself. */
+        /** Sets the listener called once when the peer closes the connection or it breaks. */
         public void onBroken(Consumer<String> listener) {
             broken = listener;
         }
 
-        /** Whether this end has not seen its end yet. */
+        /** Returns whether this end still sees the connection as open. */
         public boolean isOpen() {
             return isOpen;
         }
 
-        /** Sends something to the other end. */
+        /** Sends a message to the peer. */
         public void send(Runnable arrival) {
             if (isOpen && !isEnding) {
                 unsent.add(() -> peer(this).program.run(peer(this).life, () -> {
@@ -85,7 +83,7 @@ public final class SimConnection {
             }
         }
 
-        /** Ends it: what was sent before arrives, then the other end is told. */
+        /** Closes the connection. Earlier messages arrive first, then the peer is notified. */
         public void end(String why) {
             if (isOpen && !isEnding) {
                 isEnding = true;
@@ -101,7 +99,7 @@ public final class SimConnection {
             }
             End peer = peer(this);
             if (!peer.program.isRunning() || peer.program.life() != peer.life) {
-                // Its host answers for it that nobody is there.
+                // The peer's host replies that the process is gone.
                 if (network.links(host, peer.host)) {
                     unsent.clear();
                     kernel.after(network.latency(peer.host, host), () -> breakOff("the other end is gone"));
@@ -132,7 +130,7 @@ public final class SimConnection {
             });
         }
 
-        /** Looks whether the other end is still there; called now and then by whoever waits on it. */
+        /** Checks that the peer is still there. The waiting side calls this periodically. */
         public void probe() {
             if (!isOpen || !unsent.isEmpty()) {
                 return;

@@ -12,7 +12,7 @@ import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** What a host keeps on its own disk. A write that is under way when the power goes is not there afterwards. */
+/** A host's local disk. A write in progress during a power failure is lost. */
 public final class SimDisk implements Disk {
     private static final long FASTEST = 500_000;
     private static final long SLOWEST = 6_000_000;
@@ -29,7 +29,7 @@ public final class SimDisk implements Disk {
     private boolean isWiped;
     private long slower;
 
-    /** A write that is under way, which one, and in which life of the host. */
+    /** A write in progress, with its sequence number and the host's power cycle. */
     private record Writing(long number, VoterRecord record, int cycle) {}
 
     SimDisk(Kernel kernel, Dice dice, Machine machine) {
@@ -38,30 +38,30 @@ public final class SimDisk implements Disk {
         this.machine = machine;
     }
 
-    /** What the voter wrote last. */
+    /** Returns what the voter wrote last. */
     public VoterMemory voter() {
         return voter.memory();
     }
 
-    /** Whether it has ever been replaced by an empty one. */
+    /** Returns whether the disk has ever been wiped. */
     public boolean isWiped() {
         return isWiped;
     }
 
-    /** Whether the voter has lost what it had to remember, and has not been told anew. */
+    /** Returns whether the voter has lost its state and has not been sent it again. */
     public boolean hasForgottenVoters() {
         return isWiped && voter().voters().version() == 0;
     }
 
-    /** What is on it from the beginning. */
+    /** Sets the initial contents. */
     public void seed(VoterMemory memory, LeaseRecord record) {
         voter = new VoterRecord(memory, record.terms().duration());
         lease = record;
     }
 
     /**
-     * What the voter wrote last, for a process that begins: it begins once the one before has ended, and so what that
-     * was still writing is there by now, or never will be.
+     * Returns the voter's last record for a starting process. The previous process has exited, so its pending write is
+     * either on disk by now or lost.
      */
     public VoterRecord voterAtStart() {
         Optional<Writing> left = writing.filter(each -> machine.isUp() && each.cycle == machine.powerCycles());
@@ -70,7 +70,7 @@ public final class SimDisk implements Disk {
         return voter;
     }
 
-    /** By what the node asked for its lease last, for a process that begins. */
+    /** Returns the record used for the node's last lease request, for a starting process. */
     public LeaseRecord leaseAtStart() {
         return leaseCycle == machine.powerCycles() ? lease : lease.joined(0);
     }
@@ -101,7 +101,7 @@ public final class SimDisk implements Disk {
         leaseCycle = machine.powerCycles();
     }
 
-    /** What is written takes so much longer from now on, at the most; zero: as usual. */
+    /** Delays writes by up to this much; zero for normal speed. */
     public void slow(long nanos) {
         slower = nanos;
     }
@@ -116,7 +116,7 @@ public final class SimDisk implements Disk {
         clustered = Optional.of(guests);
     }
 
-    /** It is replaced by an empty one. */
+    /** Replaces the disk with an empty one. */
     public void wipe() {
         writing = Optional.empty();
         isWiped = true;

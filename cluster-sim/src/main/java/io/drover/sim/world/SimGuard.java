@@ -16,12 +16,12 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** The guard's process on a host: production's guard, with a grip on the guests that takes as long as they do. */
+/** A host's guard process: the production guard, whose actions take as long as the simulated guests need. */
 final class SimGuard implements Grip {
-    /** Less often than on a host, where a look costs nothing that anybody counts. */
+    /** Less frequent than on a real host, where the cost of a poll is negligible. */
     private static final Duration LOOK_EVERY = Duration.ofMillis(100);
 
-    /** That of all programs here. */
+    /** The version of all simulated programs. */
     private static final String VERSION = "sim";
 
     private final Machine machine;
@@ -34,7 +34,7 @@ final class SimGuard implements Grip {
         this.journal = journal;
     }
 
-    /** Begins, if there is none: it outlives the agents that start it. */
+    /** Starts the guard unless it is running. It outlives the agents that start it. */
     void start() {
         if (program.isRunning()) {
             return;
@@ -49,12 +49,12 @@ final class SimGuard implements Grip {
         program.kill();
     }
 
-    /** Whether it looks at the deadlines, if its host is awake. */
+    /** Returns whether the guard is watching the deadlines, assuming its host is awake. */
     boolean isWell() {
         return program.isResponsive();
     }
 
-    /** It says that it has just looked. */
+    /** Writes the guard's heartbeat. */
     void beat() {
         machine.page().setBeat(program.clock().read(), VERSION);
     }

@@ -19,15 +19,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A host's hypervisor, of the kind that hands a guest over explicitly. Its guests go on whatever becomes of the agent, and
- * a call that has been made is carried out whether its caller lives or not.
+ * A host's hypervisor, of the kind with an explicit hand-over. Guests keep running whatever happens to the agent, and a
+ * call completes even if its caller has died.
  */
 public final class SimHypervisor {
     private static final long MILLI = 1_000_000L;
     private static final long SHUT_DOWN_FASTEST = 1_000 * MILLI;
     private static final long SHUT_DOWN_SLOWEST = 4_000 * MILLI;
 
-    /** Why a guest executes that its host's sleep had stopped. */
+    /** The reason given when a guest runs again after its host was suspended. */
     public static final String WAKES_UP = "wakes up";
 
     final Kernel kernel;
@@ -50,32 +50,29 @@ public final class SimHypervisor {
         this.self = machine.id();
     }
 
-    /** How a call ended: empty if well. Told to the caller, if it still lives. */
+    /** Receives a call's outcome, empty on success. Called only if the caller is still alive. */
     public interface Done extends Consumer<Optional<HypervisorException>> {}
 
-    /** The timing of its calls. */
+    /** Returns the call timing. */
     public HypervisorCalls calls() {
         return calls;
     }
 
-    /** Its migrations. */
     public GuestTransfers transfers() {
         return transfers;
     }
 
-    /** Its answers to a request for all guests. */
     public GuestListings listings() {
         return listings;
     }
 
-    /** Its saved guests. */
     public SavedGuests saved() {
         return saved;
     }
 
     // ---- looking
 
-    /** Every guest, in the order of names, as an outsider sees it who misses nothing. */
+    /** Returns the true status of every guest, sorted by name. */
     public List<GuestStatus> guests() {
         List<GuestStatus> all = new ArrayList<>(guests.size());
         boolean isKnown = world.hasRegistrations(); // Such hypervisors have identifiers and definitions.
@@ -91,23 +88,23 @@ public final class SimHypervisor {
         return all;
     }
 
-    /** What state a guest is in; empty if there is none. */
+    /** Returns a guest's state; empty if there is no such guest. */
     public Optional<GuestState> state(VmId vm) {
         return Optional.ofNullable(guests.get(vm)).map(guest -> guest.state);
     }
 
-    /** Whether a guest executes instructions here. */
+    /** Returns whether a guest is running here. */
     public boolean isExecuting(VmId vm) {
         Guest guest = guests.get(vm);
         return guest != null && guest.state.isExecuting();
     }
 
-    /** Whether any guest executes instructions here. */
+    /** Returns whether any guest is running here. */
     public boolean isExecutingAny() {
         return guests.values().stream().anyMatch(guest -> guest.state.isExecuting());
     }
 
-    /** Bytes that guests hold. */
+    /** Returns the bytes used by guests. */
     public long memoryTaken() {
         long taken = 0;
         for (Guest guest : guests.values()) {
@@ -116,7 +113,7 @@ public final class SimHypervisor {
         return taken;
     }
 
-    /** Bytes that new guests could have. */
+    /** Returns the bytes available to new guests. */
     public long memoryFree() {
         return Math.max(0, machine.memory() - memoryTaken());
     }
@@ -124,9 +121,9 @@ public final class SimHypervisor {
     // ---- acting
 
     /**
-     * Starts a guest from its disks; does nothing if it executes already.
+     * Starts a guest from its disks, unless it is already running.
      *
-     * @param decidedAt virtual time at which the caller saw that it may
+     * @param decidedAt virtual time at which the caller checked that it may do so
      */
     public void start(Program caller, VmSpec vm, long decidedAt, Done done) {
         calls.call(caller, calls.startTime(), done, () -> startNow(vm, calls.isLate(decidedAt)));
@@ -138,7 +135,7 @@ public final class SimHypervisor {
             return Optional.empty();
         }
         if (now != null && now.state == GuestState.SAVED && world.hasRegistrations()) {
-            // It came between the caller's look and this call.
+            // The guest arrived between the caller's poll and this call.
             return failure(Kind.STORAGE_LOCKED, "VM '" + vm.id() + "' has just come to " + self + ", and is saved");
         }
         if (now != null && now.state != GuestState.OFF) {
@@ -157,7 +154,7 @@ public final class SimHypervisor {
         return execute(vm, null, "starts", isLate);
     }
 
-    /** The one way in which a guest begins to execute here: with its disks open. */
+    /** Opens a guest's disks and runs it. This is the only way a guest starts running here. */
     Optional<HypervisorException> execute(VmSpec vm, @Nullable Guest now, String what, boolean isLate) {
         if (!machine.reachesStorage()) {
             return failure(Kind.STORAGE_UNREACHABLE, self + " does not reach the disks of VM '" + vm.id() + "'");
@@ -176,12 +173,12 @@ public final class SimHypervisor {
         return Optional.empty();
     }
 
-    /** Holds a guest, its memory in place. */
+    /** Pauses a guest, keeping it in memory. */
     public void pause(Program caller, VmId vm, Done done) {
         calls.callOn(vm, caller, calls.pausingTime(), done, () -> pauseNow(vm, "is paused"));
     }
 
-    /** The same by the guard's own way, on which no call fails or hangs. */
+    /** Pauses a guest through the guard's own channel, where calls never fail or hang. */
     void holdForGuard(VmId vm, Done done) {
         Guest meant = guests.get(vm);
         calls.after(
@@ -189,10 +186,10 @@ public final class SimHypervisor {
                 () -> done.accept(guests.get(vm) == meant ? pauseNow(vm, "is paused by the guard") : calls.gone(vm)));
     }
 
-    /** Ends a guest in the hardest way, by the guard's own way too. */
+    /** Force-kills a guest through the guard's own channel. */
     void killForGuard(VmId vm, Runnable done) {
         Guest meant = guests.get(vm);
-        // The lease may live again before it is done.
+        // The lease may be valid again before the kill completes.
         String why = machine.isLeaseOver() ? "is ended with its lease" : "is ended by the guard";
         calls.after(calls.turningOffTime(), () -> {
             if (guests.get(vm) == meant) {
@@ -218,9 +215,9 @@ public final class SimHypervisor {
     }
 
     /**
-     * Lets a held guest go on.
+     * Resumes a paused guest.
      *
-     * @param decidedAt virtual time at which the caller saw that it may
+     * @param decidedAt virtual time at which the caller checked that it may do so
      */
     public void resume(Program caller, VmId vm, long decidedAt, Done done) {
         calls.callOn(vm, caller, calls.quickTime(), done, () -> resumeNow(vm, decidedAt));
@@ -241,7 +238,7 @@ public final class SimHypervisor {
         };
     }
 
-    /** Asks a guest to shut down, and turns it off when it has not in time and that is still wanted. */
+    /** Asks a guest to shut down, and turns it off after the grace period if the stop is still wanted. */
     public void stop(Program caller, VmId vm, long graceNanos, BooleanSupplier isWanted, Done done) {
         long time = graceNanos == 0
                 ? calls.turningOffTime()
@@ -271,7 +268,7 @@ public final class SimHypervisor {
         });
     }
 
-    /** The hardest way of ending a guest, as by the death of its process; no fault stands against it. */
+    /** Force-kills a guest, as if its process had died. No injected fault prevents this. */
     public void kill(VmId vm, String why) {
         Guest guest = guests.get(vm);
         if (guest != null && guest.hasMemory()) {
@@ -279,14 +276,14 @@ public final class SimHypervisor {
         }
     }
 
-    /** A guest ends by itself: it crashes, or somebody shuts it down from inside. */
+    /** Crashes a running guest. */
     public void crash(VmId vm) {
         if (isExecuting(vm)) {
             kill(vm, "crashes");
         }
     }
 
-    /** Somebody shuts a guest down from inside. */
+    /** Shuts a guest down from inside. */
     public void shutDownInside(VmId vm) {
         Guest guest = guests.get(vm);
         if (guest != null && isExecuting(vm)) {
@@ -295,7 +292,7 @@ public final class SimHypervisor {
         }
     }
 
-    /** Destroys what is left here of a guest that does not execute here. */
+    /** Destroys the local remains of a guest that is not running here. */
     public void forget(Program caller, VmId vm, Done done) {
         calls.callOn(vm, caller, calls.quickTime(), done, () -> {
             Guest guest = guests.get(vm);
@@ -321,14 +318,14 @@ public final class SimHypervisor {
         return guests.get(vm);
     }
 
-    /** Puts a guest there as if it had always run here. */
+    /** Places a guest as if it had always run here. */
     public void place(VmSpec vm) {
         if (execute(vm, null, "runs", false).isPresent()) {
             throw new IllegalStateException("VM '" + vm.id() + "' cannot run on " + self);
         }
     }
 
-    /** All guests end at once; what was saved is still there after a boot. */
+    /** Kills all guests at once. Saved guests survive the reboot. */
     void powerLost() {
         for (Guest guest : List.copyOf(guests.values())) {
             if (guest.state != GuestState.SAVED) {
@@ -337,7 +334,7 @@ public final class SimHypervisor {
         }
     }
 
-    /** Its host is suspended: nothing executes, and the storage gives up its locks. */
+    /** Called when the host is suspended: nothing runs, and the storage releases the host's locks. */
     void standStill() {
         guests.forEach((vm, guest) -> {
             world.storage().close(vm, self);
@@ -347,7 +344,7 @@ public final class SimHypervisor {
         });
     }
 
-    /** Its host has woken up: its guests go on, whoever has their disks open by now. */
+    /** Called when the host wakes up: its guests resume, even if another host has opened their disks. */
     void goOn() {
         for (Guest guest : List.copyOf(guests.values())) {
             VmId vm = guest.spec.id();

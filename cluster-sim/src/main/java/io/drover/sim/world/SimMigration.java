@@ -11,9 +11,9 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A guest that is being sent to another host. Its copy takes a while; then the guest is paused for the last part; then it
- * is complete at the target and does not execute here any more. When the sending fails late, the source may let the guest
- * go on by itself although it is complete at the target; it never does so once it has said that the guest departed.
+ * An outgoing migration. The guest is copied for a while, then paused for the last part. After that it is complete at
+ * the target and no longer runs here. If the transfer fails late, the source may resume the guest on its own although
+ * the target's copy is complete, but never after reporting that the guest departed.
  */
 final class SimMigration {
     private static final long MILLI = 1_000_000L;
@@ -144,19 +144,19 @@ final class SimMigration {
         }
     }
 
-    /** Asked to end. Too late once the guest is held. */
+    /** Cancels the transfer, unless the switch-over has begun. */
     void cancel() {
         if (!isSwitching) {
             stay(true, "cancelled");
         }
     }
 
-    /** The guest is held by a wish: it goes on being sent, but not executing, whatever becomes of the sending. */
+    /** Notes a requested pause. The transfer continues, and the guest stays paused whatever the outcome. */
     void hold() {
         isHeld = true;
     }
 
-    /** The guest has ended: there is nothing to send. */
+    /** Ends the transfer because the guest has stopped. */
     void lostGuest() {
         if (!isOver) {
             isOver = true;

@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A suspended host: its processes, its guests and its hypervisor stand still together, and go on together. The storage gives
- * up the locks of a host that says nothing, so that others may execute its guests when it wakes up.
+ * Host suspension: processes, guests and hypervisor stop and resume together. The storage releases a silent host's
+ * locks, so other hosts may be running its guests when it wakes up.
  */
 final class Sleep {
-    /** Guests that go on by themselves, for a call or a move of before, do so at once. */
+    /** Guests that resume on their own, due to an earlier call or move, do so within this time. */
     private static final long WAKING = 200_000_000L;
 
     private final Kernel kernel;
@@ -28,7 +28,7 @@ final class Sleep {
         return isAsleep;
     }
 
-    /** Whether it has just woken up after the end of its lease: nobody on it has had the time to let go of its guests. */
+    /** Returns whether the host just woke up with an expired lease and has had no time to self-fence. */
     boolean isWakingLate() {
         return kernel.now() < wakingUntil;
     }
@@ -40,7 +40,7 @@ final class Sleep {
         machine.hypervisor().standStill();
     }
 
-    /** It wakes up; returns how long it slept. */
+    /** Wakes the host and returns how long it slept. */
     long end() {
         boolean isLate = machine.isLeaseOver();
         isAsleep = false;
@@ -52,14 +52,14 @@ final class Sleep {
         return kernel.now() - since;
     }
 
-    /** Its power is gone, and with it whatever was to go on. */
+    /** Drops all deferred work on power loss. */
     void lost() {
         isAsleep = false;
         wakingUntil = 0;
         waiting.clear();
     }
 
-    /** Does something now, or as soon as the host wakes up. */
+    /** Runs an action now, or as soon as the host wakes up. */
     void whenAwake(Runnable action) {
         if (isAsleep) {
             waiting.add(action);

@@ -3,13 +3,13 @@ package io.drover.sim.world;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a record said from one transaction on.
+ * A record's contents from one transaction on.
  *
- * @param zxid number of the transaction
- * @param value what it says; null: it is gone
- * @param version of the record: 0 when it is made, and one more with each write
- * @param created number of the transaction that made the record
- * @param writeId of the transaction, given by its writer
- * @param owner the session with which it ends; 0: none
+ * @param zxid the transaction number
+ * @param value the contents; null if deleted
+ * @param version 0 on creation, incremented by each write
+ * @param created the transaction that created the record
+ * @param writeId the ID that the writer gave the transaction
+ * @param owner the session of an ephemeral record; otherwise 0
  */
 record Stamp(long zxid, @Nullable Object value, int version, long created, long writeId, long owner) {}

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The storage that all hosts share. A guest that executes, or is held with its memory in place, has its disks open, which
- * keeps every other host from opening them. The locks are the ground truth of who can execute what.
+ * The storage shared by all hosts. A running or paused guest has its disks open, which locks out every other host. The
+ * locks are the ground truth for which host can run which VM.
  */
 public final class Storage {
     private final Map<VmId, NodeId> locks = new TreeMap<>();
@@ -16,7 +16,6 @@ public final class Storage {
     private final Map<VmId, Integer> openings = new TreeMap<>();
     private final Map<VmId, Integer> intrusions = new TreeMap<>();
 
-    /** Storage that nobody has opened. */
     public Storage() {}
 
     /** Opens a VM's disks; false if another host has them open. */
@@ -29,8 +28,9 @@ public final class Storage {
     }
 
     /**
-     * The same for a host that was suspended, or whose call was, since it saw that it may. What its guest writes until it is let
-     * go is a harm that no lease keeps off. Hypervisors notice it before they go on from memory that is older.
+     * Opens the disks for a host that was suspended, or whose call was, after it checked that it may. No lease can
+     * prevent the damage from the guest's writes until it is stopped. Hypervisors detect this before resuming from
+     * older memory.
      */
     boolean intrude(VmId vm, NodeId host) {
         boolean isOpen = lock(vm, host);
@@ -50,32 +50,32 @@ public final class Storage {
         return true;
     }
 
-    /** How often a VM's disks have been opened: with each time they may have changed. */
+    /** Returns how often a VM's disks have been opened. Each open may have changed them. */
     int openings(VmId vm) {
         return openings.getOrDefault(vm, 0);
     }
 
-    /** How often a VM's disks were opened by a host that might not execute it any more. */
+    /** Returns how often a VM's disks were opened by a host that was no longer allowed to run it. */
     int intrusions(VmId vm) {
         return intrusions.getOrDefault(vm, 0);
     }
 
-    /** The memory that a host has of a VM from now on, if it has any, is the one that fits its disks. */
+    /** Marks this host's copy of the VM's memory, if any, as the one that matches the disks. */
     void register(VmId vm, NodeId host) {
         lastWriter.put(vm, host);
     }
 
-    /** Closes them; does nothing if this host has not opened them. */
+    /** Closes a VM's disks if this host has them open. */
     public void close(VmId vm, NodeId host) {
         locks.remove(vm, host);
     }
 
-    /** Who has a VM's disks open. */
+    /** Returns the host that has a VM's disks open. */
     public Optional<NodeId> holder(VmId vm) {
         return Optional.ofNullable(locks.get(vm));
     }
 
-    /** Who had them open last: a copy of a guest's memory from before that no longer fits its disks. */
+    /** Returns the host that opened the disks last. Older copies of the guest's memory no longer match them. */
     public Optional<NodeId> lastWriter(VmId vm) {
         return Optional.ofNullable(lastWriter.get(vm));
     }

@@ -26,9 +26,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
- * A process's connection to the simulated ZooKeeper, with the semantics of the port's real adapter. It is attached to one
- * server at a time and never reads backwards; what was under way when a connection broke failed, or is looked up once
- * there is a connection again. Its call-backs run in its process.
+ * A process's connection to the simulated ZooKeeper, with the semantics of the real adapter. It uses one server at a
+ * time and its reads never go back in time. Calls in flight when a connection breaks either fail or are resolved after
+ * reconnecting. Callbacks run in the owning process.
  */
 public final class StoreClient implements RecordStore {
     /** How long a session outlives its client, nanoseconds. */
@@ -53,7 +53,7 @@ public final class StoreClient implements RecordStore {
 
     private record Lost(List<Write> writes, long writeId, long session, Consumer<Fate> then, long since) {}
 
-    /** Connects a process; it begins to look for a server at once. */
+    /** Creates a client, which starts connecting immediately. */
     public StoreClient(World world, Machine host) {
         this.kernel = world.kernel();
         this.ensemble = world.ensemble();
@@ -67,7 +67,7 @@ public final class StoreClient implements RecordStore {
         link.connect();
     }
 
-    /** Ends the session, if a server can be told; otherwise it runs out. What still waits for an answer fails. */
+    /** Closes the session if a server is reachable; otherwise it expires. Pending calls fail. */
     public void close() {
         if (link.isClosed) {
             return;
@@ -79,7 +79,7 @@ public final class StoreClient implements RecordStore {
         drop();
     }
 
-    /** Its process has ended: nothing is told to anybody. */
+    /** Drops the client silently because its process has died. */
     public void drop() {
         link.drop();
         ensemble.dismiss(this);
@@ -89,12 +89,12 @@ public final class StoreClient implements RecordStore {
         watches.clear();
     }
 
-    /** What is known of the connection. */
+    /** Returns the known connection state. */
     public Coordination.Connection connection() {
         return link.state;
     }
 
-    /** The session, while there is one; 0 if there is none. */
+    /** Returns the session ID, or 0 if there is none. */
     public long session() {
         return link.session;
     }
@@ -151,7 +151,7 @@ public final class StoreClient implements RecordStore {
                 key, (T) java.util.Objects.requireNonNull(stamp.value()), stamp.version(), stamp.created(), NO_BYTES);
     }
 
-    /** The session with which a record ends, as a server sees it; 0 if it ends with none. */
+    /** Returns the session that owns a record, as a server sees it; 0 if it is not ephemeral. */
     CompletionStage<Long> owner(RecordKey<?> key) {
         return ask(at -> {
             Stamp stamp = ensemble.read(at, key);
@@ -159,12 +159,12 @@ public final class StoreClient implements RecordStore {
         });
     }
 
-    /** How often a record of a kind has been made or deleted so far. */
+    /** Returns how many times a record of this kind has been created or deleted. */
     CompletionStage<Long> changes(RecordKind<?> kind) {
         return ask(at -> isForgetful ? 0 : ensemble.changes(kind));
     }
 
-    /** From now on it says that no record was ever made or deleted: a guard is left out. */
+    /** Injects a defect: the client reports that no record was ever created or deleted. */
     public void forgetChanges() {
         isForgetful = true;
     }
@@ -186,7 +186,7 @@ public final class StoreClient implements RecordStore {
     }
 
     private <T> void ask(CompletableFuture<T> answer, Reading<T> reading, long since) {
-        // As the real adapter does: it waits for a connection and asks again over the next one, but not for ever.
+        // Like the real adapter, wait for the next connection and retry, but only for a limited time.
         Deferred again = new Deferred(() -> ask(answer, reading, since), answer, since);
         if (link.isClosed) {
             program.after(MILLI, () -> again.fail(CLOSED));
@@ -223,7 +223,8 @@ public final class StoreClient implements RecordStore {
     /**
      * Commits a transaction.
      *
-     * @param asCoordinator the epoch in which the writer believes to coordinate, whether or not the transaction checks it
+     * @param asCoordinator the epoch in which the writer believes it is coordinator, whether or not the transaction
+     *     checks it
      */
     public CompletionStage<CommitOutcome> commit(Transaction transaction, Optional<Long> asCoordinator) {
         List<Write> writes = StoreWrites.of(transaction);
@@ -244,7 +245,7 @@ public final class StoreClient implements RecordStore {
                 });
     }
 
-    /** The outcome of a transaction that is stored, whether or not it is. */
+    /** Returns the outcome that a transaction would have if it were stored. */
     public static CommitOutcome asIfStored(Transaction transaction) {
         return new CommitOutcome.Committed(StoreWrites.written(transaction));
     }
@@ -261,13 +262,13 @@ public final class StoreClient implements RecordStore {
                                 : ifUnknown));
     }
 
-    /** Whether writes that are to be done together are known to be stored. */
+    /** Sends writes as one transaction and returns whether they are known to be stored. */
     CompletionStage<Boolean> isStored(List<Write> writes) {
         return write(Optional.empty(), writes)
                 .handle((result, failure) -> failure == null && result instanceof WritePipeline.Result.Applied);
     }
 
-    /** Sends writes that are to be done together. */
+    /** Sends writes as one transaction. */
     private CompletionStage<WritePipeline.Result> write(Optional<Long> epoch, List<Write> writes) {
         CompletableFuture<WritePipeline.Result> answer = new CompletableFuture<>();
         if (!link.isConnected()) {
@@ -308,7 +309,7 @@ public final class StoreClient implements RecordStore {
         }
     }
 
-    /** Asks the leader, after everything that was sent before, what became of writes whose answers were lost. */
+    /** Asks the leader, after all earlier requests, for the fate of writes whose answers were lost. */
     private void settleLost() {
         List<Lost> unsettled = List.copyOf(lost);
         lost.clear();
@@ -381,12 +382,12 @@ public final class StoreClient implements RecordStore {
         watches.reconnected();
     }
 
-    /** Calls back with each change of the connection. */
+    /** Adds a listener for connection state changes. */
     public void onConnection(Consumer<Coordination.Connection> listener) {
         link.onConnection(listener);
     }
 
-    /** Whether a server is there to connect to. */
+    /** Returns whether any server is available. */
     public boolean canConnect() {
         return link.canConnect();
     }

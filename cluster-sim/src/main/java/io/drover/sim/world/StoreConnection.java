@@ -6,20 +6,20 @@ import io.drover.coordination.Membership;
 import io.drover.coordination.RecordStore;
 import java.util.function.Consumer;
 
-/** The port, by a process of the simulated world. Stages end, and listeners are called, in that process. */
+/** The coordination port of a simulated process. Stages complete and listeners run in that process. */
 public final class StoreConnection implements Coordination {
     private final StoreClient client;
     private final StoreElection election;
     private final StoreMembership membership;
 
-    /** Connects the agent of a host; it begins to look for a server at once. */
+    /** Starts connecting a host's agent immediately. */
     public StoreConnection(World world, Machine host) {
         this.client = new StoreClient(world, host);
         this.election = new StoreElection(world, client, host);
         this.membership = new StoreMembership(client, host);
     }
 
-    /** The connection beneath it. */
+    /** Returns the underlying client. */
     public StoreClient client() {
         return client;
     }

@@ -16,8 +16,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The contest for the leadership: places in a queue that end with their sessions; the first writes the next epoch before it
- * decides anything, and steps down with the first sign of a lost connection.
+ * Leader election using a queue of ephemeral places. The first in the queue writes the next epoch before it decides
+ * anything, and steps down at the first sign of a lost connection.
  */
 final class StoreElection implements Election {
     private static final long AGAIN = 200_000_000L;
@@ -38,7 +38,7 @@ final class StoreElection implements Election {
     private int turn;
     private boolean isBusy;
 
-    /** A node that does not take part yet. */
+    /** Creates the election for a node that is not campaigning yet. */
     StoreElection(World world, StoreClient client, Machine host) {
         this.client = client;
         this.program = host.agent();
@@ -68,7 +68,7 @@ final class StoreElection implements Election {
         program.every(LOOK_EVERY, LOOK_EVERY, this::attend);
     }
 
-    /** Whoever leads hears of its connection by way of a queue, in order: now and then that is long. */
+    /** Delivers connection events to the leader in order, through a queue that is sometimes slow. */
     private void hear(Runnable news) {
         long late = dice.chance(0.2) ? dice.between(0, LATEST_NEWS) : 0;
         heardUntil = Math.max(heardUntil, kernel.now() + late);
@@ -100,7 +100,9 @@ final class StoreElection implements Election {
                         }));
     }
 
-    /** Until it takes part again: the place may be still on its way there, and it may have no connection now. */
+    /**
+     * Keeps removing this node's place until it campaigns again: the create may be in flight, or the node disconnected.
+     */
     private void leaveForGood() {
         if (listener != null) {
             return;
@@ -113,7 +115,7 @@ final class StoreElection implements Election {
         program.after(LOOK_EVERY, this::leaveForGood);
     }
 
-    /** Goes to the end of the queue: another epoch has begun, or this one cannot be written. */
+    /** Moves to the end of the queue, because another epoch has begun or this one cannot be written. */
     private void reenter(String why) {
         resign(why);
         leavePlace(this::attend);
@@ -184,7 +186,7 @@ final class StoreElection implements Election {
         readEpoch(mine);
     }
 
-    /** A place whose making was given up may be there after all, and would keep everybody behind it waiting. */
+    /** Removes this node's other places. An abandoned create may have succeeded and would block the queue. */
     private void leaveOthers(List<Versioned<Place>> queue) {
         for (Versioned<Place> each : queue) {
             if (each.value().node().equals(self) && each.value().mark() != mark) {

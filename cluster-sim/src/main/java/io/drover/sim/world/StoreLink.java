@@ -67,7 +67,7 @@ final class StoreLink {
         return state == Coordination.Connection.CONNECTED;
     }
 
-    /** Numbers a call that waits for its {@link #reply}. */
+    /** Registers a call that awaits its {@link #reply} and returns its ID. */
     long beginCall(Runnable ifBroken) {
         calls.put(nextCall, ifBroken);
         return nextCall++;
@@ -104,12 +104,12 @@ final class StoreLink {
         calls.clear();
     }
 
-    /** Calls back with each change of the connection. */
+    /** Adds a listener for connection state changes. */
     void onConnection(Consumer<Coordination.Connection> listener) {
         listeners.add(listener);
     }
 
-    /** Sends something to the server, in order; what happens there happens only while it serves. */
+    /** Sends a request in order. The server handles it only while serving. */
     void send(Runnable atServer) {
         int of = server;
         int mine = connection;
@@ -129,7 +129,7 @@ final class StoreLink {
         }));
     }
 
-    /** Whether it holds its connection in peace, or can have none. */
+    /** Returns whether the connection is stable, or none is possible. */
     boolean isSettled() {
         if (program.isFrozen() || !calls.isEmpty()) {
             return false;
@@ -153,7 +153,7 @@ final class StoreLink {
                 () -> network.reaches(from, to) && network.linksToStore(host.number(), host.number()));
     }
 
-    /** Whether a server is there to connect to. */
+    /** Returns whether any server is available. */
     boolean canConnect() {
         for (int i = 0; i < ensemble.size(); i++) {
             if (ensemble.isServing(i) && isLinkedTo(i)) {
@@ -172,7 +172,7 @@ final class StoreLink {
         suspendedAt += nanos;
     }
 
-    /** The server has closed the connection, or its process is gone: its host says so if it is reached. */
+    /** Handles a server that closed the connection or died. Its host reports this if it is reachable. */
     void serverLost(int lostServer) {
         if (lostServer == server && isConnected() && ensemble.host(server).isUp() && isLinkedTo(server)) {
             int mine = connection;
@@ -188,7 +188,7 @@ final class StoreLink {
         if (isConnected()) {
             boolean isLinked = ensemble.isServing(server) && isLinkedTo(server);
             if (isLinked && (!ensemble.sessions().isOpen(session) || ensemble.hangUps(server) != hangUps)) {
-                // The server has hung up, on everybody or on a session that has ended.
+                // The server has closed all connections, or that of an expired session.
                 suspend();
             } else if (isLinked) {
                 heardAt = kernel.now();
@@ -240,7 +240,7 @@ final class StoreLink {
             return;
         }
         if (found < 0) {
-            // The session has ended: a new one is opened with the next try.
+            // The session has expired; the next attempt opens a new one.
             session = 0;
             become(Coordination.Connection.LOST);
             connect();

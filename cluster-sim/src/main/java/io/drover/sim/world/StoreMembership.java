@@ -21,7 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** A node's place among the live ones: joining, and announcing the node again after a lost session. */
+/** A node's membership: joining, and announcing the node again after a lost session. */
 final class StoreMembership implements Membership {
     private static final long AGAIN = 1_000_000_000L;
 
@@ -36,12 +36,12 @@ final class StoreMembership implements Membership {
     private boolean isVerifying;
     private boolean isHinted;
 
-    /** Of a node that has not joined. */
+    /** Creates the membership of a node that has not joined. */
     StoreMembership(StoreClient client, Machine host) {
         this(client, host, host.id());
     }
 
-    /** Of an agent that calls itself by any name. */
+    /** Creates the membership of an agent that may use any node name. */
     StoreMembership(StoreClient client, Machine host, NodeId self) {
         this.client = client;
         this.program = host.agent();
@@ -49,7 +49,7 @@ final class StoreMembership implements Membership {
         this.liveKey = new RecordKey<>(RecordKind.LIVE, self.value());
     }
 
-    /** Tried until it succeeds or is refused. */
+    /** Retries until the join succeeds or is refused. */
     @Override
     public CompletionStage<NodeRecord> join(Candidate candidate, LongFunction<LiveNode> announcement, Listener told) {
         leaveQuietly();
@@ -68,7 +68,7 @@ final class StoreMembership implements Membership {
     public void close() {
         leaveQuietly();
         turn++;
-        // Where it cannot be said whose the announcement is, it goes with its session.
+        // If the announcement's owner cannot be determined, it expires with its session.
         var unused = client.owner(liveKey)
                 .thenCompose(owner -> owner != 0 && owner == client.session()
                         ? client.isStored(List.of(Write.delete(liveKey, -1)))
@@ -137,7 +137,7 @@ final class StoreMembership implements Membership {
         writes.add(Write.create(liveKey, live, client.session()));
     }
 
-    /** After each change of the node's record and each reconnection: is this still the member, and is it announced? */
+    /** Checks that this is still the member and is announced, after each node record change and reconnection. */
     private void verify(int mine) {
         if (mine != turn || announced == null) {
             return;

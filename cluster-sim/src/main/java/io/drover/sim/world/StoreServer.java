@@ -14,7 +14,7 @@ final class StoreServer {
     long contactAt;
     long busyUntil;
     int hangUps;
-    /** Something was stored while it was cut off: its clients have not been told of that. */
+    /** The server missed writes while cut off, and its clients have not been notified. */
     boolean hasMissed;
 
     final Deque<Unanswered> unanswered = new ArrayDeque<>();
@@ -23,7 +23,7 @@ final class StoreServer {
         this.host = host;
     }
 
-    /** It has got so far: who waited for that is answered. */
+    /** Advances to a transaction and answers the clients waiting for it. */
     void reach(long zxid) {
         applied = Math.max(applied, zxid);
         while (!unanswered.isEmpty() && unanswered.getFirst().zxid <= applied) {

@@ -34,7 +34,7 @@ public final class StoreSessions {
         this.kernel = kernel;
     }
 
-    /** Ends a session as if it had run out. */
+    /** Ends a session as if it had timed out. */
     public void expire(long session) {
         if (sessions.remove(session) != null) {
             end(session);
@@ -67,7 +67,7 @@ public final class StoreSessions {
         }
     }
 
-    /** Opens a session, or takes an old one up again: 0 if nobody can say now, -1 if the old one has ended. */
+    /** Opens or resumes a session. Returns 0 if the ensemble cannot answer now, or -1 if the session has expired. */
     long connect(int server, long session, long timeout, int connection) {
         if (ensemble.leader < 0
                 || !ensemble.isServing(server)
@@ -88,12 +88,11 @@ public final class StoreSessions {
         return id;
     }
 
-    /** Whether a session has not ended. */
     boolean isOpen(long session) {
         return sessions.containsKey(session);
     }
 
-    /** A client has shown a sign of life to a server. */
+    /** Records a client's heartbeat at a server. */
     void touch(int server, long session) {
         Session open = sessions.get(session);
         if (open != null && ensemble.leader >= 0 && ensemble.isReached(ensemble.leader, server)) {
@@ -101,13 +100,13 @@ public final class StoreSessions {
         }
     }
 
-    /** Whether a session is open, and this is its latest connection. */
+    /** Returns whether a session is open and this is its latest connection. */
     boolean isCurrent(long session, int connection) {
         Session open = sessions.get(session);
         return open != null && open.connection == connection;
     }
 
-    /** A new leader gives every session its whole timeout again. */
+    /** Resets every session's timeout, as a new leader does. */
     void renewAll() {
         sessions.values().forEach(session -> session.touchedAt = kernel.now());
     }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** A transaction of the port as writes of the ensemble. */
+/** Converts a port transaction to ensemble writes. */
 final class StoreWrites {
     private static final Set<RecordKind<?>> FOLLOWING =
             Set.of(RecordKind.ASSIGNMENTS, RecordKind.EPOCH, RecordKind.LIVE);
@@ -22,9 +22,9 @@ final class StoreWrites {
     private StoreWrites() {}
 
     /**
-     * The check of the epoch first, then the changes as given, then the assignments that follow.
+     * Returns the epoch check, then the changes in order, then the derived assignments.
      *
-     * @throws IllegalArgumentException if it changes a record that follows from others, or its epoch is not one
+     * @throws IllegalArgumentException if the transaction changes a derived record or its epoch is invalid
      */
     static List<Write> of(Transaction transaction) {
         if (transaction.epoch().filter(epoch -> epoch < 1).isPresent()) {
@@ -60,14 +60,14 @@ final class StoreWrites {
         throw new AssertionError("unhandled change: " + change);
     }
 
-    /** What an assignments record becomes by a change of a VM. */
+    /** The update to an assignments record that follows from a VM change. */
     record Follow(Change change) {
         io.drover.model.Assignments applyTo(io.drover.model.Assignments before) {
             VmRecord next = after(change);
             return next == null ? before.without(new VmId(change.key().name())) : before.follow(next);
         }
 
-        /** Whether the record that was seen is still the one that the assignments tell of. */
+        /** Returns whether the assignments still refer to the record that was read. */
         boolean fits(io.drover.model.Assignments before) {
             return !(change instanceof Change.Update<?> update)
                     || update.seen().version() < 0
@@ -97,7 +97,7 @@ final class StoreWrites {
         return change instanceof Change.Update<?> update ? (VmRecord) update.next() : null;
     }
 
-    /** The records as they are once it is stored. */
+    /** Returns the records as they are after the transaction is stored. */
     static List<Versioned<?>> written(Transaction transaction) {
         List<Versioned<?>> written = new ArrayList<>();
         for (Change change : transaction.changes()) {

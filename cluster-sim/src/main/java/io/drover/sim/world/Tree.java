@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The records of the coordination service, as they are and as they were a moment ago. */
+/** The coordination service's records and their recent history. */
 final class Tree {
     private static final int NOT_THERE = -1;
 
@@ -45,12 +45,12 @@ final class Tree {
         }
     }
 
-    /** Number of the last transaction. */
+    /** Returns the number of the last transaction. */
     long zxid() {
         return zxid;
     }
 
-    /** A record as it was after a transaction; null if there was none. */
+    /** Returns a record as of a transaction; null if absent. */
     @Nullable
     Stamp read(RecordKey<?> key, long atZxid) {
         TreeMap<String, Node> folder = folders.get(key.kind().folder());
@@ -63,7 +63,7 @@ final class Tree {
         return read(key, zxid);
     }
 
-    /** All records of a kind as they were after a transaction, in the order of names. */
+    /** Returns all records of a kind as of a transaction, sorted by name. */
     Map<RecordKey<?>, Stamp> list(RecordKind<?> kind, long atZxid) {
         Map<RecordKey<?>, Stamp> found = new java.util.LinkedHashMap<>();
         TreeMap<String, Node> folder = folders.getOrDefault(kind.folder(), new TreeMap<>());
@@ -76,7 +76,7 @@ final class Tree {
         return found;
     }
 
-    /** The first write that does not fit what is there now and what those before it leave; -1 if all do. */
+    /** Returns the index of the first write that conflicts with the state left by the writes before it, or -1. */
     int firstMisfit(List<Write> writes) {
         Map<RecordKey<?>, Integer> changed = new HashMap<>();
         for (int i = 0; i < writes.size(); i++) {
@@ -109,12 +109,12 @@ final class Tree {
         return stamp == null ? NOT_THERE : stamp.version();
     }
 
-    /** How often a record of a kind has been made or deleted so far. */
+    /** Returns how many times a record of this kind has been created or deleted. */
     long changes(RecordKind<?> kind) {
         return changes.getOrDefault(kind.folder(), 0L);
     }
 
-    /** Makes all writes, which fit, one transaction. */
+    /** Applies the writes as one transaction. They must not conflict. */
     void apply(List<Write> writes, long writeId) {
         zxid++;
         for (Write write : writes) {
@@ -146,7 +146,7 @@ final class Tree {
                 .computeIfAbsent(key.name(), unused -> new Node(key));
     }
 
-    /** The records that end with a session. */
+    /** Returns a session's ephemeral records. */
     List<RecordKey<?>> ofSession(long session) {
         List<RecordKey<?>> found = new ArrayList<>();
         for (TreeMap<String, Node> folder : new TreeMap<>(folders).values()) {
@@ -160,7 +160,7 @@ final class Tree {
         return found;
     }
 
-    /** Nobody asks any more for what was before this transaction. */
+    /** Discards the history before a transaction, which is no longer read. */
     void forgetBefore(long atZxid) {
         for (TreeMap<String, Node> folder : folders.values()) {
             folder.values().forEach(node -> node.forgetBefore(atZxid));

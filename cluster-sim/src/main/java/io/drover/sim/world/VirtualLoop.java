@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** A loop of one life of a simulated process: what is to run now runs at once, after the task that is running. */
+/** The event loop of one life of a simulated process. A task that is due runs right after the current one. */
 public final class VirtualLoop implements Loop {
     private final Program program;
     private final Clock clock;
@@ -17,7 +17,7 @@ public final class VirtualLoop implements Loop {
     private final Deque<Runnable> tasks = new ArrayDeque<>();
     private boolean isRunning;
 
-    /** Of the present life of a process. */
+    /** Creates a loop for the process's current life. */
     public VirtualLoop(Program program) {
         this.program = program;
         this.clock = program.clock();

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
-/** Everything that a cluster stands in. */
+/** The simulated environment of a cluster. */
 public final class World {
     private static final long SECOND = 1_000_000_000L;
 
@@ -31,17 +31,17 @@ public final class World {
     private boolean hasRegistrations;
     private BiConsumer<NodeId, GuestState> watcher = (host, state) -> {};
 
-    /** How far clocks run apart. */
+    /** Limits on clock drift and offset. */
     public record Clocks(int driftPpm, long wallOffsetNanos) {}
 
     /**
-     * A world.
+     * Creates a world.
      *
-     * @param seed of all chance in it
-     * @param sizes the hosts, in the order of their numbers; all run at first
-     * @param servers how many of the first hosts run a ZooKeeper server
+     * @param seed the seed for all randomness
+     * @param sizes the hosts, ordered by number; all start running
+     * @param servers how many hosts, from the first, run a ZooKeeper server
      * @param clocks how far their clocks may be off
-     * @param journalKept lines that its journal keeps
+     * @param journalKept lines that the journal keeps
      */
     public World(long seed, Map<NodeId, Machine.Size> sizes, int servers, Clocks clocks, int journalKept, Truth truth) {
         this.kernel = new Kernel();
@@ -67,37 +67,38 @@ public final class World {
         return kernel;
     }
 
-    /** What happened. */
     public Journal journal() {
         return journal;
     }
 
-    /** Chance. */
+    /** Returns the source of randomness. */
     public Dice dice() {
         return dice;
     }
 
-    /** The network. */
     public Network network() {
         return network;
     }
 
-    /** The storage that all share. */
+    /** Returns the shared storage. */
     public Storage storage() {
         return storage;
     }
 
-    /** From now on a host that has a VM registered, be it off, keeps others from starting it, as with Hyper-V. */
+    /**
+     * Enables Hyper-V-style registrations: a host with a VM registered, even if it is off, blocks other hosts from
+     * starting it.
+     */
     public void registers() {
         hasRegistrations = true;
     }
 
-    /** Whether it does. */
+    /** Returns whether registrations are enabled. */
     public boolean hasRegistrations() {
         return hasRegistrations;
     }
 
-    /** What goes wrong with named VMs. */
+    /** Returns the failures injected for specific VMs. */
     public GuestFaults faults() {
         return faults;
     }
@@ -107,15 +108,15 @@ public final class World {
         return ensemble;
     }
 
-    /** The hosts, in the order of their numbers. */
+    /** Returns the hosts, ordered by number. */
     public List<Machine> machines() {
         return Collections.unmodifiableList(inOrder);
     }
 
     /**
-     * A host.
+     * Returns a host.
      *
-     * @throws IllegalArgumentException if there is none of that name
+     * @throws IllegalArgumentException if there is no such host
      */
     public Machine machine(NodeId id) {
         Machine machine = machines.get(id);
@@ -125,12 +126,12 @@ public final class World {
         return machine;
     }
 
-    /** Whether everything does what it is asked. */
+    /** Returns whether background faults are off. */
     public boolean isFair() {
         return isFair;
     }
 
-    /** How everything behaves from now on. */
+    /** Sets the fault rates of all components. */
     public void faultRates(FaultRates faultRates) {
         isFair = faultRates.isFair();
         network.faultRates(faultRates);
@@ -138,7 +139,7 @@ public final class World {
         inOrder.forEach(machine -> machine.faultRates(faultRates));
     }
 
-    /** Calls back when a guest on a host has come into another state. */
+    /** Sets the listener for guest state changes. */
     public void watchGuests(BiConsumer<NodeId, GuestState> next) {
         watcher = next;
     }
@@ -151,7 +152,7 @@ public final class World {
         return truth;
     }
 
-    /** Who is told of what really happens. */
+    /** Sets the observer of the ground truth. */
     public void truth(Truth next) {
         truth = next;
     }

@@ -4,13 +4,11 @@ import io.drover.coordination.RecordKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One part of what is sent to the coordination service to be done together.
+ * One operation in a coordination service transaction.
  *
- * @param key which record
- * @param act what happens to it
- * @param version that it must have; -1: any
- * @param value what it says from then on; null if it goes or is only looked at
- * @param owner the session with which it ends; 0: none
+ * @param version the version that the record must have; -1 for any
+ * @param value the new contents; null for a delete or check
+ * @param owner the session of an ephemeral record; otherwise 0
  */
 record Write(
         RecordKey<?> key, Act act, int version, @Nullable Object value, long owner) {
@@ -19,7 +17,7 @@ record Write(
         UPDATE,
         DELETE,
         CHECK,
-        /** What the record becomes follows from what it is and from another change of the transaction. */
+        /** Derives the new value from the current one and another change in the transaction. */
         FOLLOW
     }
 
@@ -27,7 +25,7 @@ record Write(
         return new Write(key, Act.CREATE, -1, value, owner);
     }
 
-    /** The same of another record. */
+    /** Returns the same write for another record. */
     Write of(RecordKey<?> other) {
         return new Write(other, act, version, value, owner);
     }

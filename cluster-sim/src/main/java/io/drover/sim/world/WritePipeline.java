@@ -15,21 +15,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Commits transactions at the leader of the simulated ZooKeeper, and spreads them to the followers. */
+/** Commits transactions at the simulated ZooKeeper leader and replicates them to the followers. */
 public final class WritePipeline {
     private static final long MILLI = 1_000_000L;
     private static final long WRITE_FASTEST = MILLI;
     private static final long WRITE_SLOWEST = 6 * MILLI;
     private static final int FORGET_EVERY = 64;
 
-    /** What becomes of a transaction. */
+    /** The outcome of a transaction. */
     sealed interface Result {
         record Applied() implements Result {}
 
         record Refused(int index) implements Result {}
     }
 
-    /** A transaction on its way. */
+    /** A transaction in flight. */
     record Proposal(
             List<Write> writes,
             long writeId,
@@ -61,12 +61,12 @@ public final class WritePipeline {
         this.network = network;
     }
 
-    /** Writes that come together are forced to the disks together, as by good servers; at first one after the other. */
+    /** Enables group commit, as on good servers. By default, writes are synced one at a time. */
     public void groupsWrites() {
         isGrouping = true;
     }
 
-    /** Is told of each transaction. */
+    /** Adds an observer of all transactions. */
     public void observe(Observer observer) {
         observers.add(observer);
     }
@@ -75,7 +75,7 @@ public final class WritePipeline {
         this.faultRates = faultRates;
     }
 
-    /** A newer version of Drover has written a record as only that one reads it, or as every version does. */
+    /** Simulates a newer Drover version rewriting a record in a format that only it, or every version, can read. */
     public void rewrite(RecordKey<?> key, boolean isReadable) {
         Stamp stamp = ensemble.tree.latest(key);
         if (stamp != null && (isReadable ? unreadable.remove(key) : unreadable.add(key))) {
@@ -83,7 +83,7 @@ public final class WritePipeline {
         }
     }
 
-    /** Every version reads every record. */
+    /** Makes all records readable by every version. */
     public void makeReadable() {
         Set.copyOf(unreadable).forEach(key -> rewrite(key, true));
         unreadable.clear();
@@ -93,7 +93,7 @@ public final class WritePipeline {
         return unreadable.contains(key);
     }
 
-    /** The first write of a record that its writer has not seen as it is now; -1 if there is none. */
+    /** Returns the index of the first write to a record whose current state the writer has not seen, or -1. */
     private int firstUnread(List<Write> writes) {
         for (int i = 0; i < writes.size() && !unreadable.isEmpty(); i++) {
             if (unreadable.contains(writes.get(i).key())) {
@@ -103,7 +103,7 @@ public final class WritePipeline {
         return -1;
     }
 
-    /** What the leader before had begun: the first few are done, the others never. */
+    /** Commits the first few of the previous leader's unfinished transactions and drops the rest. */
     void settleUnfinished() {
         pipeline = kernel.now();
         int done = proposals.isEmpty() ? 0 : dice.below(proposals.size() + 1);
@@ -116,14 +116,14 @@ public final class WritePipeline {
         return nextWrite++;
     }
 
-    /** Places in the election are numbered in the order in which they are made, not in which they were asked for. */
+    /** Numbers election places in creation order, not request order. */
     private List<Write> numbered(List<Write> writes) {
         return writes.stream()
                 .map(write -> write.key().equals(Place.NEXT) ? write.of(Place.numbered(places++)) : write)
                 .toList();
     }
 
-    /** A server has got a transaction from a client; the answer comes when that server has it. */
+    /** Takes a client's transaction at a server. The answer is sent once that server has applied it. */
     void propose(int server, int connection, Proposal proposal) {
 
         if (ensemble.leader < 0
@@ -132,7 +132,7 @@ public final class WritePipeline {
             return;
         }
         if (!ensemble.isReached(ensemble.leader, server)) {
-            // It gets through once the way is mended, if the server still belongs to this leader then.
+            // Retry until the link is restored, as long as the server follows the same leader.
             int mine = ensemble.leadership;
             kernel.after(Ensemble.LOOK_EVERY, () -> {
                 if (mine == ensemble.leadership) {
@@ -153,7 +153,7 @@ public final class WritePipeline {
         if (ofLeadership != ensemble.leadership
                 || ensemble.leader < 0
                 || ensemble.reached(ensemble.leader) < ensemble.majority()) {
-            // It stays unfinished until another leader settles it; one that finds its majority again goes on with it.
+            // The proposal stays pending until a new leader settles it or this one regains its majority.
             if (ofLeadership == ensemble.leadership && ensemble.leader >= 0) {
                 kernel.after(Ensemble.LOOK_EVERY, () -> finish(proposal, ofLeadership));
             }
@@ -223,7 +223,7 @@ public final class WritePipeline {
                 long lag = network.latency(
                         ensemble.servers.get(ensemble.leader).host.number(), server.host.number());
                 lag += dice.chance(faultRates.lag()) ? dice.between(0, faultRates.lagNanos()) : 0;
-                // A server applies in order.
+                // A server applies transactions in order.
                 server.busyUntil = Math.max(server.busyUntil, kernel.now() + lag);
                 kernel.after(server.busyUntil - kernel.now(), () -> {
                     if (!server.isServing) {
