@@ -30,15 +30,15 @@ public final class DroverSim implements Runnable {
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private CommandLine.Model.CommandSpec spec;
 
-    /** Made by picocli. */
+    /** Called by picocli. */
     public DroverSim() {}
 
-    /** Runs the command and exits: 0 done, 1 failed, 2 wrong usage. */
+    /** Runs the command and exits with 0 on success, 1 on failure or 2 on a usage error. */
     public static void main(String[] arguments) {
         System.exit(commandLine().execute(arguments));
     }
 
-    /** The command as picocli knows it. */
+    /** Returns the picocli command line. */
     public static CommandLine commandLine() {
         return new CommandLine(new DroverSim())
                 .setCaseInsensitiveEnumValuesAllowed(true)

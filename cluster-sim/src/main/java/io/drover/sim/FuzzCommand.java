@@ -83,7 +83,7 @@ public final class FuzzCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private CommandLine.Model.CommandSpec spec;
 
-    /** Made by picocli. */
+    /** Called by picocli. */
     public FuzzCommand() {}
 
     private record Range(long first, long last) {}

@@ -60,7 +60,7 @@ public final class ModelCheckCommand implements Callable<Integer> {
     private final List<Row> rows = new ArrayList<>();
     private volatile boolean isInterrupted;
 
-    /** Made by picocli. */
+    /** Called by picocli. */
     public ModelCheckCommand() {}
 
     private record Row(Setting setting, Optional<Mutant> mutant, SearchResult outcome, double seconds) {
@@ -68,7 +68,7 @@ public final class ModelCheckCommand implements Callable<Integer> {
             return outcome.violation().isPresent();
         }
 
-        /** Found or not found, as the mutant says of its own setting. */
+        /** Returns whether the result is what the mutant predicts for its own setting. */
         boolean isAsExpected() {
             return mutant.map(left ->
                             left.isNeeded() == isBroken() || !left.setting().equals(setting))
@@ -98,7 +98,7 @@ public final class ModelCheckCommand implements Callable<Integer> {
         }
     }
 
-    /** Ctrl-C: the search ends at its next report, and what was found so far is still printed. */
+    /** Handles Ctrl-C: the search stops at its next report, and the results so far are printed. */
     private void endEarly() {
         isInterrupted = true;
         try {
@@ -169,7 +169,7 @@ public final class ModelCheckCommand implements Callable<Integer> {
         return "all".equals(mutant);
     }
 
-    /** Prints how far one search is, now and then. */
+    /** Periodically prints the progress of one search. */
     private final class Reports {
         private final String name;
         private final long begun;

@@ -15,7 +15,7 @@ public final class ModelCommand implements Runnable {
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private CommandLine.Model.CommandSpec spec;
 
-    /** Made by picocli. */
+    /** Called by picocli. */
     public ModelCommand() {}
 
     @Override

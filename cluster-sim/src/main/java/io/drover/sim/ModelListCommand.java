@@ -19,7 +19,7 @@ public final class ModelListCommand implements Runnable {
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private CommandLine.Model.CommandSpec spec;
 
-    /** Made by picocli. */
+    /** Called by picocli. */
     public ModelListCommand() {}
 
     @Override

@@ -4,7 +4,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
-/** Arrays of bytes in the two ways in which they are written: a number each, or all as base64. */
+/** Parses byte arrays in either wire form: one number per byte, or a single base64 string. */
 final class Octets {
     private Octets() {}
 
@@ -33,7 +33,7 @@ final class Octets {
         return character >= '0' && character <= '9';
     }
 
-    /** With its padding, as XML Schema wants it: without, 256 would be two bytes of base64. */
+    /** Requires padding, as XML Schema does. Otherwise "256" would decode to two bytes. */
     private static Optional<byte[]> base64(String text) {
         String dense = text.replaceAll("\\s", "");
         if (dense.length() % 4 != 0) {

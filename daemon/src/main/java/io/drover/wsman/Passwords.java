@@ -7,11 +7,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 
-/** Writes passwords for requests. */
+/** Encodes passwords for requests. */
 final class Passwords {
     private Passwords() {}
 
-    /** RFC 7617. Our own copies are wiped; that of the HTTP client lives as long as its request. */
+    /** Builds an RFC 7617 header. Our copies are wiped; the HTTP client's lives as long as its request. */
     static String basic(WsmanAuthentication.Basic who) {
         char[] password = who.password().get();
         CharBuffer pair = CharBuffer.allocate(who.user().length() + 1 + password.length);

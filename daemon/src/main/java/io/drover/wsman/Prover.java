@@ -4,35 +4,35 @@ import java.net.http.HttpHeaders;
 import java.util.Base64;
 import java.util.Optional;
 
-/** Proves who asks, anew with each request, so that it does not matter which connection a request takes. */
+/** Authenticates each request separately, so it does not matter which connection a request uses. */
 interface Prover {
     /**
-     * Prepares the proof for one request. May take its time, but no longer than the deadline.
+     * Prepares the proof for one request. May block, but not past the deadline.
      *
-     * @throws CimException if there is nothing to prove it with
+     * @throws CimException if no credentials are available
      */
     Proof begin(Deadline deadline) throws InterruptedException;
 
-    /** Lets go of what the proofs are made with. */
+    /** Releases the credentials. */
     default void close() {}
 
     /** The proof for one request. */
     interface Proof extends AutoCloseable {
-        /** The value of the header {@code Authorization}. */
+        /** Returns the value of the {@code Authorization} header. */
         String authorization();
 
         /**
-         * Asked when the host refused it, which lets go of what it was made with: whether that was older than the request,
-         * so that another proof may be taken.
+         * Called when the host has rejected the proof. Discards the credentials and returns whether they predate the
+         * request, in which case a new proof may be accepted.
          */
         default boolean isOutdated() {
             return false;
         }
 
         /**
-         * Looks at the answer's side of it.
+         * Checks the authentication in the response.
          *
-         * @throws CimException if the host refused the proof, or did not give its own
+         * @throws CimException if the host rejected the proof or did not send its own
          */
         default void check(int status, HttpHeaders headers) {}
 
@@ -40,7 +40,7 @@ interface Prover {
         default void close() {}
     }
 
-    /** The prover for a way to authenticate. */
+    /** Returns the prover for the configured authentication method. */
     static Prover of(WsmanSettings settings) {
         WsmanAuthentication authentication = settings.authentication();
         if (authentication instanceof WsmanAuthentication.Kerberos kerberos) {
@@ -52,7 +52,7 @@ interface Prover {
         return deadline -> () -> WsmanNames.MUTUAL_TLS;
     }
 
-    /** The token that a host sends with its answer. */
+    /** Returns the token from a host's response. */
     static Optional<byte[]> token(HttpHeaders headers) {
         String scheme = "Negotiate ";
         for (String each : headers.allValues("WWW-Authenticate")) {

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * When the tickets in a cache end. The JDK reads caches by itself, but says of one that has expired the same as of one
- * that is not there; this is asked only to tell the two apart. Reads files in MIT's formats 3 and 4, of at most 1 MiB.
+ * Reads expiry times from a ticket cache. The JDK reads caches itself, but reports an expired cache and a missing one
+ * alike; this class is used only to tell them apart. Supports MIT formats 3 and 4, up to 1 MiB.
  */
 final class TicketCache {
     private static final int FORMAT_3 = 0x0503;
@@ -34,9 +34,9 @@ final class TicketCache {
     }
 
     /**
-     * When the last ticket of a cache ends with which others are fetched.
+     * Returns when the last ticket-granting ticket in a cache expires.
      *
-     * @return empty if there is no such ticket, or the file cannot be read
+     * @return empty if there is no such ticket or the file cannot be read
      */
     static Optional<Instant> end(Path file) {
         try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
@@ -50,7 +50,7 @@ final class TicketCache {
         }
     }
 
-    /** Where the JDK looks if no file is named: KRB5CCNAME, else by the number of the user; empty if not known. */
+    /** Returns the JDK's default cache: KRB5CCNAME, else a path based on the user ID. Empty if unknown. */
     static Optional<Path> usual() {
         try {
             String name = System.getenv("KRB5CCNAME");
@@ -58,7 +58,7 @@ final class TicketCache {
                 return Optional.of(Path.of(
                         name.regionMatches(true, 0, FILE, 0, FILE.length()) ? name.substring(FILE.length()) : name));
             }
-            // Only JDKs for Unix have it.
+            // Only Unix JDKs have this class.
             Class<?> system = Class.forName("com.sun.security.auth.module.UnixSystem");
             Object uid = system.getMethod("getUid")
                     .invoke(system.getDeclaredConstructor().newInstance());
@@ -86,17 +86,17 @@ final class TicketCache {
         }
     }
 
-    /** The end of the next ticket; empty if it is not one with which others are fetched. */
+    /** Returns the next ticket's expiry, or empty if it is not a ticket-granting ticket. */
     private Optional<Instant> ticket() throws IOException {
         List<String> unused = principal();
         List<String> service = principal();
         // The key: its type, which format 3 has twice, and its bytes.
         skip(format == FORMAT_3 ? 4 : 2);
         skip(in.readInt());
-        // Times of authentication and of the ticket's beginning.
+        // Authentication time and start time.
         skip(8);
         long end = Integer.toUnsignedLong(in.readInt());
-        // Until when it can be renewed, one byte for whether it belongs to another, flags.
+        // Renewal limit, one byte for whether the ticket is user-to-user, and flags.
         skip(4 + 1 + 4);
         listed();
         listed();
@@ -107,7 +107,7 @@ final class TicketCache {
                 : Optional.empty();
     }
 
-    /** Addresses, or data for authorization: each a type and its bytes. */
+    /** Skips a list of addresses or authorization data. Each entry is a type and its bytes. */
     private void listed() throws IOException {
         int number = parts();
         for (int i = 0; i < number; i++) {
@@ -116,7 +116,7 @@ final class TicketCache {
         }
     }
 
-    /** The realm and the parts of a name. */
+    /** Reads the realm and the name components. */
     private List<String> principal() throws IOException {
         skip(4);
         int number = parts() + 1;

@@ -4,17 +4,17 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** How a session proves who asks. */
+/** How a session authenticates. */
 public sealed interface WsmanAuthentication {
     /**
-     * Kerberos in SPNEGO, over HTTPS, for the service {@code HTTP/<host>}; the host must be a name, not an address.
+     * Kerberos in SPNEGO, over HTTPS, for the service {@code HTTP/<host>}. The host must be a name, not an address.
      *
-     * @param ticket where the ticket comes from
-     * @param mutual whether an answer counts only if the host has proven in it that it knows the service's key. TLS has
-     *     shown by then who the host is; without it nothing is lost but the second proof
+     * @param ticket the ticket source
+     * @param mutual whether each response must prove that the host knows the service key. TLS has already authenticated
+     *     the host, so turning this off loses only the second proof
      */
     record Kerberos(Ticket ticket, boolean mutual) implements WsmanAuthentication {
-        /** Kerberos with proof from both sides. */
+        /** Returns Kerberos with mutual authentication. */
         public static Kerberos with(Ticket ticket) {
             return new Kerberos(ticket, true);
         }
@@ -23,44 +23,42 @@ public sealed interface WsmanAuthentication {
     /** Where a ticket comes from. */
     sealed interface Ticket {
         /**
-         * The tickets of the account that the process runs as: on Windows those that the system keeps, which Java can
-         * reach only through it; elsewhere those in the usual cache, where {@code kinit} puts them.
+         * Returns the tickets of the process's account. Windows keeps them itself, and Java can reach them only through
+         * the system. Elsewhere they are in the default cache that {@code kinit} fills.
          */
         static Ticket ofProcess(boolean isWindows) {
             return isWindows ? new OfSystem() : new Cache(Optional.empty());
         }
 
         /**
-         * The system's own tickets: on Windows those of the account that the process runs as, by SSPI. The first session
-         * of a process that makes a call decides for the process: one that fetches tickets itself can follow one that has
-         * them from the system, but not the other way round.
+         * The system's tickets: on Windows, those of the process's account, through SSPI. The first session to make a
+         * call decides for the whole process. A session that fetches its own tickets can follow one that uses the
+         * system's, but not the other way round.
          */
         record OfSystem() implements Ticket {}
 
         /**
-         * A cache that someone else keeps filled, {@code kinit} for instance.
+         * A cache that another program, such as {@code kinit}, keeps filled.
          *
-         * @param file the cache; without one, what KRB5CCNAME names, else the system's usual place
+         * @param file the cache; if empty, the one KRB5CCNAME names, else the system default
          */
         record Cache(Optional<Path> file) implements Ticket {}
 
         /**
-         * A key of our own, from which tickets are fetched as they are needed.
+         * A keytab, used to fetch tickets on demand.
          *
-         * @param principal whose, such as {@code drover@CORP.EXAMPLE}
-         * @param file the keytab
+         * @param principal the key's owner, such as {@code drover@CORP.EXAMPLE}
          */
         record Keytab(String principal, Path file) implements Ticket {}
     }
 
-    /** The certificate that the session's TLS has. The host must have a mapping of it to an account. */
+    /** The session's TLS client certificate. The host must map it to an account. */
     record ClientCertificate() implements WsmanAuthentication {}
 
     /**
-     * Name and password in each request. Hosts do not take it unless told to.
+     * A user name and password in each request. Hosts reject this by default.
      *
-     * @param user the account
-     * @param password asked for at each request, so that it can change; never kept
+     * @param password called for each request, so the password can change; never stored
      */
     record Basic(String user, Supplier<char[]> password) implements WsmanAuthentication {
         @Override

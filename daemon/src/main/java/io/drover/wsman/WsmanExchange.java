@@ -3,12 +3,12 @@ package io.drover.wsman;
 import java.time.Duration;
 
 /**
- * One request and its answer as they went over the wire, without what proves who asks.
+ * One request and its response as they went over the wire, without credentials.
  *
- * @param what what was asked, in words
- * @param request the envelope that was sent
- * @param status HTTP's code
- * @param answer the body that came
- * @param took from the sending to the last of the answer
+ * @param what a description of the request
+ * @param request the envelope sent
+ * @param status the HTTP status
+ * @param answer the response body
+ * @param took the time from sending to the end of the response
  */
 public record WsmanExchange(String what, String request, int status, String answer, Duration took) {}

@@ -3,15 +3,15 @@ package io.drover.wsman;
 import java.time.Duration;
 
 /**
- * What a session takes at most.
+ * The limits of a session.
  *
- * @param connections at the same time; a call waits for one within its own time. From 1
- * @param connectTimeout for a connection, above 0
- * @param operationTimeout what the host is told to take for one request at most, above 0; hosts cap it at 60 s
- * @param envelopeBytes what the host is told of the size of an answer, from 8192
- * @param answerBytes of an answer that are read, from 1: hosts do not always keep to the envelope's size
- * @param depth of elements in an answer, from 1
- * @param elements in an answer, from 1
+ * @param connections concurrent connections, at least 1; a call waits for one within its own timeout
+ * @param connectTimeout must be positive
+ * @param operationTimeout the per-request timeout sent to the host, positive; hosts cap it at 60 s
+ * @param envelopeBytes the response size limit sent to the host, at least 8192
+ * @param answerBytes the most bytes read of a response, at least 1; hosts sometimes exceed the envelope size
+ * @param depth element nesting in a response, at least 1
+ * @param elements elements per response, at least 1
  */
 public record WsmanLimits(
         int connections,
@@ -21,11 +21,10 @@ public record WsmanLimits(
         int answerBytes,
         int depth,
         int elements) {
-    /** The usual ones. */
+    /** The defaults. */
     public static final WsmanLimits USUAL =
             new WsmanLimits(4, Duration.ofSeconds(5), Duration.ofSeconds(60), 153_600, 4 << 20, 32, 100_000);
 
-    /** Refuses limits that nothing fits into. */
     public WsmanLimits {
         if (connections < 1 || envelopeBytes < 8192 || answerBytes < 1 || depth < 1 || elements < 1) {
             throw new IllegalArgumentException("connections " + connections + ", envelopeBytes " + envelopeBytes
@@ -41,12 +40,10 @@ public record WsmanLimits(
         }
     }
 
-    /** The same with another number of connections. */
     public WsmanLimits withConnections(int number) {
         return new WsmanLimits(number, connectTimeout, operationTimeout, envelopeBytes, answerBytes, depth, elements);
     }
 
-    /** The same with another size of answers. */
     public WsmanLimits withAnswerBytes(int bytes) {
         return new WsmanLimits(connections, connectTimeout, operationTimeout, envelopeBytes, bytes, depth, elements);
     }

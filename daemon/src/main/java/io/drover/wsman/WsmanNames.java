@@ -1,6 +1,6 @@
 package io.drover.wsman;
 
-/** Names of WS-Management, as Windows uses them: the versions of the specifications of 2004, not later ones. */
+/** WS-Management names as Windows uses them: from the 2004 specifications, not later ones. */
 final class WsmanNames {
     static final String SOAP = "http://www.w3.org/2003/05/soap-envelope";
     static final String ADDRESSING = "http://schemas.xmlsoap.org/ws/2004/08/addressing";

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A session over WS-Management. It keeps a few connections to one host and connects when it first needs to, so that
- * one can be made while the host is away. For any thread.
+ * A thread-safe WS-Management session. It keeps a few connections to one host and connects lazily, so it can be created
+ * while the host is unreachable.
  */
 public final class WsmanSession implements CimSession {
     private final WsmanSettings settings;
@@ -26,15 +26,15 @@ public final class WsmanSession implements CimSession {
         this.exchanges = new HttpExchanges(settings, Prover.of(settings));
     }
 
-    /** A session; nothing is sent yet. */
+    /** Creates a session without sending anything. */
     public static WsmanSession of(WsmanSettings settings) {
         return of(settings, exchange -> {});
     }
 
     /**
-     * A session that shows everything that goes over the wire; nothing is sent yet.
+     * Creates a session that reports its traffic. Nothing is sent yet.
      *
-     * @param listener is given each exchange that has brought an answer, faults too, by the thread that asked
+     * @param listener receives each exchange that got a response, including faults, on the calling thread
      */
     public static WsmanSession of(WsmanSettings settings, Consumer<? super WsmanExchange> listener) {
         return new WsmanSession(settings, listener);
@@ -96,7 +96,7 @@ public final class WsmanSession implements CimSession {
                 .orElse("");
     }
 
-    /** Makes a request, and gives the one element in the body of the answer. */
+    /** Sends a request and returns the single element in the response body. */
     XmlElement call(Envelopes.Request request, boolean repeatable, Deadline deadline) {
         long begun = System.nanoTime();
         HttpExchanges.Answer answer = exchanges.send(request, repeatable, deadline);
@@ -116,7 +116,7 @@ public final class WsmanSession implements CimSession {
         }
     }
 
-    /** Refusals by the web server in front, which has not passed the request on. */
+    /** Detects a rejection by the front-end web server, which has not passed the request on. */
     private Optional<CimException> refusal(HttpExchanges.Answer answer, Envelopes.Request request) {
         String what = request.what() + " at " + settings.endpoint() + ": HTTP " + answer.status();
         return switch (answer.status()) {
@@ -159,7 +159,7 @@ public final class WsmanSession implements CimSession {
             throw CimException.protocol(what + " has no fault (expected: HTTP 200, or a fault)");
         }
         checkRelation(envelope, request, what);
-        // A release is answered with nothing.
+        // The response to a Release is empty.
         return body.children().stream().findFirst().orElse(body);
     }
 

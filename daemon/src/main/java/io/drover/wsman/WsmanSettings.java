@@ -9,12 +9,10 @@ import javax.net.ssl.SSLContext;
  * How a session reaches its host.
  *
  * @param endpoint such as {@code https://hv1.corp.example:5986/wsman}
- * @param authentication who asks
- * @param tls whom to trust, and the certificate to show if there is one; without it the JDK's default. The host's
- *     certificate must be for the name in the endpoint
- * @param unsafePlainHttp for tests only: allows HTTP without TLS, and Basic over it, so that everyone on the way reads
- *     the password
- * @param limits what is taken at most
+ * @param tls the trusted certificates and any client certificate; if empty, the JDK default. The host's certificate
+ *     must match the name in the endpoint
+ * @param unsafePlainHttp for tests only: allows Basic over plain HTTP, which exposes the password to anyone on the
+ *     network path
  */
 public record WsmanSettings(
         URI endpoint,
@@ -22,10 +20,10 @@ public record WsmanSettings(
         Optional<SSLContext> tls,
         boolean unsafePlainHttp,
         WsmanLimits limits) {
-    /** The path under which Windows listens. */
+    /** The path on which Windows listens. */
     public static final String PATH = "/wsman";
 
-    /** Refuses what could not work, or would not be safe. */
+    /** Rejects settings that cannot work or are unsafe. */
     public WsmanSettings {
         String scheme = endpoint.getScheme();
         boolean http = "http".equals(scheme);
@@ -44,12 +42,11 @@ public record WsmanSettings(
         }
     }
 
-    /** Over HTTPS with the usual limits. */
+    /** Returns HTTPS settings with the default limits. */
     public static WsmanSettings of(URI endpoint, WsmanAuthentication authentication, SSLContext tls) {
         return new WsmanSettings(endpoint, authentication, Optional.of(tls), false, WsmanLimits.USUAL);
     }
 
-    /** The same with other limits. */
     public WsmanSettings withLimits(WsmanLimits other) {
         return new WsmanSettings(endpoint, authentication, tls, unsafePlainHttp, other);
     }

@@ -6,18 +6,14 @@ import java.util.Map;
 import java.util.Optional;
 import javax.xml.namespace.QName;
 
-/** An element that has been read. Comments and the space between elements are gone. */
+/** A parsed element, without comments or the whitespace between elements. */
 final class XmlElement {
     private final QName name;
     private final Map<QName, String> attributes;
     private List<XmlElement> children = List.of();
     private String text = "";
 
-    /**
-     * An element without content.
-     *
-     * @param attributes by name; its own from now on
-     */
+    /** Creates an empty element, which takes ownership of the attribute map. */
     XmlElement(QName name, Map<QName, String> attributes) {
         this.name = name;
         this.attributes = attributes;
@@ -50,7 +46,7 @@ final class XmlElement {
         return children;
     }
 
-    /** The text of an element without elements; the space around elements for others. */
+    /** Returns the text of a leaf element, or an empty string if the element has children. */
     String text() {
         return text;
     }
@@ -63,7 +59,7 @@ final class XmlElement {
         return Optional.ofNullable(attributes.get(new QName(namespace, localName)));
     }
 
-    /** The first element of this name at any depth, without regard to its namespace. */
+    /** Returns the first descendant with this name, in any namespace. */
     Optional<XmlElement> anywhere(String localName) {
         for (XmlElement each : children) {
             Optional<XmlElement> found =

@@ -15,18 +15,18 @@ import javax.xml.transform.Source;
 import javax.xml.transform.stream.StreamSource;
 
 /**
- * Reads XML of strangers: no document type, hence no entities of their own making and nothing fetched from elsewhere;
- * depth and number of elements bounded. The size is bounded by who brings the bytes.
+ * Parses untrusted XML. DTDs are rejected, so there are no custom entities or external fetches. Depth and element count
+ * are bounded; the caller must bound the size.
  */
 final class XmlReader {
-    /** The JDK's own parser, whatever else lies on the class path: its switches are known to do what they say. */
+    /** Always the JDK's parser, regardless of the class path, because its switches are known to work. */
     private static final XMLInputFactory FACTORY = factory();
 
     private final String what;
     private final int depthMax;
     private final int elementsMax;
     private final Deque<XmlElement> open = new ArrayDeque<>();
-    /** What has been read of the text of the element that is open, as long as it has no elements. */
+    /** The text read so far for the open element, as long as it has no children. */
     private final StringBuilder text = new StringBuilder();
 
     private int elements;
@@ -48,10 +48,10 @@ final class XmlReader {
     }
 
     /**
-     * Reads a document.
+     * Parses a document.
      *
-     * @param what what it is, for texts of failures
-     * @throws CimException of kind {@link CimException.Kind#PROTOCOL} if it is not well-formed or over a limit
+     * @param what describes the document in error messages
+     * @throws CimException of kind {@link CimException.Kind#PROTOCOL} if it is malformed or exceeds a limit
      */
     static XmlElement read(String what, byte[] document, WsmanLimits limits) {
         return new XmlReader(what, limits.depth(), limits.elements())
@@ -72,12 +72,12 @@ final class XmlReader {
                 reader.close();
             }
         } catch (XMLStreamException e) {
-            // Its text quotes the document.
+            // The cause is dropped because its message quotes the document.
             throw refused("is not well-formed XML, or ends too early");
         }
     }
 
-    /** Making factories' products is not promised to be safe for many threads. */
+    /** The factory is not guaranteed to be thread-safe. */
     private static XMLStreamReader newReader(Source source) throws XMLStreamException {
         synchronized (FACTORY) {
             return FACTORY.createXMLStreamReader(source);
@@ -98,7 +98,7 @@ final class XmlReader {
                 case XMLStreamConstants.DTD -> throw refused("has a document type (expected: none)");
                 case XMLStreamConstants.ENTITY_REFERENCE -> throw refused("has an entity of its own (expected: none)");
                 default -> {
-                    // Comments and processing instructions say nothing.
+                    // Ignore comments and processing instructions.
                 }
             }
         }
@@ -123,7 +123,7 @@ final class XmlReader {
         text.setLength(0);
     }
 
-    /** Most elements have none, and a listing has a hundred thousand elements. */
+    /** Avoids a map where possible: most of a listing's 100,000 elements have no attributes. */
     private static Map<QName, String> attributes(XMLStreamReader reader) {
         if (reader.getAttributeCount() == 0) {
             return Map.of();

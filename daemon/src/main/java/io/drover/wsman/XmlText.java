@@ -1,10 +1,10 @@
 package io.drover.wsman;
 
-/** Text and elements of XML that is written. */
+/** Writes XML text and elements. */
 final class XmlText {
     private XmlText() {}
 
-    /** Whether XML 1.0 can hold the text at all. */
+    /** Returns whether XML 1.0 can represent the text. */
     static boolean isWritable(String text) {
         return text.codePoints().allMatch(XmlText::isWritable);
     }
@@ -19,8 +19,8 @@ final class XmlText {
     }
 
     /**
-     * Writes text for an element or for an attribute in double quotes. A carriage return would become a line feed on
-     * its way through a parser if it were not written as a number; in an attribute all space would become blanks.
+     * Escapes text for an element or a double-quoted attribute. A carriage return is written as a character reference,
+     * or a parser would turn it into a line feed. In an attribute, all whitespace would become spaces.
      */
     static void escape(StringBuilder xml, String value) {
         for (int i = 0; i < value.length(); i++) {
@@ -36,7 +36,7 @@ final class XmlText {
         }
     }
 
-    /** An element with text in it. */
+    /** Writes an element that contains text. */
     static void element(StringBuilder xml, String name, String text) {
         xml.append('<').append(name).append('>');
         escape(xml, text);

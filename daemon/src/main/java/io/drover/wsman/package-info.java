@@ -1,6 +1,7 @@
 /**
- * A client of WS-Management for Windows' management objects (CIM): {@link io.drover.wsman.CimSession} is the port,
- * {@link io.drover.wsman.WsmanSession} the port over HTTP. The room knows nothing of hypervisors, clusters or Drover.
+ * A WS-Management client for Windows management objects (CIM). {@link io.drover.wsman.CimSession} is the interface, and
+ * {@link io.drover.wsman.WsmanSession} implements it over HTTP. This package knows nothing about hypervisors, clusters
+ * or Drover.
  */
 @NullMarked
 package io.drover.wsman;

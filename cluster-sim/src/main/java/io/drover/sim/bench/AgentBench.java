@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** What an agent costs, and how fast it is there. */
+/** Measures an agent's footprint and startup time. */
 @Command(
         name = "agent",
         description = "Time from the start of an agent's process, script included, until it answers GetStatus and until"
@@ -53,7 +53,7 @@ final class AgentBench extends Bench {
         List<Process> started = new ArrayList<>();
         try (BenchCluster cluster = BenchCluster.up(program(), folder, 3, hypervisor, 0);
                 Client first = new Client(cluster.agents().get(0))) {
-            // Neither the coordinator nor the node that is asked.
+            // Pick a node that is neither the coordinator nor the one being queried.
             String coordinator = first.status().getCoordinator();
             String node = coordinator.equals("node3") ? "node2" : "node3";
             end(cluster.process(node));
@@ -122,7 +122,7 @@ final class AgentBench extends Bench {
             socket.connect(new InetSocketAddress(address.host(), address.port()), 1000);
             return true;
         } catch (IOException e) {
-            return false; // Not yet: that is what is waited for.
+            return false; // Not listening yet; the caller retries.
         }
     }
 
@@ -151,7 +151,7 @@ final class AgentBench extends Bench {
         }
     }
 
-    /** A server without a leader answers too, but does not say what it is. */
+    /** A server without a leader also responds, but reports no mode. */
     private static boolean isServing(String host, int port) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(host, port), 1000);
@@ -161,7 +161,7 @@ final class AgentBench extends Bench {
                 return new String(answer.readAllBytes(), StandardCharsets.US_ASCII).contains("Mode:");
             }
         } catch (IOException e) {
-            return false; // Not yet: that is what is waited for.
+            return false; // Not serving yet; the caller retries.
         }
     }
 
@@ -192,7 +192,7 @@ final class AgentBench extends Bench {
         }
     }
 
-    /** Not among the agent's children: an agent that is started again adopts what its predecessor had started. */
+    /** Searches beyond the agent's children, because a restarted agent adopts its predecessor's processes. */
     private static Optional<ProcessHandle> serviceOf(String service, Path config) {
         List<String> ending = List.of(service, "--config", config.toString());
         return ProcessHandle.allProcesses()

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The yardstick: the same guest, migrated over loopback by nobody but this class, with QMP alone. No record, no
- * negotiation, no second opinion: a lost message could leave the guest running twice or not at all.
+ * The baseline: the same guest, migrated over loopback with QMP alone. There is no record, negotiation or cross-check,
+ * so a lost message could leave the guest running twice or not at all.
  */
 final class BareGuest implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -27,16 +27,16 @@ final class BareGuest implements AutoCloseable {
     private final List<Machine> machines = new ArrayList<>();
     private int number;
 
-    /** One QEMU. */
+    /** One QEMU process. */
     private record Machine(Qmp qmp, ProcessHandle process) {}
 
     /**
-     * One migration, in milliseconds.
+     * The timings of one migration, in milliseconds.
      *
-     * @param wall from the start of the target's QEMU until the guest runs there
-     * @param prepare of this, until the target's QEMU is ready
-     * @param total QEMU's own figure for the copy
-     * @param downtime QEMU's own figure for the blackout
+     * @param wall from starting the target QEMU until the guest runs there
+     * @param prepare the part of that until the target QEMU is ready
+     * @param total the copy time reported by QEMU
+     * @param downtime the blackout reported by QEMU
      */
     record Figures(double wall, double prepare, double total, double downtime) {}
 
@@ -47,7 +47,7 @@ final class BareGuest implements AutoCloseable {
         this.disk = plan.disk(folder);
     }
 
-    /** Starts it and waits until it ticks. */
+    /** Starts the guest and waits until it ticks. */
     static BareGuest start(GuestPlan plan, Path folder) throws IOException, InterruptedException {
         BareGuest guest = new BareGuest(plan, folder);
         try {
@@ -65,7 +65,7 @@ final class BareGuest implements AutoCloseable {
         }
     }
 
-    /** Moves it to a new QEMU. */
+    /** Migrates the guest to a new QEMU. */
     Figures migrate(Duration downtimeLimit) throws IOException, InterruptedException {
         Machine source = machines.get(0);
         long begun = System.nanoTime();
@@ -106,7 +106,7 @@ final class BareGuest implements AutoCloseable {
         JsonNode end = source.qmp.await(event -> event.path("event").asText().equals("MIGRATION")
                 && event.path("data").path("status").asText().matches("completed|failed"));
         JsonNode figures = source.qmp.ask("query-migrate");
-        // It may be filled in after the word "completed".
+        // The total time may appear only after the status is "completed".
         while (!figures.has("total-time") && figures.path("status").asText().equals("completed")) {
             figures = source.qmp.ask("query-migrate");
         }
@@ -116,7 +116,7 @@ final class BareGuest implements AutoCloseable {
         return figures;
     }
 
-    /** In the background once its socket listens, as the product starts it. */
+    /** Starts QEMU as Drover does: it daemonizes once its socket is listening. */
     private Machine launch(List<String> more) throws IOException, InterruptedException {
         number++;
         Path socket = folder.resolve("qmp-" + number);

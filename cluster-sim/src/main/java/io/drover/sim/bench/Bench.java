@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
-/** What the benchmarks have in common. */
+/** The base class of the benchmarks. */
 abstract class Bench implements Callable<Integer> {
-    /** Set by the launching script to the drover command beside it. */
+    /** The launcher script sets this property to the drover command next to it. */
     static final String COMMAND_PROPERTY = "drover.command";
 
     @Option(
@@ -34,7 +34,7 @@ abstract class Bench implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private CommandLine.Model.CommandSpec spec;
 
-    /** Measures, and prints what it found. */
+    /** Runs the benchmark and prints the results. */
     abstract void measure(Path folder, RawFile figures) throws IOException, InterruptedException;
 
     @Override
@@ -56,12 +56,11 @@ abstract class Bench implements Callable<Integer> {
         }
     }
 
-    /** Where the tables go. */
     final PrintWriter out() {
         return spec.commandLine().getOut();
     }
 
-    /** The command that is measured. */
+    /** Returns the command to measure. */
     final Path program() {
         if (program != null) {
             return program.toAbsolutePath();
@@ -74,7 +73,7 @@ abstract class Bench implements Callable<Integer> {
         return Path.of(beside);
     }
 
-    /** Refuses an option. */
+    /** Rejects an option unless the condition holds. */
     final void require(boolean right, String option, Object value, String expected) {
         if (!right) {
             throw new CommandLine.ParameterException(

@@ -28,11 +28,11 @@ final class BenchCluster implements AutoCloseable {
     }
 
     /**
-     * Brings one up.
+     * Starts a cluster.
      *
-     * @param parent the folder in which its own is made
-     * @param hypervisor as {@code drover local up --hypervisor} has it
-     * @param guests number of small guests
+     * @param parent where the cluster's folder is created
+     * @param hypervisor as for {@code drover local up --hypervisor}
+     * @param guests the number of small guests
      */
     static BenchCluster up(Path program, Path parent, int nodes, String hypervisor, int guests)
             throws IOException, InterruptedException {
@@ -64,34 +64,32 @@ final class BenchCluster implements AutoCloseable {
         return new BenchCluster(program, folder, home, agents);
     }
 
-    /** Its folder. */
     Path folder() {
         return folder;
     }
 
-    /** Addresses of its agents, that of {@code node1} first. */
+    /** Returns the agents' addresses, starting with {@code node1}. */
     List<String> agents() {
         return agents;
     }
 
-    /** The address of a node's agent. */
+    /** Returns the address of a node's agent. */
     String agent(String node) {
         return agents.get(Integer.parseInt(node.substring("node".length())) - 1);
     }
 
-    /** The configuration of a node. */
     Path config(String node) {
         return folder.resolve(node + ".yaml");
     }
 
-    /** The process of the agent that was started with the cluster. */
+    /** Returns the agent process that was started with the cluster. */
     ProcessHandle process(String node) throws IOException {
         String pid = Files.readString(folder.resolve(node + ".pid")).split(" ", -1)[0];
         return ProcessHandle.of(Long.parseLong(pid))
                 .orElseThrow(() -> new IllegalStateException("the agent of " + node + " has ended by itself"));
     }
 
-    /** A service of the drover command, to be started. */
+    /** Prepares a drover service without starting it. */
     ProcessBuilder service(String name, String node) {
         ProcessBuilder builder =
                 command(program, home, List.of(name, "--config", config(node).toString()));
@@ -100,7 +98,7 @@ final class BenchCluster implements AutoCloseable {
                         folder.resolve(node + ".log").toFile()));
     }
 
-    /** Ends everything of it and removes its folder. */
+    /** Stops the cluster and removes its folder. */
     @Override
     public void close() {
         try {
@@ -113,7 +111,7 @@ final class BenchCluster implements AutoCloseable {
         }
     }
 
-    /** With a home folder of its own: an operator's own local cluster stays the one that his commands find. */
+    /** Uses a separate home folder, so the operator's commands still find their own local cluster. */
     private static ProcessBuilder command(Path program, Path home, List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(program.toString());

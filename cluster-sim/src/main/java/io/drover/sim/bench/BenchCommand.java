@@ -25,7 +25,7 @@ public final class BenchCommand implements Runnable {
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private CommandLine.Model.CommandSpec spec;
 
-    /** Made by picocli. */
+    /** Called by picocli. */
     public BenchCommand() {}
 
     @Override

@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** Folders of a benchmark. */
+/** Helpers for benchmark folders. */
 final class BenchFolders {
     private BenchFolders() {}
 
-    /** Removes a folder with all that is in it; links are not followed. */
+    /** Removes a folder recursively, without following links. */
     static void remove(Path folder) throws IOException {
         if (!Files.exists(folder)) {
             return;

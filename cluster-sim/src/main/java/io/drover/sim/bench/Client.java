@@ -13,26 +13,26 @@ import io.grpc.ManagedChannel;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
-/** One connection to one agent, as a command that runs for long has it. */
+/** One connection to one agent, like that of a long-running command. */
 final class Client implements AutoCloseable {
     private static final long DEADLINE_SECONDS = 60;
 
     private final ManagedChannel channel;
 
-    /** Connects when it is first used. */
+    /** Connects on first use. */
     Client(String address) {
         channel = Grpc.newChannelBuilder(address, InsecureChannelCredentials.create())
                 .build();
     }
 
-    /** Calls, each with a limit of a minute. */
+    /** Returns a stub with a one-minute deadline. */
     ClusterServiceGrpc.ClusterServiceBlockingStub calls() {
         return ClusterServiceGrpc.newBlockingStub(channel)
                 .withWaitForReady()
                 .withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Of a request that changes something. */
+    /** Returns the context for a mutating request. */
     static RequestContext context() {
         return RequestContext.newBuilder()
                 .setActor("drover-sim")
@@ -41,7 +41,7 @@ final class Client implements AutoCloseable {
                 .build();
     }
 
-    /** Adds a VM that is to run, and is started on this node. */
+    /** Adds a VM to be started on the given node. */
     void add(VmSpec spec, String node) {
         var unused = calls().addVm(AddVmRequest.newBuilder()
                 .setContext(context())

@@ -21,7 +21,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Shows what the drain of the largest host writes, and that the embedded ZooKeeper servers take it. */
+/** Measures what draining the largest host writes, and shows that the embedded ZooKeeper servers accept it. */
 @Command(
         name = "drain",
         description = "Drains a large host of a simulated cluster, once with just enough room on the other hosts and"

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** How long guests stand still when their host dies. */
+/** Measures how long guests are down when their host dies. */
 @Command(
         name = "failover",
         description =
@@ -49,7 +49,7 @@ final class FailoverBench extends Bench {
     private static final Duration PAUSE = Duration.ofMillis(5);
     private static final Duration LOOK = Duration.ofMillis(100);
 
-    /** Longer than what a crash or a return leaves open: leases, settling, orders to fencing devices. */
+    /** Outlasts what a crash or a rejoin leaves pending: leases, settling and fencing device commands. */
     private static final Duration REST = Duration.ofSeconds(4);
 
     private enum Fencing {
@@ -58,9 +58,9 @@ final class FailoverBench extends Bench {
     }
 
     private enum Crash {
-        /** Everything that the host executes ends, as when its kernel panics: its controller says that it is on. */
+        /** Everything on the host stops, as in a kernel panic. Its controller still reports power on. */
         SYSTEM,
-        /** The host loses its power, and its controller, which keeps its own, says so. */
+        /** The host loses power. Its separately powered controller reports that. */
         POWER
     }
 
@@ -70,7 +70,7 @@ final class FailoverBench extends Bench {
     }
 
     private enum Victim {
-        /** Hosts other than that of the coordinator. */
+        /** Any host but the coordinator's. */
         OTHER,
         COORDINATOR,
         /** Each in turn. */
@@ -118,7 +118,7 @@ final class FailoverBench extends Bench {
     private final Figures ofOthers = new Figures();
     private final Figures ofCoordinators = new Figures();
 
-    /** What was measured, in milliseconds. */
+    /** The measurements, in milliseconds. */
     private static final class Figures {
         private final Sample takeover = new Sample();
         private final Sample detection = new Sample();
@@ -153,7 +153,7 @@ final class FailoverBench extends Bench {
         }
         Set<Integer> devices = fencing == Fencing.IPMI ? Set.of(1, 2, 3) : Set.of();
         Path root = Files.createDirectories(folder.resolve("lab"));
-        // Two hosts must be able to take all of them, and one must be able to hold them before it dies.
+        // All guests must fit on the two survivors, and on the one host before it dies.
         long memoryMiB = (vms + 1) * 2L * (MEMORY >> 20);
         LabCluster.Layout layout =
                 new LabCluster.Layout(Collections.nCopies(NODES, memoryMiB), NODES, isNamespaced, devices);
@@ -182,7 +182,7 @@ final class FailoverBench extends Bench {
     }
 
     private void prepare(LabCluster lab) {
-        // So many crashes in so short a time are what quarantine is there for.
+        // This many crashes in quick succession would trigger quarantine.
         var unused = lab.ask(stub -> stub.setConfig(SetConfigRequest.newBuilder()
                 .setContext(LabCluster.context())
                 .putValues("failover.quarantineAfter", "0")
@@ -233,16 +233,16 @@ final class FailoverBench extends Bench {
         }
         Collections.sort(back);
         record(run, ofCoordinator, lab, dies, at, deadAfter, back, figures);
-        // An order to switch it off may still be on its way when death was proved by the lease alone.
+        // If the lease alone proved the host dead, a power-off command may still be in flight.
         Waits.pass(REST);
         lab.powerOff(dies);
         lab.powerOn(dies);
         awaitAll(lab);
-        // Nothing says that this is over, and it would be counted to the next crash.
+        // Nothing signals the end of settling, which would otherwise count towards the next crash.
         Waits.pass(REST);
     }
 
-    /** When the guest's first tick after a moment, started anew, was heard. */
+    /** Returns when the guest's first tick after a reboot later than the given time was seen. */
     private static Optional<Long> countsAgain(GuestLedger ledger, String vm, long atNanos) {
         return ledger.begins(vm).stream()
                 .filter(begin -> begin.isBoot() && begin.atNanos() > atNanos)
@@ -250,7 +250,7 @@ final class FailoverBench extends Bench {
                 .findFirst();
     }
 
-    /** Brings all guests to a host of the kind that is to die, and names it. */
+    /** Picks a victim host of the requested kind, moves all guests to it and returns its name. */
     private String choose(LabCluster lab, boolean ofCoordinator) {
         GetStatusResponse status = lab.awaitAllWell(new TreeSet<>(lab.nodes()));
         String coordinator = status.getCoordinator();
@@ -258,7 +258,7 @@ final class FailoverBench extends Bench {
                 ? coordinator
                 : lab.nodes().stream()
                         .filter(node -> !node.equals(coordinator))
-                        // The one with most guests: the least to move.
+                        // Picking the host with the most guests needs the fewest moves.
                         .max((one, other) -> Long.compare(on(status, one), on(status, other)))
                         .orElseThrow();
         for (VmStatus vm : status.getVmsList()) {

@@ -7,26 +7,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * What both guests are made of.
+ * The configuration shared by both guests.
  *
- * @param memory bytes
- * @param touched bytes of it that the guest fills at its start and goes on to write in
+ * @param memory in bytes
+ * @param touched how many of those bytes the guest fills at startup and keeps writing to
  */
 record GuestPlan(long memory, long touched) {
-    /** Ticks a second that it says. */
+    /** Ticks the guest emits per second. */
     private static final int HZ = 100;
 
     private static final int PAGES_PER_TICK = 4;
     private static final long DISK = 1 << 20;
 
-    /** Writes what it boots from. */
+    /** Writes the boot image. */
     Path image(Path folder) throws IOException {
         Path image = Files.createDirectories(folder).resolve("boot.img");
         GuestImage.write(image, HZ, PAGES_PER_TICK, touched, true);
         return image;
     }
 
-    /** Makes its disk. */
+    /** Creates the disk. */
     Path disk(Path folder) throws IOException {
         Path disk = Files.createDirectories(folder).resolve("disk.raw");
         try (RandomAccessFile file = new RandomAccessFile(disk.toFile(), "rw")) {

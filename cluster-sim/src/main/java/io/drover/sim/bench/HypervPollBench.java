@@ -23,7 +23,7 @@ import java.util.stream.LongStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** What one look at all VMs of a Hyper-V host costs. */
+/** Measures the cost of one poll of all VMs on a Hyper-V host. */
 @Command(
         name = "hyperv-poll",
         description =
@@ -36,7 +36,7 @@ final class HypervPollBench extends Bench {
     private static final Duration UP_LIMIT = Duration.ofMinutes(2);
     private static final int HEARTBEAT_OK = 2;
 
-    /** Its commands hold all rooms together, so none of them knows it but by its name. */
+    /** The main class depends on every package, so packages refer to it only by name. */
     private static final String PROGRAM = "io.drover.sim.DroverSim";
 
     private static final double NANOS_PER_MS = 1e6;
@@ -82,7 +82,7 @@ final class HypervPollBench extends Bench {
         }
     }
 
-    /** Its clock is slow, so that the guests' own work disturbs the measurement less. */
+    /** Starts the emulator with a slow clock, so the guests' own work disturbs the measurement less. */
     private Process emulated(Path folder) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -120,7 +120,7 @@ final class HypervPollBench extends Bench {
         }
     }
 
-    /** Until the guests beat, and the JVM has compiled what there is to compile. */
+    /** Polls until the guests send heartbeats and the JIT compiler has finished. */
     private void warmUp(HypervHypervisor host) {
         for (int i = 0; i < warmUp; i++) {
             int unused = host.guests().size();
@@ -176,14 +176,14 @@ final class HypervPollBench extends Bench {
                         vms, polls, own.median(), own.max(), wall.median(), wall.max(), allocated.median(), held);
     }
 
-    /** Bytes that the threads of this process have allocated since they were started. */
+    /** Returns the bytes this process's threads have allocated since they started. */
     private static long allocated() {
         return LongStream.of(THREADS.getThreadAllocatedBytes(THREADS.getAllThreadIds()))
                 .filter(bytes -> bytes > 0)
                 .sum();
     }
 
-    /** Bytes of objects that are in use. */
+    /** Returns the size of live objects in bytes. */
     private static long heap() {
         System.gc();
         return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();

@@ -15,13 +15,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The memory that a coordinator's knowledge of a cluster takes. In the simulator it shares it with all agents, so copies are
- * made as they come over the network.
+ * Measures the memory taken by a coordinator's view of a cluster. In the simulator all agents share those objects, so
+ * they are copied as if received over the network.
  */
 final class KnownMemory {
     private KnownMemory() {}
 
-    /** Of the records of nodes and VMs and the last reports, in millions of bytes. */
+    /** Returns the size of the node records, VM records and latest reports, in millions of bytes. */
     static double megabytes(SimCluster cluster) {
         long before = used();
         List<Object> known = copy(cluster);
@@ -49,7 +49,7 @@ final class KnownMemory {
         return known;
     }
 
-    /** As a record is kept: its bytes, upon which the next write builds, and what they say. */
+    /** Adds a record as it is cached: its bytes, which the next write builds on, and its decoded value. */
     private static <T> void add(List<Object> known, RecordKey<T> key, T value) {
         byte[] bytes = RecordCodec.encode(key, value, Provenance.getDefaultInstance(), Optional.empty());
         known.add(bytes);

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * A host dies that has very many guests. They are simulated: real ones would only measure the machine that starts them. How
- * the cluster answers meanwhile is measured as well.
+ * Measures the failover of a host with very many guests, and the cluster's responsiveness meanwhile. The guests are
+ * simulated, because real ones would only measure the machine that starts them.
  */
 final class LargeHost {
     private static final long MEMORY = 1L << 20;
@@ -31,9 +31,9 @@ final class LargeHost {
     private final int vms;
 
     /**
-     * On a cluster of three hosts with simulated guests, and none yet.
+     * Requires an empty three-host cluster that uses simulated guests.
      *
-     * @param vms guests on the host that dies
+     * @param vms the number of guests on the host that dies
      */
     LargeHost(BenchCluster cluster, int vms) {
         this.cluster = cluster;
@@ -41,17 +41,17 @@ final class LargeHost {
     }
 
     /**
-     * What was measured.
+     * The measurements.
      *
      * @param proof from the crash until the host is proved dead
-     * @param lastGiven from the proof until the last guest has been given to another host
+     * @param lastGiven from the proof until the last guest is reassigned
      * @param firstRuns from the crash until the first guest runs again
      * @param lastRuns from the crash until the last guest does
-     * @param status of each query of the status, in milliseconds, from the crash until the last guest runs
+     * @param status the latency of each status query in milliseconds, from the crash until the last guest runs
      */
     record Figures(Duration proof, Duration lastGiven, Duration firstRuns, Duration lastRuns, Sample status) {}
 
-    /** Puts the guests on a host that does not coordinate, ends all processes of that host, and waits until all run again. */
+    /** Puts the guests on a non-coordinator host, kills its processes and waits until all guests run again. */
     Figures crash() throws IOException {
         String coordinator;
         try (Client any = new Client(cluster.agents().get(0))) {
@@ -116,7 +116,7 @@ final class LargeHost {
         throw new IllegalStateException("not all guests of " + dead + " run again after " + LIMIT);
     }
 
-    /** Since when the host has been proved dead. */
+    /** Returns when the host was proved dead. */
     private static Instant provedAt(GetStatusResponse status, String dead) {
         return status.getNodesList().stream()
                 .filter(node -> node.getName().equals(dead) && node.getState() == NodeState.NODE_STATE_DOWN)
@@ -136,7 +136,7 @@ final class LargeHost {
                 .count();
     }
 
-    /** Crashes such a host in a new cluster for each run, and prints the figures. */
+    /** Crashes a large host in a new cluster for each run, and prints the results. */
     static void measure(Path program, Path folder, int runs, int vms, PrintWriter out, RawFile figures)
             throws IOException, InterruptedException {
         out.printf("%d simulated guests on the host that dies%n", vms);

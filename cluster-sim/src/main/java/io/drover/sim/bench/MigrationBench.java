@@ -21,7 +21,7 @@ import java.util.Iterator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** What Drover adds to a live migration. */
+/** Measures the overhead Drover adds to a live migration. */
 @Command(
         name = "migration",
         description = "Live migrations by Drover and, in turn with them, of the same guest by bare QMP: what each takes"
@@ -77,7 +77,7 @@ final class MigrationBench extends Bench {
             add(client, plan, folder.resolve("guest"));
             Duration downtimeLimit = downtimeLimit(awaitRunning(client, "node1"));
             for (int run = -warmUp; run < runs; run++) {
-                // Whoever comes second in a pair comes first in the next.
+                // Alternate the order from one pair to the next.
                 if (run % 2 == 0) {
                     byDrover(run, cluster, client, figures);
                     byHand(run, folder.resolve("bare"), bare, downtimeLimit, figures);
@@ -124,7 +124,7 @@ final class MigrationBench extends Bench {
 
     // ---- by Drover
 
-    /** One migration as the client lived through it; {@code accepted} is the answer to the request itself. */
+    /** One migration as the client saw it. {@code accepted} is the time until the request was answered. */
     private record Moved(double wall, double accepted, OperationStep step) {}
 
     private void byDrover(int run, BenchCluster cluster, Client client, RawFile figures)

@@ -12,28 +12,28 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Does something while the guests below a folder are watched, and says what they lived through meanwhile. */
+/** Runs an action while observing the guests under a folder, and reports what they experienced. */
 final class ObservedMove {
-    /** The guest is heard for so long before and after. */
+    /** How long the guest is observed before and after the action. */
     private static final long MARGIN_NANOS = Duration.ofMillis(200).toNanos();
 
     private ObservedMove() {}
 
-    /** Something that takes its time. */
+    /** A blocking action. */
     interface Deed<T> {
         T run() throws IOException, InterruptedException;
     }
 
     /**
-     * What came of it.
+     * The outcome.
      *
-     * @param result of the deed
-     * @param gapMillis between the last tick at the source and the first at the target
+     * @param result the action's result
+     * @param gapMillis the time between the last tick on the source and the first on the target
      */
     record Seen<T>(T result, double gapMillis) {}
 
     /**
-     * Does it.
+     * Runs the action.
      *
      * @throws IllegalStateException if the guest does not show exactly one move, or ticks are missing
      */
@@ -48,7 +48,7 @@ final class ObservedMove {
                         return System.nanoTime() >= stopAt.get();
                     }),
                     thread);
-            // Between the first question and the second, everything that was said before has been read.
+            // The observer reads all earlier output between its first and second stop checks.
             long from = Waits.until(
                     "the observer starts", Duration.ofMillis(1), Duration.ofSeconds(20), () -> asked.get() > 1);
             Waits.until(

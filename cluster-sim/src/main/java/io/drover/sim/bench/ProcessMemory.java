@@ -5,10 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * What a process holds of the memory, read from {@code /proc}: only where the system is Linux.
+ * A process's memory use, read from {@code /proc}. Linux only.
  *
- * @param resident bytes of it that are in memory (VmRSS), those shared with others counted in full
- * @param own bytes of these that belong to no file (RssAnon), so that nobody shares them
+ * @param resident resident bytes (VmRSS), counting shared pages in full
+ * @param own the resident bytes not backed by a file (RssAnon), and so not shared
  */
 record ProcessMemory(long resident, long own) {
     static ProcessMemory of(ProcessHandle process) throws IOException {

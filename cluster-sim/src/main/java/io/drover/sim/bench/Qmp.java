@@ -19,9 +19,7 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.Predicate;
 
-/**
- * The least that one needs to talk to a QEMU: the yardstick must not be built from what it measures. Used by one thread.
- */
+/** A minimal QMP client, so the baseline shares no code with what it measures. Not thread-safe. */
 final class Qmp implements AutoCloseable {
     private static final JsonMapper JSON = new JsonMapper();
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -43,7 +41,7 @@ final class Qmp implements AutoCloseable {
         return JSON.createObjectNode();
     }
 
-    /** A command and its answer; events that come before it are kept. */
+    /** Sends a command and returns its reply. Events that arrive first are queued. */
     JsonNode ask(String command, ObjectNode arguments) throws IOException {
         ObjectNode message = arguments().put("execute", command);
         if (!arguments.isEmpty()) {
@@ -70,7 +68,7 @@ final class Qmp implements AutoCloseable {
         return ask(command, arguments());
     }
 
-    /** Waits for an event, one that has come already counts; earlier ones are dropped. */
+    /** Waits for a matching event, which may already be queued. Earlier events are dropped. */
     JsonNode await(Predicate<JsonNode> wanted) throws IOException {
         while (true) {
             JsonNode event = events.isEmpty() ? next() : events.remove();
@@ -80,7 +78,7 @@ final class Qmp implements AutoCloseable {
         }
     }
 
-    /** Waits until QEMU closes its end, as it does when its process ends. */
+    /** Waits until QEMU closes the connection, as it does on exit. */
     void awaitEnd() throws IOException {
         try {
             await(event -> false);

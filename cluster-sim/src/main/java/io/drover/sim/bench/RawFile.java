@@ -12,7 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Every single figure of a benchmark, a JSON object on a line for each; with the moment and the machine's load. */
+/** Writes each measurement of a benchmark as a JSON line, with the time and the machine's load. */
 final class RawFile implements AutoCloseable {
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -22,8 +22,8 @@ final class RawFile implements AutoCloseable {
     /**
      * Appends to a file.
      *
-     * @param path the file; empty: the figures are not written
-     * @param bench name of the benchmark
+     * @param path the file, or empty to write nothing
+     * @param bench the benchmark's name
      */
     RawFile(Optional<Path> path, String bench) throws IOException {
         this.bench = bench;
@@ -33,14 +33,13 @@ final class RawFile implements AutoCloseable {
                 : Optional.empty();
     }
 
-    /** A line that says already what all lines say: which benchmark, when, and the load of the machine. */
+    /** Returns a new line with the common fields: benchmark, time and machine load. */
     ObjectNode line(String what) {
         ObjectNode line = JSON.createObjectNode();
         line.put("bench", bench).put("what", what).put("at", Instant.now().toString());
         return line.put("load", ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
     }
 
-    /** Writes a line. */
     void write(ObjectNode line) throws IOException {
         if (file.isPresent()) {
             file.get().write(JSON.writeValueAsString(line));

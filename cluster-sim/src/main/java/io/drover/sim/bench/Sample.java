@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Figures of one kind, one for each run. */
+/** Measurements of one kind, one per run. */
 final class Sample {
     private final List<Double> figures = new ArrayList<>();
 
@@ -16,7 +16,7 @@ final class Sample {
         return figures.size();
     }
 
-    /** The middle one; of an even number the mean of the two in the middle. */
+    /** Returns the middle value, or the mean of the two middle values for an even count. */
     double median() {
         List<Double> sorted = sorted();
         int middle = sorted.size() / 2;
@@ -24,7 +24,7 @@ final class Sample {
     }
 
     /**
-     * The least figure that this share of all do not exceed.
+     * Returns the smallest value that the given share of all values do not exceed.
      *
      * @param share above 0, up to 1
      */

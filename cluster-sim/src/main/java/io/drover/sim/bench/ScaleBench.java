@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** What the coordinator of a large cluster needs to decide: the hosts are simulated, their agents and the coordinator real. */
+/** Measures the cost of decisions in a large cluster. Hosts are simulated; agents and coordinator are real. */
 @Command(
         name = "scale",
         description =
@@ -58,7 +58,7 @@ final class ScaleBench extends Bench {
 
     private record Size(int hosts, int vms) {}
 
-    /** One cluster, and what each of its coordinator's rounds took, in milliseconds. */
+    /** One cluster, and the duration of each coordinator round in milliseconds. */
     private static final class Run {
         private final Size size;
         private final SimCluster cluster;
@@ -82,7 +82,9 @@ final class ScaleBench extends Bench {
             cluster.world().kernel().afterEach(this::stepDone);
         }
 
-        /** A step in which the coordinator has decided is a round of its loop: its view of the records is made in it too. */
+        /**
+         * Counts a step in which the coordinator decided as one round. It includes building the view of the records.
+         */
         private void stepDone() {
             long now = cpu();
             if (hasDecided) {
@@ -92,7 +94,7 @@ final class ScaleBench extends Bench {
             began = cpu();
         }
 
-        /** Lets time pass; returns what the rounds took. */
+        /** Advances time and returns the round durations. */
         Sample pass(int seconds, IntConsumer eachSecond) {
             rounds = new Sample();
             writes = 0;
@@ -105,7 +107,7 @@ final class ScaleBench extends Bench {
             return rounds;
         }
 
-        /** One VM in a hundred crashes each second, another one each time. */
+        /** Crashes a different 1% of the VMs each second. */
         void crashSome(int second) {
             int all = size.hosts * size.vms;
             for (int number = second % 100; number < all; number += 100) {
@@ -114,7 +116,7 @@ final class ScaleBench extends Bench {
             }
         }
 
-        /** How long the coordinator takes for its answer, but for what has to be stored; milliseconds. */
+        /** Returns the coordinator's response time in milliseconds, excluding writes to the store. */
         double accept(Request request) {
             long begun = cpu();
             cluster.console().submit(request, why -> {});
@@ -168,7 +170,7 @@ final class ScaleBench extends Bench {
                 return size;
             }
         } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
-            // Told below.
+            // Reported below.
         }
         require(false, "--size", text, "hosts and VMs on each, such as 64x40: 3 to 2000, 1 to 1024");
         throw new AssertionError("refused above");
@@ -198,7 +200,7 @@ final class ScaleBench extends Bench {
         return row;
     }
 
-    /** Of this thread alone: the simulated hosts leave much garbage that no coordinator has. */
+    /** Counts only this thread, because simulated hosts create much garbage that a coordinator would not. */
     private static long cpu() {
         return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
     }

@@ -14,7 +14,7 @@ import java.util.function.LongFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** How much of a cluster's life the simulator plays in a minute, with all invariants checked after every step. */
+/** Measures how much cluster time is simulated per minute, with all invariants checked after every step. */
 @Command(
         name = "sim",
         description =
@@ -67,7 +67,7 @@ final class SimBench extends Bench {
     }
 
     private void play(String kind, int histories, LongFunction<Fuzz.Outcome> run, RawFile figures) throws IOException {
-        // Not counted: the first of them run before the code is compiled.
+        // JIT warm-up, not counted.
         for (long seed = histories + 1L; seed <= histories + Math.max(1, histories / 10); seed++) {
             Fuzz.Outcome unused = run.apply(seed);
         }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The same crashes as {@code bench failover}, in the simulator's time. */
+/** The same crashes as {@code bench failover}, in virtual time. */
 @Command(
         name = "failover-simulated",
         description =
@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
 final class SimulatedFailoverBench extends Bench {
     private static final long SECOND = 1_000_000_000L;
 
-    /** By then all is well, whatever the seed. */
+    /** By then the cluster is healthy for any seed. */
     private static final long SETTLED = 60 * SECOND;
 
     private static final long LIMIT = SETTLED + 120 * SECOND;
@@ -45,7 +45,7 @@ final class SimulatedFailoverBench extends Bench {
     @Option(names = "--vms", defaultValue = "1", description = "VMs on the host that dies. Default: 1.")
     private int vms;
 
-    /** When what happened after the crash, in nanoseconds of virtual time. */
+    /** Event times, in nanoseconds of virtual time since the crash. */
     private static final class Moments {
         private Optional<Long> suspected = Optional.empty();
         private Optional<Long> fenced = Optional.empty();
@@ -72,7 +72,7 @@ final class SimulatedFailoverBench extends Bench {
         Sample start = new Sample();
         Sample first = new Sample();
         Sample last = new Sample();
-        // Who coordinates is the seed's choice.
+        // The seed decides which node coordinates.
         for (long seed = 1; first.size() < runs; seed++) {
             Optional<Moments> found = crash(seed, hasDevices, ofCoordinator);
             if (found.isEmpty()) {
@@ -114,11 +114,11 @@ final class SimulatedFailoverBench extends Bench {
         return nanos / 1e6;
     }
 
-    /** One crash; empty if the seed made another node the coordinator than was asked for. */
+    /** Simulates one crash. Returns empty if the seed did not elect the requested coordinator. */
     private Optional<Moments> crash(long seed, boolean hasDevices, boolean ofCoordinator) throws IOException {
         SimCluster cluster = new SimCluster(plan(hasDevices), seed, Defects.NONE, 0);
         Checks checks = Checks.of(cluster);
-        // Not all at the same point of a renewal's round.
+        // Spread the crashes across the renewal round.
         long at = SETTLED + seed * 7_919 % 1_000 * (SECOND / 1_000);
         cluster.runUntil(at);
         boolean isCoordinators = cluster.coordinator()

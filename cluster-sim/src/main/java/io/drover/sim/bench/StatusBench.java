@@ -8,14 +8,14 @@ import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** How fast the cluster says how it is. */
+/** Measures the latency of status queries. */
 @Command(
         name = "status",
         description = "Time of GetStatus over one open connection: from the coordinator, and from another node, which"
                 + " asks the coordinator. Every query counts, the first one too.",
         mixinStandardHelpOptions = true)
 final class StatusBench extends Bench {
-    /** Queries in one line of the raw figures; writing them takes no time from the queries between. */
+    /** Queries per line of raw output, so that writing does not slow the queries in between. */
     private static final int QUERIES_A_LINE = 100;
 
     @Option(names = "--queries", defaultValue = "2000", description = "Queries to each. Default: 2000.")
@@ -40,7 +40,7 @@ final class StatusBench extends Bench {
         }
     }
 
-    /** For the queries from this one on, in milliseconds. */
+    /** Starts a line for the latencies, in milliseconds, from this query on. */
     private static ObjectNode line(String whom, int query, RawFile figures) {
         return figures.line("status").put("asked", whom).put("query", query);
     }

@@ -1,6 +1,6 @@
 /**
- * The benchmarks. They measure the product as an operator runs it: they start {@code drover} itself, as processes, and
- * ask it over gRPC. What they need of the system besides (the memory of a process, QEMU) they read on Linux only.
+ * The benchmarks. They measure Drover as an operator runs it, by starting {@code drover} processes and querying them
+ * over gRPC. Their other system access (process memory, QEMU) works only on Linux.
  */
 @NullMarked
 package io.drover.sim.bench;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** All invariants of a run. Collects what is broken; the first few are enough. */
+/** Checks all invariants of a run and collects the first few violations. */
 public final class Checks implements Truth, Ensemble.Observer {
     private static final int MOST = 20;
 
@@ -44,7 +44,7 @@ public final class Checks implements Truth, Ensemble.Observer {
         invariants.add(new VotersAreTold(cluster, report));
     }
 
-    /** Watches a cluster from now on. */
+    /** Starts checking a cluster. */
     public static Checks of(SimCluster cluster) {
         Checks checks = new Checks(cluster);
         cluster.ledger().observe(checks);
@@ -62,17 +62,16 @@ public final class Checks implements Truth, Ensemble.Observer {
         }
     }
 
-    /** What is broken, in the order in which it happened. */
+    /** Returns the violations in the order they occurred. */
     public List<Violation> violations() {
         return List.copyOf(violations);
     }
 
-    /** Whether something is broken. */
     public boolean isBroken() {
         return !violations.isEmpty();
     }
 
-    /** The first broken promise in one line; empty if there is none. */
+    /** Returns the first violation as one line, or empty if there is none. */
     public Optional<String> first() {
         return violations.stream()
                 .findFirst()

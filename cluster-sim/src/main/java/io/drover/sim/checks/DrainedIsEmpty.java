@@ -18,9 +18,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** A drain that is said to be complete has left no guest on its node that executes or arrives. */
+/** A drain reported as complete leaves no running or incoming guest on its node. */
 final class DrainedIsEmpty extends Invariant {
-    /** As which incarnation each drain found its node. */
+    /** The node's incarnation when each drain began. */
     private final Map<OperationId, Long> begunAs = new HashMap<>();
 
     DrainedIsEmpty(SimCluster cluster, BiConsumer<String, String> report) {
@@ -33,10 +33,10 @@ final class DrainedIsEmpty extends Invariant {
             if (change.after() instanceof Operation drain && drain.kind() == OperationKind.DRAIN) {
                 NodeId node = drain.node().orElseThrow();
                 long since = begunAs.computeIfAbsent(drain.id(), unused -> incarnation(node));
-                // Figures may come later.
+                // Measurements may be written after completion.
                 boolean ends = drain.state() == OperationState.COMPLETED
                         && !(change.before() instanceof Operation before && before.state() == OperationState.COMPLETED);
-                // A node that has joined anew may be given VMs again before the end of its drain is stored.
+                // A node that has rejoined may receive VMs again before the end of its drain is stored.
                 if (ends && since == incarnation(node)) {
                     completed(node);
                 }
@@ -58,7 +58,7 @@ final class DrainedIsEmpty extends Invariant {
                 .forEach(vm -> broken(drained + " is drained, and " + vm.id() + " is " + vm.phase()));
     }
 
-    /** The operation may be stored before the record of a VM whose move has ended, so that the record alone proves nothing. */
+    /** Asks the hypervisor, because the operation may be stored before the record of a VM that has finished moving. */
     private boolean isThere(VmId vm, NodeId host) {
         return cluster.machine(host)
                 .hypervisor()

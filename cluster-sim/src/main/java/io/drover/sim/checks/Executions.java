@@ -10,15 +10,15 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Where every clustered VM executes, in truth. Breaks nothing itself; the others ask it. */
+/** Tracks where each clustered VM really runs. It reports no violations; other invariants query it. */
 final class Executions extends Invariant {
     private final Map<VmId, SortedMap<NodeId, Execution>> all = new TreeMap<>();
 
     /**
-     * One host's executing of a VM.
+     * A VM running on one host.
      *
-     * @param since virtual time
-     * @param isLate whether it began by a call that had been decided upon long before
+     * @param since in virtual time
+     * @param isLate whether it was started by a call decided on long before
      */
     record Execution(long since, String why, boolean isLate) {}
 
@@ -43,22 +43,21 @@ final class Executions extends Invariant {
         }
     }
 
-    /** The hosts that execute a VM now. */
+    /** Returns the hosts that are running a VM. */
     SortedMap<NodeId, Execution> hosts(VmId vm) {
         return of(vm);
     }
 
-    /** Whether any of them began in time; the others are about to end. */
+    /** Returns whether any execution began on time. Late ones are about to end. */
     boolean areMeant(VmId vm) {
         return hosts(vm).values().stream().anyMatch(execution -> !execution.isLate());
     }
 
-    /** All of them. */
     Map<VmId, SortedMap<NodeId, Execution>> all() {
         return all;
     }
 
-    /** A VM's record as it is stored now; empty for one that is not clustered. */
+    /** Returns a VM's stored record, or empty if the VM is not clustered. */
     Optional<VmRecord> record(VmId vm) {
         return cluster.world().ensemble().truth(RecordKey.of(vm));
     }

@@ -9,7 +9,7 @@ import io.drover.sim.shell.SimCluster;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** An incarnation that is written down as fenced never holds a lease again, whatever its voters have been through. */
+/** An incarnation recorded as fenced never holds a lease again, whatever happens to its voters. */
 final class FencedHoldsNoLease extends Invariant {
     FencedHoldsNoLease(SimCluster cluster, BiConsumer<String, String> report) {
         super("fenced holds no lease", cluster, report);

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** A record that says that a node is fenced, or has left, is true: the node executes nothing. */
+/** A node recorded as fenced or as having left really runs nothing. */
 final class FencedStandsStill extends Invariant {
     private final Executions executions;
 

@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** Something that must be so after every step. */
+/** A condition that must hold after every step. */
 abstract class Invariant {
     final SimCluster cluster;
     private final String name;
     private final BiConsumer<String, String> report;
 
     /**
-     * One that holds until {@link #broken}.
+     * Creates an invariant, which holds until {@link #broken} is called.
      *
-     * @param report takes the name, and what is not so
+     * @param report receives the name and a description of the violation
      */
     Invariant(String name, SimCluster cluster, BiConsumer<String, String> report) {
         this.name = name;
@@ -25,20 +25,20 @@ abstract class Invariant {
         this.report = report;
     }
 
-    /** It does not hold. */
+    /** Reports a violation. */
     final void broken(String text) {
         report.accept(name, text);
     }
 
-    /** A guest begins or ceases to execute. */
+    /** Called when a guest starts or stops running. */
     void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isLate) {}
 
-    /** A guest was not let execute, because another host has its disks open. */
+    /** Called when a guest could not run because another host has its disks open. */
     void refusedByLock(VmId vm, NodeId host, NodeId holder, String what, boolean isLate) {}
 
-    /** A transaction is stored. */
+    /** Called when a transaction is stored. */
     void committed(NodeId writer, Optional<Long> epoch, List<Ensemble.Changed> changed) {}
 
-    /** Some time has passed in which things have happened. */
+    /** Called periodically while the simulation is active. */
     void look(long now) {}
 }

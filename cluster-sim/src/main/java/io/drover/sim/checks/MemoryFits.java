@@ -6,7 +6,7 @@ import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Machine;
 import java.util.function.BiConsumer;
 
-/** No host holds more guests than it has memory for. */
+/** No host has more guests than fit in its memory. */
 final class MemoryFits extends Invariant {
     MemoryFits(SimCluster cluster, BiConsumer<String, String> report) {
         super("memory fits", cluster, report);

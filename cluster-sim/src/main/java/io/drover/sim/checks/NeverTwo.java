@@ -10,16 +10,15 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
- * A VM never executes on two hosts at the same time. Nor is it ever only the lock of its storage that keeps it from that:
- * the lock is the second net, and a protocol that relies on it is broken. A call that hung long after it had been decided
- * upon is what the net is for. The guests of a host that wakes up after the end of its lease have to be let go of within a
- * moment.
+ * A VM never runs on two hosts at once, and its storage lock is never the only thing preventing that. The lock is a
+ * safety net for calls that hang long after they were decided on; a protocol that relies on it is broken. A host that
+ * wakes up after its lease has expired must pause or turn off its guests promptly.
  */
 final class NeverTwo extends Invariant {
     private final Executions executions;
     private final long moment;
 
-    /** VMs that a host which has woken up may execute beside another one, with the moment at which that began. */
+    /** VMs that may be running on both a woken host and another one, with the time the overlap began. */
     private final Map<VmId, Long> doubles = new TreeMap<>();
 
     NeverTwo(SimCluster cluster, Executions executions, BiConsumer<String, String> report) {

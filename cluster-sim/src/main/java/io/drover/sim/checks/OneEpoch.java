@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** Nothing is stored that a coordinator of an earlier epoch has decided. */
+/** No decision by a coordinator of an earlier epoch is stored. */
 final class OneEpoch extends Invariant {
     OneEpoch(SimCluster cluster, BiConsumer<String, String> report) {
         super("one epoch", cluster, report);

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** Each generation of a VM is executed by one host only, ever, and none after a later one: its memory would be too old. */
+/** Each generation of a VM only ever runs on one host, and never after a later one: its memory would be stale. */
 final class OneGenerationOneHost extends Invariant {
     private final Map<VmId, Last> last = new HashMap<>();
 
@@ -27,7 +27,7 @@ final class OneGenerationOneHost extends Invariant {
         if (!isExecuting || isLate || record.isEmpty()) {
             return;
         }
-        // The target of a migration executes the next generation already: its commit makes it so.
+        // A migration target already runs the next generation, which the commit then records.
         boolean arrives = record.get().phase() instanceof Phase.Migrating migrating
                 && migrating.target().equals(host);
         long generation = record.get().generation() + (arrives ? 1 : 0);

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * A node's name passes to another host only once its own executes nothing, and no incarnation of a name is ever used twice,
- * whatever has been removed meanwhile.
+ * A node name passes to another host only once the original host runs nothing. No incarnation of a name is ever reused,
+ * whatever has been removed in between.
  */
 final class OneNameOneHost extends Invariant {
     private final Executions executions;

@@ -11,12 +11,12 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 /**
- * The set of voters changes by one member at a time, only once the present one is known, and not before every promise has
- * ended that was counted by the one before it.
+ * The voter set changes by one member at a time, and only once the current set is known and every promise counted under
+ * the previous set has expired.
  */
 final class OneVoterAtATime extends Invariant {
     private long knownSince = Long.MIN_VALUE;
-    /** The length of leases, and what it was before it was changed last. */
+    /** The current lease length; the next field is the length before the last change. */
     private long length;
 
     private long lengthBefore;
@@ -46,7 +46,7 @@ final class OneVoterAtATime extends Invariant {
         }
     }
 
-    /** For how long a promise may have been made that is alive. */
+    /** Returns the longest duration that a live promise may have been granted for. */
     private long longestPromise() {
         boolean mayLive =
                 changedAt != Long.MIN_VALUE && cluster.world().kernel().now() - changedAt < lengthBefore;

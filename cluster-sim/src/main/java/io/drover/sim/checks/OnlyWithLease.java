@@ -14,17 +14,17 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * A guest begins to execute only on a node whose lease has not ended, and none executes longer than the time for the
- * hardest kill after its node's lease has ended.
+ * A guest starts only on a node whose lease has not expired, and none outlives its node's lease by more than the
+ * worst-case kill time.
  */
 final class OnlyWithLease extends Invariant {
     private final Executions executions;
     private final long killTime;
 
-    /** When a node was last found to hold a lease, by the simulation's time. */
+    /** When each node was last seen holding a lease, in virtual time. */
     private final Map<NodeId, Long> lastHeld = new HashMap<>();
 
-    /** The latest end that a node has counted on since its host was started, by its own clock. */
+    /** The latest expiry each node has relied on since its host booted, by its own clock. */
     private final Map<NodeId, Long> latestEnds = new HashMap<>();
 
     private boolean areLengthsChanged;
@@ -47,8 +47,8 @@ final class OnlyWithLease extends Invariant {
     }
 
     /**
-     * How long ago the promises ended that a node had before leases became shorter. A call to start a guest may be under way
-     * when the node learns of that; nobody else may start the guest before those promises have ended.
+     * Returns the time since the promises a node held before leases were shortened expired. A call to start a guest may
+     * be in flight when the node learns of the change; no other node may start the guest until they expire.
      */
     private long promisesOver(NodeId host) {
         Long end = latestEnds.get(host);
@@ -66,7 +66,7 @@ final class OnlyWithLease extends Invariant {
 
     @Override
     void look(long now) {
-        // Also of hosts that execute nothing yet: what changes later is compared with this.
+        // Include hosts that run nothing yet, because later checks compare against this one.
         boolean isAnyOver = false;
         for (Machine machine : cluster.world().machines()) {
             isAnyOver |= over(machine.id()) > killTime;
@@ -88,9 +88,9 @@ final class OnlyWithLease extends Invariant {
     }
 
     /**
-     * How long ago a node's lease ended, by its own clock; negative if it has not. A node may find that its lease ends earlier
-     * than it thought, because leases are shorter now or because it needs longer to let go of its guests. It can only let go
-     * from then on, and the promises themselves live for longer.
+     * Returns how long ago a node's lease expired by its own clock, or a negative value if it has not. A node may find
+     * that its lease ends earlier than it thought, because leases are now shorter or because it needs longer to
+     * self-fence. It can only begin self-fencing from then on, and the promises themselves last longer.
      */
     private long over(NodeId host) {
         Machine machine = cluster.machine(host);
@@ -101,7 +101,7 @@ final class OnlyWithLease extends Invariant {
         }
         latestEnds.merge(host, killAt.get(), Math::max);
         if (areLengthsChanged && machine.page().read().isEmpty()) {
-            // Its disk is lost, and the guard may have had no time to learn of the shorter lease.
+            // The disk is lost, and the guard may not have had time to learn of the shorter lease.
             return Long.MIN_VALUE;
         }
         long now = cluster.world().kernel().now();

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** Who executes a VM is its owner by the record, or one of the pair that hands it over. */
+/** A VM runs only on its recorded owner, or on the source or target of its migration. */
 final class OwnerExecutes extends Invariant {
     private final Executions executions;
 
@@ -29,7 +29,7 @@ final class OwnerExecutes extends Invariant {
     @Override
     void committed(NodeId writer, Optional<Long> epoch, List<Ensemble.Changed> changed) {
         for (Ensemble.Changed change : changed) {
-            // What runs somewhere when it is added belongs to nobody yet.
+            // A VM that is already running when it is added has no owner yet.
             if (change.key().kind().equals(RecordKind.VMS)
                     && change.before() != null
                     && change.after() instanceof VmRecord record) {

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** A coordinator takes a VM from its owner only once the owner is proved gone, and from a pair only if nobody has it. */
+/**
+ * A coordinator takes a VM from its owner only once the owner is proved gone, and from a migrating pair only if neither
+ * node has it.
+ */
 final class ProofBeforeReassignment extends Invariant {
     private final Executions executions;
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** Records only go forward: revisions grow by one, generations and incarnations never fall, what has ended stays so. */
+/** Records only advance: revisions grow, generations and incarnations never fall, final states stay final. */
 final class SaneRecords extends Invariant {
     SaneRecords(SimCluster cluster, BiConsumer<String, String> report) {
         super("sane records", cluster, report);

@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-/** The owner of a VM lets it execute, unless it was asked to stop it a while ago or its lease is about to end. */
+/** An owner keeps its VM running, unless it was recently asked to stop it or its lease is about to expire. */
 final class StoppedForAReason extends Invariant {
     private static final Set<String> BY_DROVER =
             Set.of("is turned off", "is ended by the guard", "shuts down", "is saved");
 
-    /** A guest that has heard that it is to shut down does so, though it is wanted to run again. */
+    /** A guest that has received a shutdown request still shuts down, even if it should now run again. */
     private static final long HEARD = 10_000_000_000L;
 
     private final Executions executions;
@@ -55,8 +55,9 @@ final class StoppedForAReason extends Invariant {
     }
 
     /**
-     * Whether the guests have nothing to do with the end of a lease. One that could not be held may go off a moment after
-     * the lease lives again; and of a disk that was replaced while its host ran, the guard cannot know how long it lives.
+     * Returns whether lease expiry can be ruled out as the cause. A guest that could not be paused may turn off just
+     * after the lease is regained. If the disk was replaced while the host ran, the guard cannot know how long the
+     * lease lasts.
      */
     private boolean holdsLease(NodeId host) {
         Machine machine = cluster.machine(host);

@@ -1,10 +1,9 @@
 package io.drover.sim.checks;
 
 /**
- * A broken promise.
+ * A violated invariant.
  *
- * @param invariant which
- * @param atNanos virtual time
+ * @param atNanos in virtual time
  * @param text what happened
  */
 public record Violation(String invariant, long atNanos, String text) {}

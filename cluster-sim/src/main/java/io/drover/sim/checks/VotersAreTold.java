@@ -15,11 +15,11 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * A set of voters counts only once no majority of the set before it can be found without a voter that has the new one on
- * its disk. A voter that has nothing on its disk grants nothing.
+ * A voter set takes effect only once every majority of the previous set includes a voter with the new set on disk. A
+ * voter with an empty disk grants nothing.
  */
 final class VotersAreTold extends Invariant {
-    /** What an added voter has to know: who was gone when the set was stored. */
+    /** The nodes that were fenced when the set was stored. An added voter must know them. */
     private final TreeMap<NodeId, Long> goneBefore = new TreeMap<>();
 
     VotersAreTold(SimCluster cluster, BiConsumer<String, String> report) {
@@ -50,7 +50,7 @@ final class VotersAreTold extends Invariant {
                 .toList();
         boolean isAddedTold = set.members().stream()
                 .filter(member -> !set.previous().contains(member))
-                // One that has forgotten grants nothing, and is found out.
+                // A voter that has lost its state grants nothing, and is detected.
                 .filter(member -> !cluster.machine(member).disk().hasForgottenVoters())
                 .allMatch(member ->
                         cluster.isAnnounced(member, set.version()) ? knowsWhoIsGone(member) : isNotNeeded(set));
@@ -66,7 +66,7 @@ final class VotersAreTold extends Invariant {
         return stillGone().allMatch(gone -> isRevoked(voter, gone));
     }
 
-    /** Whoever is gone finds no majority, though a voter that was added has not heard of it. */
+    /** Returns whether no fenced node can win a majority, even though an added voter has not been notified. */
     private boolean isNotNeeded(VoterSet set) {
         return stillGone()
                 .allMatch(gone -> set.members().stream()
@@ -75,7 +75,7 @@ final class VotersAreTold extends Invariant {
                         < set.majority());
     }
 
-    /** Such a voter grants nothing until it is added again, and is then told who is gone. */
+    /** Such a voter grants nothing until it is added again, when it learns which nodes are fenced. */
     private boolean hasLostItsDisk(NodeId voter, VoterSet set) {
         return set.previous().contains(voter) && onDisk(voter) == 0;
     }
@@ -88,7 +88,7 @@ final class VotersAreTold extends Invariant {
         return cluster.machine(voter).disk().voter().isRevoked(gone.getKey(), gone.getValue());
     }
 
-    /** One that has joined anew since asks no more as what it was. */
+    /** A node that has since rejoined no longer asks under its old incarnation. */
     private boolean isStillGone(NodeId node, long incarnation) {
         return cluster.world()
                 .ensemble()

@@ -1,6 +1,6 @@
 /**
- * What must be so after every step, whatever happens. Each promise is a class of its own and knows the truth, not what
- * anybody believes.
+ * The invariants that must hold after every step. Each is a separate class and checks the ground truth, not what any
+ * node believes.
  */
 @NullMarked
 package io.drover.sim.checks;

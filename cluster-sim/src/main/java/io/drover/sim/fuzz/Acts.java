@@ -19,11 +19,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Troubles as things that happen: mostly something that breaks and is mended a while later. */
+/** Turns troubles into actions: usually a fault, followed by its repair a while later. */
 final class Acts {
     private static final int CLOCK_PPM = 490;
 
-    /** What may lie in wait. */
+    /** The troubles that an ambush may trigger. */
     private static final Trouble[] IN_WAIT = {
         Trouble.POWER,
         Trouble.NETWORK,
@@ -117,7 +117,7 @@ final class Acts {
         return new Act.FreezeBefore(node, dice.chance(0.5) ? Machine.Step.CALL : Machine.Step.CHECK, length);
     }
 
-    /** Whoever coordinates; it writes next to nothing while nothing happens, so something does. */
+    /** Freezes whichever node coordinates. An idle coordinator barely writes, so this adds a migration. */
     private List<Scenario.Moment> freezeBeforeWrite(long at) {
         Duration length = Duration.ofNanos(dice.between(4 * SECOND, 15 * SECOND));
         List<Scenario.Moment> all = new ArrayList<>();
@@ -130,7 +130,7 @@ final class Acts {
         return all;
     }
 
-    /** Cut off for long enough to be fenced, and from the records for longer, so that it does not know. */
+    /** Isolates a node long enough to be fenced, and from the store for longer, so it does not find out. */
     private List<Scenario.Moment> shutOut(NodeId node, long at) {
         long back = at + dice.between(2 * SECOND, dice.chance(0.6) ? 14 * SECOND : 60 * SECOND);
         List<Scenario.Moment> all = new ArrayList<>();
@@ -155,7 +155,7 @@ final class Acts {
         return all;
     }
 
-    /** Those who vote first are taken out, and those who do not yet come in; returns when that is over. */
+    /** Removes initial voters and adds non-voters. Returns the time at which that ends. */
     private long otherVoters(long from, List<Scenario.Moment> all) {
         long at = from;
         int number = (int) dice.between(1, 3);
@@ -207,7 +207,7 @@ final class Acts {
         return List.of(at(at, all.toArray(Act[]::new)));
     }
 
-    /** One to three troubles, a moment after something has happened that they may disturb. */
+    /** Triggers one to three troubles just after an event that they could disturb. */
     private Act ambush() {
         Act.Point[] points = Act.Point.values();
         List<Scenario.Moment> then = new ArrayList<>();
@@ -224,7 +224,7 @@ final class Acts {
         return chance.pair(at, new Act.Link(node, other, false), new Act.Link(node, other, true));
     }
 
-    /** Only one disk in a history: who loses the memory of several voters has lost more than the design can bear. */
+    /** Wipes at most one disk per history: the design does not tolerate several voters losing their state. */
     private List<Scenario.Moment> wipe(NodeId node, long at) {
         if (isWiped) {
             return List.of(at(at, process(node, Act.ProcessAct.RESTART)));
@@ -260,7 +260,7 @@ final class Acts {
         return new Act.ProcessFault(node, act);
     }
 
-    /** A device is believed or not when its node is silent and lives: often that happens together. */
+    /** Often isolates the node too, because trust in a device matters when its node is silent but alive. */
     private List<Scenario.Moment> device(NodeId node, long at) {
         Act.Device broken = new Act.Device(node, mood());
         Act.Device mended = new Act.Device(node, Baseboard.Mood.WELL);

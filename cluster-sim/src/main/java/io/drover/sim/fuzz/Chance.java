@@ -9,13 +9,7 @@ import io.drover.sim.scenario.Scenario;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * Whom a trouble strikes, and for how long.
- *
- * @param dice by which that is chosen
- * @param nodes of the cluster
- * @param vms of the cluster
- */
+/** Randomly picks the target and duration of a trouble from a cluster's nodes and VMs. */
 record Chance(Dice dice, List<NodeId> nodes, List<VmSpec> vms) {
     static final long SECOND = 1_000_000_000L;
     static final long MILLI = 1_000_000L;
@@ -37,7 +31,7 @@ record Chance(Dice dice, List<NodeId> nodes, List<VmSpec> vms) {
         return vms.get(dice.below(vms.size()));
     }
 
-    /** Short ones are as interesting as long ones. */
+    /** Picks a duration. Short faults are as interesting as long ones. */
     long length() {
         return dice.chance(0.5) ? dice.between(200 * MILLI, 6 * SECOND) : dice.between(2 * SECOND, 45 * SECOND);
     }
@@ -46,7 +40,7 @@ record Chance(Dice dice, List<NodeId> nodes, List<VmSpec> vms) {
         return new Scenario.Moment(Duration.ofNanos(time), List.of(acts), 0);
     }
 
-    /** Something breaks, and is mended a while later. */
+    /** Returns a fault and its later repair. */
     List<Scenario.Moment> pair(long at, Act broken, Act mended) {
         return List.of(at(at, broken), at(at + length(), mended));
     }

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What operators ask for, at bad moments too. */
+/** Generates operator commands, including badly timed ones. */
 final class Commands {
     private static final int VOTERS_MOST = 5;
 
@@ -28,7 +28,7 @@ final class Commands {
         this.chance = chance;
         this.dice = chance.dice();
         int most = Math.min(VOTERS_MOST, chance.nodes().size());
-        // Of an even number of nodes one does not vote.
+        // With an even number of nodes, one does not vote.
         this.votersToSpare = most - (most % 2 == 0 ? 1 : 0) - 2;
     }
 
@@ -72,7 +72,7 @@ final class Commands {
         if (dice.chance(0.5)) {
             return List.of(at(at, new Act.Fence(node)));
         }
-        // Confirmed by somebody who has looked: it has no power.
+        // The operator confirms after checking that the host has no power.
         List<Scenario.Moment> all = new ArrayList<>();
         all.add(at(at, new Act.Power(node, false)));
         all.add(at(at + dice.between(100 * MILLI, 3 * SECOND), new Act.ConfirmDead(node)));
@@ -80,7 +80,7 @@ final class Commands {
         return all;
     }
 
-    /** Two voters stay: who is left with one, and loses that one's disk, has lost more than the design can bear. */
+    /** Keeps two voters, because the design does not tolerate losing the disk of a sole voter. */
     Act vote(NodeId node, boolean isVoter) {
         if (!isVoter && votersToSpare == 0) {
             return new Act.Vote(node, true);
@@ -89,7 +89,7 @@ final class Commands {
         return new Act.Vote(node, isVoter);
     }
 
-    /** The source is anybody: where the VM is by then is not known yet. */
+    /** Picks the source at random, because the VM's location at that time is not known yet. */
     List<Scenario.Moment> severedMove(NodeId target, long at) {
         NodeId source = chance.other(target);
         Act.Point[] points = {Act.Point.MIGRATING, Act.Point.ARRIVED, Act.Point.PAUSED, Act.Point.EXECUTES};

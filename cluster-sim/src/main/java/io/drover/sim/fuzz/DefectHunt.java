@@ -7,16 +7,16 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/** Looks for the first history in which a guard that was left out is missed. */
+/** Searches for the first history that exposes a removed safeguard. */
 public final class DefectHunt {
     private final Fuzz fuzz;
     private final Profile profile;
 
     /**
-     * For a defect.
+     * Prepares the search for a defect.
      *
-     * @param nodes how many; empty: as each seed has it
-     * @param wanted which troubles there may be; empty: those that meet the defect soonest
+     * @param nodes the node count, or empty to let each seed choose
+     * @param wanted the allowed troubles, or empty for those that expose the defect soonest
      */
     public DefectHunt(Defect defect, OptionalInt nodes, Optional<Profile> wanted) {
         this.profile = wanted.orElseGet(() -> Profile.valueOf(defect.profile().toUpperCase(Locale.ROOT)));
@@ -24,24 +24,22 @@ public final class DefectHunt {
     }
 
     /**
-     * What came of it.
+     * The result of a search.
      *
-     * @param found the first history that breaks a promise; empty if none does
-     * @param histories how many were played
+     * @param found the first history that violates an invariant, if any
+     * @param histories how many were run
      */
     public record Outcome(Optional<Fuzz.Outcome> found, long histories) {}
 
-    /** Which troubles there may be. */
     public Profile profile() {
         return profile;
     }
 
-    /** The histories that it plays. */
     public Fuzz fuzz() {
         return fuzz;
     }
 
-    /** Plays the histories of seeds, in their order, until a promise is broken. */
+    /** Runs the seeds in order until an invariant is violated. */
     public Outcome search(long first, long last) {
         for (long seed = first; seed <= last; seed++) {
             Fuzz.Outcome outcome = fuzz.run(seed, 0);

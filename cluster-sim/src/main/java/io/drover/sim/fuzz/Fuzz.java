@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Runs the histories of seeds. */
+/** Runs histories generated from seeds. */
 public final class Fuzz {
     private final OptionalInt nodes;
     private final Profile profile;
     private final Defects defects;
 
     /**
-     * Of one kind.
+     * Creates a fuzzer.
      *
-     * @param nodes how many; empty: as each seed has it, three to nine
+     * @param nodes the node count, or empty to let each seed choose three to nine
      */
     public Fuzz(OptionalInt nodes, Profile profile, Defects defects) {
         this.nodes = nodes;
@@ -24,14 +24,13 @@ public final class Fuzz {
     }
 
     /**
-     * What came of a seed.
+     * The result of one seed.
      *
-     * @param seed which
-     * @param failure what is broken, in words; empty if nothing is
-     * @param invariant its name; empty if nothing is broken
-     * @param virtualNanos how long its history was
-     * @param fingerprint of all that happened
-     * @param journal the newest lines of what happened
+     * @param failure a description of the violation, if any
+     * @param invariant the violated invariant's name, or empty
+     * @param virtualNanos the length of the history
+     * @param fingerprint a hash of everything that happened
+     * @param journal the latest journal lines
      */
     public record Outcome(
             long seed,
@@ -47,9 +46,9 @@ public final class Fuzz {
     }
 
     /**
-     * Runs a long history of a cluster in which something happens now and then, without a defect.
+     * Runs a long history with occasional troubles and no defect.
      *
-     * @param gap between two troubles, on the average
+     * @param gap the mean time between troubles
      */
     public static Outcome sparse(long seed, int nodes, int vms, Duration length, Duration gap) {
         History history = HistoryGenerator.sparse(seed, nodes, vms, length.toNanos(), gap.toNanos());
@@ -62,24 +61,24 @@ public final class Fuzz {
     }
 
     /**
-     * The smallest history that still breaks the same promise, found by leaving things out.
+     * Removes parts of a history to find the smallest one that still violates the same invariant.
      *
-     * @param trials how often it may try
+     * @param trials the maximum number of attempts
      */
     public Shrunk shrink(long seed, int trials) {
         return Shrinker.shrink(HistoryGenerator.of(seed, nodes, profile), seed, defects, trials);
     }
 
     /**
-     * A history that has been made smaller.
+     * A shrunk history.
      *
-     * @param failure what is broken in it
-     * @param lines what happens in it, in words
-     * @param journal all that happened
+     * @param failure the violation
+     * @param lines a description of the history
+     * @param journal everything that happened
      */
     public record Shrunk(String failure, List<String> lines, List<String> journal) {}
 
-    /** The command that repeats a seed. */
+    /** Returns the command that reproduces a seed. */
     public String command(long seed) {
         return "drover-sim fuzz --seeds " + seed + ".." + seed
                 + (nodes.isPresent() ? " --nodes " + nodes.getAsInt() : "") + " --profile "

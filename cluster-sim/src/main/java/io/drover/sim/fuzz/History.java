@@ -6,13 +6,12 @@ import io.drover.sim.world.FaultRates;
 import java.util.List;
 
 /**
- * What happens to a cluster, from its beginning until everything is repaired.
+ * What happens to a cluster, from its start until everything is repaired.
  *
- * @param plan the cluster
- * @param faultRates how the world behaves until the repair
- * @param guestFaults what goes wrong with named VMs until then
- * @param moments what happens, by time
- * @param repairedAt when everything works again, virtual nanoseconds
+ * @param faultRates the fault rates until the repair
+ * @param guestFaults the faults of specific VMs until the repair
+ * @param moments the timed events
+ * @param repairedAt when everything works again, in virtual nanoseconds
  */
 record History(
         ClusterPlan plan,
@@ -20,7 +19,6 @@ record History(
         List<Scenario.GuestFault> guestFaults,
         List<Scenario.Moment> moments,
         long repairedAt) {
-    /** Copies the lists. */
     History {
         guestFaults = List.copyOf(guestFaults);
         moments = List.copyOf(moments);

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/** Makes histories from seeds. */
+/** Generates histories from seeds. */
 final class HistoryGenerator {
     private static final long SECOND = 1_000_000_000L;
     private static final long MILLI = 1_000_000L;
@@ -40,18 +40,18 @@ final class HistoryGenerator {
     }
 
     /**
-     * The history of a seed.
+     * Generates the history for a seed.
      *
-     * @param count how many nodes; empty: as the seed has it
+     * @param count the node count, or empty to let the seed choose
      */
     static History of(long seed, OptionalInt count, Profile profile) {
         return new HistoryGenerator(seed, profile).history(count);
     }
 
     /**
-     * A history of a cluster as it is in a real machine room: long, with something that happens now and then.
+     * Generates a long history with occasional troubles, as in a real data center.
      *
-     * @param gap between two troubles, virtual nanoseconds, on the average
+     * @param gap the mean time between troubles, in virtual nanoseconds
      */
     static History sparse(long seed, int nodes, int vms, long length, long gap) {
         return new HistoryGenerator(seed, Profile.SWARM).sparse(nodes, vms, length, gap);
@@ -61,7 +61,7 @@ final class HistoryGenerator {
         ClusterPlan plan = plan(nodeCount, vmCount);
         List<Trouble> momentary = profile.troubles().stream()
                 .filter(HistoryGenerator::isMomentary)
-                // These two last until the end of a history, so the cluster would never come to rest again.
+                // These two last until the end of a history, so the cluster would never settle again.
                 .filter(trouble -> trouble != Trouble.DISARM && trouble != Trouble.NAMESAKE)
                 .toList();
         Acts acts = new Acts(new Chance(dice.of("acts"), nodes, this.vms));
@@ -93,7 +93,7 @@ final class HistoryGenerator {
         return new History(plan, faultRates(on), guestFaults, moments, end + dice.between(0, 60) * SECOND);
     }
 
-    /** A random part of what the profile allows; never nothing. */
+    /** Picks a random non-empty subset of the profile's troubles. */
     private Set<Trouble> switchedOn() {
         EnumSet<Trouble> on = EnumSet.noneOf(Trouble.class);
         double share = 0.15 + 0.5 * dice.share();
@@ -118,7 +118,7 @@ final class HistoryGenerator {
         return plan(count, -1);
     }
 
-    /** A cluster with so many VMs; negative: as chance has it. */
+    /** Plans a cluster. A negative VM count means a random one. */
     private ClusterPlan plan(int count, int vmCount) {
         boolean hasFencing = dice.chance(0.4);
         List<ClusterPlan.Node> all = new ArrayList<>();
@@ -141,7 +141,7 @@ final class HistoryGenerator {
 
     private VmSpec spec(VmId vm) {
         VmSpec usual = VmSpec.of(vm, 4 * GIB);
-        // Limits are tested elsewhere; here a VM that is given up would hide whether it could have run.
+        // Limits are tested elsewhere. Here, giving up on a VM would hide whether it could have run.
         return new VmSpec(
                 vm,
                 dice.between(1, 4) * GIB,
@@ -164,7 +164,7 @@ final class HistoryGenerator {
         FailoverPolicy policy = FailoverPolicyBuilder.builder(FailoverPolicy.DEFAULTS)
                 .quarantineAfter(isStrict ? 3 : 0)
                 .quarantineDuration(Duration.ofSeconds(60))
-                // There are few VMs: else none would ever wait for others to start.
+                // With so few VMs, none would otherwise wait for another to start.
                 .startsPerNode(isStrict ? 1 : FailoverPolicy.DEFAULTS.startsPerNode())
                 .build();
         return ClusterSettings.DEFAULTS.withFailover(policy);

@@ -17,16 +17,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Runs one history: first what happens in it, then, once everything is repaired, whether all is well again in time. */
+/** Runs one history, repairs everything, then checks that the cluster recovers in time. */
 final class HistoryRun {
     private static final long SECOND = 1_000_000_000L;
 
-    /** Once everything works again, all is well after this long. */
+    /** The cluster must recover within this time after the repair. */
     static final long BOUND = 420 * SECOND;
 
     private static final long LOOK_EVERY = 5 * SECOND;
 
-    /** So many frames of an exception are told. */
+    /** How many stack frames of an exception are reported. */
     private static final int FRAMES = 4;
 
     private final SimCluster cluster;
@@ -35,13 +35,13 @@ final class HistoryRun {
     private final History history;
 
     /**
-     * What came of a history.
+     * The result of a history.
      *
-     * @param failure what is broken, in words; empty if nothing is
-     * @param invariant its name; empty if nothing is broken
-     * @param virtualNanos how long the history was
-     * @param fingerprint of all that happened
-     * @param journal the newest lines of what happened
+     * @param failure a description of the violation, if any
+     * @param invariant the violated invariant's name, or empty
+     * @param virtualNanos the length of the history
+     * @param fingerprint a hash of everything that happened
+     * @param journal the latest journal lines
      */
     record Outcome(
             Optional<String> failure, String invariant, long virtualNanos, long fingerprint, List<String> journal) {}
@@ -62,7 +62,7 @@ final class HistoryRun {
                 }));
     }
 
-    /** Runs a history. An exception that nobody catches is a broken promise like any other, with its seed. */
+    /** Runs a history. An uncaught exception is reported with its seed like any other violation. */
     static Outcome of(History history, long seed, Defects defects, int journalKept) {
         HistoryRun trial = new HistoryRun(history, seed, defects, journalKept);
         try {
@@ -94,7 +94,7 @@ final class HistoryRun {
         cluster.runUntil(history.repairedAt(), checks::isBroken);
         while (cluster.world().kernel().now() < end && !checks.isBroken()) {
             cluster.runUntil(cluster.world().kernel().now() + LOOK_EVERY, checks::isBroken);
-            // A fencing device may do only now what it was told before.
+            // A fencing device may carry out an earlier command only now.
             cluster.world().machines().forEach(Machine::powerOn);
             putBack();
             unwell = LivenessCheck.objection(cluster);
@@ -114,7 +114,7 @@ final class HistoryRun {
     }
 
     private void repair() {
-        // What was asked for in bad times must not come about in good ones.
+        // Requests made during the faults must not take effect after the repair.
         cluster.console().changeShift();
         stage.perform(new Act.RepairAll());
         stage.perform(new Act.Arm());
@@ -122,19 +122,19 @@ final class HistoryRun {
             stage.perform(new Act.ClearQuarantine(node.id()));
             stage.perform(new Act.Resume(node.id(), FailbackMode.NONE));
         });
-        // Whoever was told to go off by a test that has ended is wanted again.
+        // Restart the VMs that were given up on during the faults.
         cluster.world().ensemble().truth(RecordKind.VMS).stream()
                 .filter(VmRecord::failed)
                 .forEach(vm -> stage.perform(new Act.Start(vm.id())));
     }
 
     /**
-     * Whoever took a VM out puts it in again, and asks again if that is refused. Who has ended a second agent that had got a
-     * node's name knows that it executes nothing.
+     * Acts as the operator: adds removed VMs back, retrying if refused. An operator who has stopped a second agent that
+     * took a node's name also knows that it runs nothing.
      */
     private void putBack() {
         if (cluster.coordinator().isPresent()) {
-            // Whoever was refused by a coordinator of the past asks again.
+            // Retry a request that an earlier coordinator refused.
             if (!cluster.world()
                     .ensemble()
                     .truth(RecordKey.CONFIG)

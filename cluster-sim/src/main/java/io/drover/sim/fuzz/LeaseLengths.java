@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Leases become longer and shorter again, as administrators have them for work on the network. */
+/** Lengthens leases and shortens them again, as administrators do for network maintenance. */
 final class LeaseLengths {
     private static final Duration USUAL = LeaseTerms.DEFAULTS.duration();
 
@@ -28,7 +28,7 @@ final class LeaseLengths {
         this.dice = chance.dice();
     }
 
-    /** Longer, and shorter a while later; others may vote meanwhile. */
+    /** Lengthens leases and later shortens them. The voters may also change. */
     List<Scenario.Moment> change(long at) {
         Duration longer = Duration.ofSeconds(dice.between(4, 30));
         long back = at + dice.between(5 * SECOND, 40 * SECOND);
@@ -43,8 +43,8 @@ final class LeaseLengths {
     }
 
     /**
-     * A node holds a long lease by a bare majority of voters when leases become shorter, does not hear of that, and is cut off.
-     * One of those voters loses its disk: only by waiting for long enough it can make up for what it has forgotten.
+     * A node holds a long lease from a bare majority, misses the change to shorter leases, and is cut off. One of its
+     * voters then loses its disk, and can make up for the lost state only by waiting long enough.
      */
     List<Scenario.Moment> changeUnheard(NodeId holder, long at) {
         List<NodeId> others = new ArrayList<>(chance.nodes()
@@ -57,7 +57,7 @@ final class LeaseLengths {
         for (NodeId voter : others.subList(0, unasked)) {
             all.add(at(at, new Act.Link(holder, voter, false)));
         }
-        // What those have promised has ended by then.
+        // Those voters' promises have expired by then.
         long shorter = at + longer.toNanos() + dice.between(SECOND, 5 * SECOND);
         all.add(at(shorter - dice.between(100 * MILLI, SECOND), new Act.StoreLink(holder, false)));
         all.add(at(shorter, new Act.LeaseLength(USUAL)));

@@ -21,11 +21,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Whether a cluster in which nothing is broken is well: it is led, every node takes part, every VM is as it should be. */
+/** Checks that a fault-free cluster has a coordinator, all its nodes, and every VM in its desired state. */
 final class LivenessCheck {
     private LivenessCheck() {}
 
-    /** The first thing that is not as it should be; empty if all is well. */
+    /** Returns the first problem, or empty if the cluster is healthy. */
     static Optional<String> objection(SimCluster cluster) {
         if (hasLostItsVoters(cluster)) {
             return Optional.empty();
@@ -58,7 +58,7 @@ final class LivenessCheck {
                 .map(LivenessCheck::text);
     }
 
-    /** VMs that were in the cluster at the beginning and are not now. */
+    /** Returns the initial VMs that are no longer in the cluster. */
     static List<VmSpec> missing(SimCluster cluster) {
         return cluster.plan().vms().stream()
                 .map(ClusterPlan.Vm::spec)
@@ -68,8 +68,8 @@ final class LivenessCheck {
     }
 
     /**
-     * Whether most voters have lost what they knew: no lease is renewed then, ever. Their disks are gone, or their names have
-     * passed to second agents that are gone.
+     * Returns whether too few voters still have their state for any lease ever to be renewed. The others have lost
+     * their disks, or their names have passed to second agents that are gone.
      */
     private static boolean hasLostItsVoters(SimCluster cluster) {
         Optional<VoterSet> voters = cluster.world().ensemble().truth(RecordKey.VOTERS);
@@ -99,7 +99,7 @@ final class LivenessCheck {
         return Optional.empty();
     }
 
-    /** Whether the status says that a VM runs which is to be off: then it is for a person to decide. */
+    /** Returns whether the status shows that a VM meant to be off is running. An operator must then decide. */
     private static boolean isTold(SimCluster cluster, VmRecord vm) {
         return cluster.coordinator()
                 .flatMap(agent -> agent.node().seat().view())

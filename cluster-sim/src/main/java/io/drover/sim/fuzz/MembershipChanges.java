@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Who belongs to the cluster changes: VMs are taken out and put in again, and hosts come and go under the names of nodes. */
+/** Generates membership changes: VMs are removed and added back, and hosts come and go under node names. */
 final class MembershipChanges {
     private final Chance chance;
     private final Commands commands;
@@ -25,7 +25,7 @@ final class MembershipChanges {
         this.dice = chance.dice();
     }
 
-    /** Some are put in again before every node has heard that they were out; who is refused asks again. */
+    /** Some VMs are added back before every node has seen the removal. Refused requests are retried. */
     List<Scenario.Moment> takeOut(NodeId node, long at) {
         VmSpec vm = chance.spec();
         List<Scenario.Moment> all = new ArrayList<>();
@@ -46,7 +46,7 @@ final class MembershipChanges {
         return all;
     }
 
-    /** Often at a moment at which the first one cannot say that it lives. */
+    /** Starts a second agent, often while the first cannot report that it is alive. */
     List<Scenario.Moment> namesake(NodeId node, long at) {
         List<Scenario.Moment> all = new ArrayList<>();
         if (dice.chance(0.6)) {
@@ -56,7 +56,7 @@ final class MembershipChanges {
         return all;
     }
 
-    /** Whoever votes has to be taken out and put in again as a voter, for its memory is lost; not everybody does that. */
+    /** A reinstalled voter has lost its state and must be removed and re-added. Not every operator does that. */
     List<Scenario.Moment> reinstall(NodeId node, long at) {
         List<Scenario.Moment> all = new ArrayList<>();
         all.add(at(at, new Act.Reinstall(node)));
@@ -68,7 +68,7 @@ final class MembershipChanges {
         return all;
     }
 
-    /** It is removed once it is gone and nothing is left that needs it: whoever is refused asks again. */
+    /** Retries the removal, which is refused until the node is gone and nothing needs it. */
     List<Scenario.Moment> removeNode(NodeId node, long at) {
         List<Scenario.Moment> all = new ArrayList<>();
         all.add(at(at, dice.chance(0.5) ? new Act.Power(node, false) : new Act.Shutdown(node)));
@@ -82,7 +82,7 @@ final class MembershipChanges {
         return all;
     }
 
-    /** From everybody, or only from the records. */
+    /** Cuts a node off from everything, or only from the store. */
     private List<Scenario.Moment> cutOff(NodeId node, long at) {
         return dice.chance(0.5)
                 ? chance.pair(at, new Act.Network(node, false), new Act.Network(node, true))

@@ -4,8 +4,8 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Which troubles histories may have. Of those, each seed switches a random part on, so that what hides behind one fault is
- * found by a history that does not have it.
+ * The troubles that histories may contain. Each seed enables a random subset, so a bug masked by one fault is found by
+ * a history without that fault.
  */
 public enum Profile {
     /** Everything. */
@@ -21,7 +21,7 @@ public enum Profile {
             Trouble.GUEST_CRASH,
             Trouble.MIGRATE)),
 
-    /** Networks that fall apart. */
+    /** Network partitions. */
     PARTITIONS(EnumSet.of(
             Trouble.NETWORK,
             Trouble.PARTITION,
@@ -31,7 +31,7 @@ public enum Profile {
             Trouble.MIGRATE,
             Trouble.RESTART)),
 
-    /** Processes that stand still and wake up. */
+    /** Processes that freeze and resume. */
     FREEZES(EnumSet.of(
             Trouble.FREEZE,
             Trouble.GUARD,
@@ -68,7 +68,7 @@ public enum Profile {
             Trouble.MIGRATE,
             Trouble.DRAIN)),
 
-    /** Hosts that take long to let go of their guests, and have to. */
+    /** Hosts that must self-fence and are slow to do so. */
     RELEASES(EnumSet.of(
             Trouble.SLOW_TO_LET_GO,
             Trouble.FREEZE,
@@ -102,7 +102,7 @@ public enum Profile {
             Trouble.BAD_NETWORK,
             Trouble.ONE_WAY)),
 
-    /** Nodes that are fenced while they renew, by voters that forget, are started anew, or change. */
+    /** Nodes that are fenced while they renew, by voters that lose state, restart or change. */
     VOTERS(EnumSet.of(
             Trouble.FENCE,
             Trouble.STORE_LINK,
@@ -115,10 +115,10 @@ public enum Profile {
             Trouble.VOTE,
             Trouble.AMBUSH)),
 
-    /** Voters that are started anew while they write down what they are told. */
+    /** Voters that restart while persisting their state. */
     DISKS(EnumSet.of(Trouble.FENCE, Trouble.STORE_LINK, Trouble.RESTART_MANY, Trouble.SLOW_DISKS, Trouble.SHUT_OUT)),
 
-    /** Much planned work, and failures in the middle of it. */
+    /** Heavy planned work, interrupted by failures. */
     MOVES(EnumSet.of(
             Trouble.MIGRATE,
             Trouble.DRAIN,
@@ -142,7 +142,7 @@ public enum Profile {
             Trouble.BAD_HYPERVISOR,
             Trouble.STORE_LINK)),
 
-    /** Leases whose length is changed. */
+    /** Changes to the lease length. */
     LENGTHS(EnumSet.of(
             Trouble.LEASE_LENGTH,
             Trouble.VOTE,
@@ -152,7 +152,7 @@ public enum Profile {
             Trouble.POWER,
             Trouble.FENCE)),
 
-    /** Nodes of several versions, of which the older ones cannot read everything. */
+    /** Mixed versions, where older nodes cannot read every record. */
     VERSIONS(EnumSet.of(
             Trouble.NEWER_RECORD,
             Trouble.NETWORK,
@@ -163,7 +163,7 @@ public enum Profile {
             Trouble.DRAIN,
             Trouble.LEADER_CHANGE)),
 
-    /** Those who belong to the cluster change, while its parts fail. */
+    /** Membership changes during failures. */
     BELONGING(EnumSet.of(
             Trouble.TAKE_OUT,
             Trouble.NAMESAKE,
@@ -177,7 +177,7 @@ public enum Profile {
             Trouble.BAD_ZOOKEEPER,
             Trouble.MIGRATE));
 
-    @SuppressWarnings("ImmutableEnumChecker") // never changed, and never handed out but as a copy
+    @SuppressWarnings("ImmutableEnumChecker") // never modified, and only copies are returned
     private final EnumSet<Trouble> troubles;
 
     Profile(EnumSet<Trouble> troubles) {

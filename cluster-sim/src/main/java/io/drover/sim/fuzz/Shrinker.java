@@ -8,7 +8,7 @@ import io.drover.sim.world.FaultRates;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Leaves out of a history what it does not need in order to break the same promise. */
+/** Removes the parts of a history that are not needed to violate the same invariant. */
 final class Shrinker {
     private static final int JOURNAL = 4_000;
 
@@ -53,7 +53,7 @@ final class Shrinker {
         return isBroken;
     }
 
-    /** What would have come after the promise was broken. */
+    /** Drops everything after the violation. */
     private void cutTail(long brokenAt) {
         take(best.with(best.moments().stream()
                 .filter(moment -> moment.at().toNanos() <= brokenAt)
@@ -106,7 +106,7 @@ final class Shrinker {
         return dropNodes() || isSmaller;
     }
 
-    /** The last node goes, if nothing in the history needs it. */
+    /** Drops the last node if nothing in the history needs it. */
     private boolean dropNodes() {
         ClusterPlan plan = best.plan();
         int last = plan.nodes().size() - 1;
@@ -121,7 +121,7 @@ final class Shrinker {
         return !isNamed && take(best.with(plan.withNodes(plan.nodes().subList(0, last))));
     }
 
-    /** A history in words. */
+    /** Describes a history. */
     static List<String> lines(History history) {
         List<String> lines = new ArrayList<>();
         lines.add(history.plan().nodes().size() + " nodes, "

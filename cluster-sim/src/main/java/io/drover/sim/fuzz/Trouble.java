@@ -6,43 +6,43 @@ enum Trouble {
     POWER,
     /** A host is cut off. */
     NETWORK,
-    /** The hosts fall into two groups. */
+    /** The hosts split into two groups. */
     PARTITION,
     /** One direction between two hosts is cut. */
     LINK,
     /** One direction between a host and all others is cut. */
     ONE_WAY,
-    /** A host does not reach the coordination service, but everybody else. */
+    /** A host can reach everything except the coordination service. */
     STORE_LINK,
     /** An agent dies and is started later. */
     KILL,
-    /** An agent is started anew. */
+    /** An agent restarts. */
     RESTART,
-    /** An agent is stopped in order, and started again soon or late. */
+    /** An agent stops cleanly and restarts after a short or long delay. */
     STOP,
     /** An agent is frozen for a while. */
     FREEZE,
     /** An agent is frozen just before it calls its hypervisor. */
     FREEZE_BEFORE_CALL,
-    /** A coordinator is frozen, for longer than its session lives, between a decision and its write. */
+    /** A coordinator freezes between a decision and its write, for longer than its session timeout. */
     FREEZE_BEFORE_WRITE,
-    /** A node that was fenced while it was cut off comes back to voters that were started anew or are others by now. */
+    /** A node fenced while cut off returns to voters that have restarted or been replaced. */
     SHUT_OUT,
-    /** Of a move, the source dies, and the target does not reach the coordination service. */
+    /** During a move, the source dies and the target cannot reach the coordination service. */
     SEVERED_MOVE,
-    /** A call of the hypervisor takes effect much later. */
+    /** A hypervisor call takes effect much later. */
     HANG_CALL,
-    /** A host takes long to pause guests and to turn them off. */
+    /** A host is slow to pause and turn off guests. */
     SLOW_TO_LET_GO,
-    /** A hypervisor does not say which guests it has, or names only some. */
+    /** A hypervisor fails to list its guests, or lists only some. */
     LISTING,
     /** A host's guard dies, or hangs. */
     GUARD,
     /** A host is suspended, and wakes up. */
     SLEEP,
-    /** Many agents are started anew at the same time. */
+    /** Many agents restart at once. */
     RESTART_MANY,
-    /** Something happens as soon as the cluster comes to a delicate point. */
+    /** A fault strikes as soon as the cluster reaches a critical point. */
     AMBUSH,
     /** A ZooKeeper server stops for a while. */
     SERVER,
@@ -50,13 +50,13 @@ enum Trouble {
     ENSEMBLE,
     /** ZooKeeper's leader changes. */
     LEADER_CHANGE,
-    /** A session ends. */
+    /** A session expires. */
     EXPIRE_SESSION,
     /** A host loses the storage. */
     STORAGE,
-    /** Disks of agents take their time. */
+    /** Agents' disks are slow. */
     SLOW_DISKS,
-    /** An agent is started anew on an empty disk. */
+    /** An agent restarts with an empty disk. */
     WIPE_DISK,
     /** A fencing device misbehaves. */
     DEVICE,
@@ -64,9 +64,9 @@ enum Trouble {
     CLOCK,
     /** A guest crashes. */
     GUEST_CRASH,
-    /** A host reboots in good order. */
+    /** A host reboots cleanly. */
     REBOOT,
-    /** Guests do not start, do not migrate, do not stop. */
+    /** Guests fail to start, migrate or stop. */
     GUEST_FAULT,
     /** VMs are moved, and moves cancelled. */
     MIGRATE,
@@ -78,23 +78,23 @@ enum Trouble {
     LEASE_LENGTH,
     /** A newer version writes records that the others cannot read, for a while. */
     NEWER_RECORD,
-    /** VMs are taken out of the cluster, and put in again. */
+    /** VMs are removed from the cluster and added back. */
     TAKE_OUT,
     /** A second agent is started under the name of another node. */
     NAMESAKE,
-    /** A host is installed anew: it boots with an empty disk. */
+    /** A host is reinstalled and boots with an empty disk. */
     REINSTALL,
     /** A node is removed, and joins again. */
     REMOVE_NODE,
     /** Nodes are fenced on purpose, or confirmed dead when they are. */
     FENCE,
-    /** Operators have other nodes vote. */
+    /** Operators change the voters. */
     VOTE,
     /** The cluster is disarmed and armed. */
     DISARM,
-    /** Messages are lost, doubled, late. */
+    /** Messages are lost, duplicated or delayed. */
     BAD_NETWORK,
-    /** Calls of the hypervisor fail or hang. */
+    /** Hypervisor calls fail or hang. */
     BAD_HYPERVISOR,
     /** ZooKeeper servers lag. */
     BAD_ZOOKEEPER

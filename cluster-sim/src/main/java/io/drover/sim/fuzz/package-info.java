@@ -1,4 +1,4 @@
-/** Random histories: faults and commands from a seed, what must hold, and the search for the smallest history that fails. */
+/** Random histories: seeded faults and commands, their checks, and the shrinking of failing histories. */
 @NullMarked
 package io.drover.sim.fuzz;
 

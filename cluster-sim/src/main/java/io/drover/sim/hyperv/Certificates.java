@@ -16,8 +16,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Certificates for a test: one for all hosts and one for callers, self-signed, made by the JDK's keytool. Their password is
- * no secret.
+ * Self-signed test certificates from the JDK's keytool: one for all hosts and one for clients. Their password is not
+ * secret.
  */
 final class Certificates {
     static final String PASSWORD = "drover-test";
@@ -30,7 +30,7 @@ final class Certificates {
         this.folder = folder;
     }
 
-    /** Makes them, unless they are there. */
+    /** Creates the certificates unless they exist. */
     static Certificates in(Path folder, List<String> names) {
         Certificates certificates = new Certificates(folder);
         try {
@@ -44,12 +44,12 @@ final class Certificates {
         return certificates;
     }
 
-    /** What callers have to trust, as PEM. */
+    /** Returns the certificate that clients must trust, as PEM. */
     Path hostsPem() {
         return folder.resolve("hosts.pem");
     }
 
-    /** What callers identify themselves with. */
+    /** Returns the clients' key store. */
     Path client() {
         return folder.resolve("client.p12");
     }
@@ -62,7 +62,7 @@ final class Certificates {
         return folder.resolve("trust-of-hosts.p12");
     }
 
-    /** What callers have to trust. */
+    /** Returns the clients' trust store. */
     Path trustOfClients() {
         return folder.resolve("trust-of-clients.p12");
     }
@@ -127,12 +127,12 @@ final class Certificates {
         }
     }
 
-    /** How hosts answer TLS: with their certificate, and taking that of callers. */
+    /** Returns the hosts' TLS context, which presents their certificate and accepts the clients'. */
     SSLContext ofHosts() {
         return context(server(), trustOfHosts());
     }
 
-    /** How a caller speaks to them. */
+    /** Returns the clients' TLS context. */
     SSLContext ofClients() {
         return context(client(), trustOfClients());
     }

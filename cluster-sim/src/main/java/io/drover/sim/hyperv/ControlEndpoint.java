@@ -16,9 +16,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Where hosts are told to misbehave while they run, on the loopback interface: {@code POST
- * /misbehave?name=NAME[&host=HOST][&on=false]}, {@code POST /fail-next?host=HOST&work=WORK[&message=NUMBER][&hresult=0xHEX]},
- * {@code POST /restart?host=HOST}, {@code /power-off}, {@code /power-on}, and {@code GET /truth} for what guests did.
+ * A loopback endpoint that injects faults into running hosts: {@code POST /misbehave?name=NAME[&host=HOST][&on=false]},
+ * {@code POST /fail-next?host=HOST&work=WORK[&message=NUMBER][&hresult=0xHEX]}, {@code POST /restart?host=HOST},
+ * {@code /power-off} and {@code /power-on}. {@code GET /truth} reports what the guests did.
  */
 final class ControlEndpoint implements AutoCloseable {
     private final EmulatedHosts hosts;
@@ -45,7 +45,7 @@ final class ControlEndpoint implements AutoCloseable {
         server.stop(0);
     }
 
-    /** Switches on what a text names: {@code NAME} of all hosts, or {@code NAME@HOST}. */
+    /** Enables a misbehaviour, given as {@code NAME} for all hosts or as {@code NAME@HOST}. */
     void switchOn(String text) {
         String[] parts = text.split("@", 2);
         misbehave(parts[0], parts.length > 1 ? parts[1] : "", true);
@@ -114,7 +114,7 @@ final class ControlEndpoint implements AutoCloseable {
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
                         "no work '" + name + "' (expected: " + Arrays.toString(NextFailures.Work.values()) + ")"));
-        // A number that is none is an IllegalArgumentException as well.
+        // A malformed number also throws IllegalArgumentException.
         long hresult = Long.decode(query.getOrDefault("hresult", "0"));
         hosts.host(host).nextFailures().fail(work, query.getOrDefault("message", ""), hresult);
     }

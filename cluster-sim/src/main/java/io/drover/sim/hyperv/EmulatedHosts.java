@@ -36,17 +36,16 @@ import java.util.UUID;
 import javax.net.ssl.SSLContext;
 
 /**
- * Emulated Hyper-V hosts in this process: each answers WS-Management on a port of the loopback interface, and all of them
- * share one folder as storage.
+ * In-process emulated Hyper-V hosts. Each serves WS-Management on a loopback port, and all share one folder as storage.
  *
- * <p>They stand in for Windows as far as its behaviour is known from documents, from other makers' clients, and from
- * recordings; what they do has never been compared with a real host. Safe for many threads.
+ * <p>They mimic Windows as far as its behaviour is known from documentation, third-party clients and recordings. They
+ * have never been compared with a real host. Thread-safe.
  */
 public final class EmulatedHosts implements AutoCloseable {
-    /** Who may call with Basic; in tests it is the password too. */
+    /** The user for Basic authentication. In tests it is also the password. */
     public static final String USER = "drover";
 
-    /** The share on which the configurations and the disks of VMs are. */
+    /** The share that holds VM configurations and disks. */
     public static final String SHARE = "\\\\fs\\vms";
 
     /** The switch that all hosts have. */
@@ -57,7 +56,7 @@ public final class EmulatedHosts implements AutoCloseable {
 
     private static final String VERSION = "10.0.20348";
 
-    /** Of a large host: any one can hold the VMs of all others. */
+    /** Large enough for any host to take the VMs of all the others. */
     private static final long HOST_MEMORY_MIB = 1 << 20;
 
     private static final long VM_MEMORY_MIB = 1024;
@@ -130,7 +129,7 @@ public final class EmulatedHosts implements AutoCloseable {
                 new WsmanService(host, host, host.misbehaviours(), timeline, VERSION, settings.language()));
     }
 
-    /** What the VM of this number is like. */
+    /** Returns the template for the VM with this number. */
     public static VmTemplate spec(int number) {
         String name = String.format(Locale.ROOT, "vm%02d", number);
         String id = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8))
@@ -164,12 +163,11 @@ public final class EmulatedHosts implements AutoCloseable {
 
     // ---- looking at them
 
-    /** All names. */
     public List<String> hostNames() {
         return List.copyOf(services.keySet());
     }
 
-    /** The host of this name, with or without its domain. */
+    /** Returns the host with this name, with or without its domain. */
     public EmulatedHost host(String name) {
         synchronized (lock) {
             return site.find(name)
@@ -178,52 +176,50 @@ public final class EmulatedHosts implements AutoCloseable {
         }
     }
 
-    /** Where a host is called. */
     public URI endpoint(String name) {
         String scheme = settings.isHttp() ? "http" : "https";
         return URI.create(scheme + "://localhost:" + ports.get(host(name).hostName()) + "/wsman");
     }
 
-    /** How a caller speaks TLS to the hosts, with its own certificate. */
+    /** Returns a client TLS context that includes the client certificate. */
     public Optional<SSLContext> clientTls() {
         return certificates.map(Certificates::ofClients);
     }
 
-    /** What callers have to trust, as PEM. */
+    /** Returns the certificate that clients must trust, as PEM. */
     public Optional<Path> trustedPem() {
         return certificates.map(Certificates::hostsPem);
     }
 
-    /** The certificate of callers, as PKCS12. */
+    /** Returns the client certificate, as PKCS12. */
     public Optional<Path> clientStore() {
         return certificates.map(Certificates::client);
     }
 
-    /** What guests did, as they wrote it down themselves. */
+    /** Returns the guests' own record of what they did. */
     public GuestTicks truth() {
         synchronized (lock) {
             return GuestTicks.read(site.storage().root());
         }
     }
 
-    /** The folder of the storage. */
     public Path storage() {
         return site.storage().root();
     }
 
-    /** Where a path of Windows is in the storage, as a host sees it. */
+    /** Resolves a Windows path, as a host sees it, to a path in the storage. */
     public Path resolve(String name, String path) {
         return site.storage().resolve(host(name).hostName(), path);
     }
 
-    /** The clock of the hosts. */
+    /** Returns the time on the hosts' clock. */
     public Instant now() {
         return timeline.instant();
     }
 
     // ---- doing something to them
 
-    /** Lets time pass, if it is manual. */
+    /** Advances the clock, which must be manual. */
     public void advance(Duration length) {
         if (!(timeline instanceof ManualTimeline manual)) {
             throw new IllegalStateException("time passes by itself");
@@ -231,21 +227,21 @@ public final class EmulatedHosts implements AutoCloseable {
         manual.advance(length);
     }
 
-    /** Switches a misbehaviour of a host. */
+    /** Turns a host's misbehaviour on or off. */
     public void misbehave(String name, Misbehaviour which, boolean isOn) {
         EmulatedHost host = host(name);
         host.misbehaviours().set(which, isOn);
         if (which == Misbehaviour.SERVICE_ENDED) {
-            host.restartService(); // With the service go its jobs.
+            host.restartService(); // The jobs end with the service.
         }
     }
 
-    /** Changes the network over which VMs move. */
+    /** Reconfigures the migration network. */
     public void network(long mibPerSecond, long dirtyMibPerSecond) {
         site.network(new MigrationLink(mibPerSecond, dirtyMibPerSecond));
     }
 
-    /** Starts a host's management service anew: connections break, enumerations and jobs are forgotten. */
+    /** Restarts a host's management service. Connections break, and enumerations and jobs are lost. */
     public void restartService(String name) throws IOException {
         EmulatedHost host = host(name);
         HttpEndpoint old = endpoints.remove(host.hostName());
@@ -259,7 +255,6 @@ public final class EmulatedHosts implements AutoCloseable {
         listen(host.hostName());
     }
 
-    /** Cuts the power of a host. */
     public void powerOff(String name) {
         EmulatedHost host = host(name);
         HttpEndpoint old = endpoints.remove(host.hostName());
@@ -269,7 +264,7 @@ public final class EmulatedHosts implements AutoCloseable {
         host.powerOff();
     }
 
-    /** Gives a host its power back; it listens where it did. */
+    /** Powers a host back on. It listens on the same port as before. */
     public void powerOn(String name) throws IOException {
         EmulatedHost host = host(name);
         synchronized (lock) {

@@ -7,19 +7,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What emulated hosts are to be like.
+ * The settings for emulated hosts.
  *
- * @param hosts how many, from 1; they are called HV1, HV2 and so on
- * @param vms how many in all, dealt out among the hosts; they are called vm01, vm02 and so on, and all run
+ * @param hosts at least 1; named HV1, HV2 and so on
+ * @param vms the total, spread over the hosts; named vm01, vm02 and so on, and all running
  * @param directory for storage and certificates
- * @param basePort of the first host, the others follow; 0 for any
- * @param isHttp without TLS
- * @param basicPassword of the user {@link EmulatedHosts#USER}; empty if Basic is off
- * @param keytab of the hosts, for Kerberos; empty if that is off
- * @param language of what hosts say, such as {@code ja-JP}
- * @param hasNewerProperties whether classes have the properties that came after Windows Server 2019
+ * @param basePort the first host's port, followed by the others; 0 for any
+ * @param isHttp whether TLS is off
+ * @param basicPassword the password of {@link EmulatedHosts#USER}; empty disables Basic
+ * @param keytab the hosts' keytab; empty disables Kerberos
+ * @param language the language of host messages, such as {@code ja-JP}
+ * @param hasNewerProperties whether classes have the properties added after Windows Server 2019
  * @param isManual whether time stands still until a test advances it
- * @param speed how many seconds pass in one, if time is not manual
+ * @param speed emulated seconds per real second, unless time is manual
  * @param tickEvery how often guests write to their disks
  */
 @RecordBuilder
@@ -38,7 +38,6 @@ public record EmulatedHostsSettings(
         Duration tickEvery) {
     private static final List<String> LANGUAGES = List.of("en-US", "ja-JP");
 
-    /** Refuses what cannot be. */
     public EmulatedHostsSettings {
         if (hosts < 1 || hosts > 64) {
             throw new IllegalArgumentException("hosts: " + hosts + " (expected: 1 to 64)");
@@ -75,27 +74,27 @@ public record EmulatedHostsSettings(
                 Duration.ofMillis(100));
     }
 
-    /** With so many hosts and VMs. */
+    /** Returns a copy with this many hosts and VMs. */
     public EmulatedHostsSettings of(int newHosts, int newVms) {
         return copy().hosts(newHosts).vms(newVms).build();
     }
 
-    /** With HTTPS and certificates of callers instead of HTTP and Basic. */
+    /** Returns a copy that uses HTTPS and client certificates instead of HTTP and Basic. */
     public EmulatedHostsSettings secure() {
         return copy().isHttp(false).basicPassword(Optional.empty()).build();
     }
 
-    /** With time that a test advances. */
+    /** Returns a copy whose clock the test advances. */
     public EmulatedHostsSettings manual() {
         return copy().isManual(true).build();
     }
 
-    /** With time that passes faster. */
+    /** Returns a copy with a faster clock. */
     public EmulatedHostsSettings faster(double newSpeed) {
         return copy().speed(newSpeed).build();
     }
 
-    /** In another language, perhaps with newer properties. */
+    /** Returns a copy with another language and, optionally, the newer properties. */
     public EmulatedHostsSettings speaking(String newLanguage, boolean withNewerProperties) {
         return copy().language(newLanguage)
                 .hasNewerProperties(withNewerProperties)

@@ -21,7 +21,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Keeps emulated Hyper-V hosts up until it is told to end. */
+/** Runs emulated Hyper-V hosts until it is terminated. */
 @Command(
         name = "hyperv-hosts",
         description = "Starts emulated Hyper-V hosts on the loopback interface, and keeps them up until it is ended.",
@@ -29,10 +29,10 @@ import picocli.CommandLine.Option;
 public final class HypervHostsCommand implements Callable<Integer> {
     private static final long CLOSE_SECONDS_MAX = 10;
 
-    /** Guests leave a trace so often, and more seldom the more there are: each is a file that is written. */
+    /** The shortest tick interval. It grows with the number of guests, because each tick writes a file. */
     private static final Duration TICK_MIN = Duration.ofMillis(100);
 
-    /** How the addresses are written. */
+    /** The output format for the addresses. */
     enum Output {
         TEXT,
         JSON
@@ -122,7 +122,7 @@ public final class HypervHostsCommand implements Callable<Integer> {
         }
     }
 
-    /** Made by picocli. */
+    /** Called by picocli. */
     public HypervHostsCommand() {}
 
     @Override
@@ -130,7 +130,7 @@ public final class HypervHostsCommand implements Callable<Integer> {
         Path directory = storage.isPresent() ? storage.get() : Files.createTempDirectory("drover-hyperv");
         CountDownLatch end = new CountDownLatch(1);
         CountDownLatch closed = new CountDownLatch(1);
-        // A process that is told to end waits for its hooks, and this one waits until everything is closed.
+        // A terminating JVM waits for its hooks, and this hook waits until everything is closed.
         Thread hook = new Thread(() -> endInOrder(end, closed), "hyperv-hosts-end");
         try (EmulatedHosts running = EmulatedHosts.start(settings(directory));
                 ControlEndpoint control = new ControlEndpoint(running, controlPort)) {
@@ -149,7 +149,7 @@ public final class HypervHostsCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** Dealt out as those that run. */
+    /** Spreads stopped VMs over the hosts in the same way as running ones. */
     private void createOff(EmulatedHosts running) {
         for (int i = 0; isOff && i < vms; i++) {
             var unused = running.host("HV" + (i % hosts + 1)).create(EmulatedHosts.spec(i + 1));

@@ -1,4 +1,4 @@
-/** Emulated Hyper-V hosts: what the adapter for Hyper-V, and clients of other makers, are tested against. */
+/** Emulated Hyper-V hosts, against which the Hyper-V adapter and third-party clients are tested. */
 @NullMarked
 package io.drover.sim.hyperv;
 

@@ -2,7 +2,7 @@ package io.drover.sim.kernel;
 
 import java.time.Instant;
 
-/** A node's clocks: a monotonic one that runs a little too fast or too slow, and what it takes for the time of day. */
+/** A node's clocks: a monotonic one that runs slightly fast or slow, and a wall clock. */
 public final class Clock {
     private static final Instant BEGINNING = Instant.parse("2026-01-01T00:00:00Z");
     private static final long MILLION = 1_000_000;
@@ -14,11 +14,11 @@ public final class Clock {
     private long wallOffset;
 
     /**
-     * A clock.
+     * Creates a clock.
      *
-     * @param offset what its monotonic clock reads at the beginning, nanoseconds
-     * @param wallOffset by how much its time of day is wrong, nanoseconds
-     * @param ppm by how many millionths it runs too fast; negative: too slow
+     * @param offset the initial monotonic time, in nanoseconds
+     * @param wallOffset the wall clock's error, in nanoseconds
+     * @param ppm how fast it runs, in parts per million; negative means slow
      */
     public Clock(Kernel kernel, long offset, long wallOffset, int ppm) {
         this.kernel = kernel;
@@ -28,7 +28,7 @@ public final class Clock {
         this.since = kernel.now();
     }
 
-    /** The monotonic clock, nanoseconds from any point. */
+    /** Returns the monotonic time, in nanoseconds from an arbitrary origin. */
     public long read() {
         long real = kernel.now() - since;
         return offset + real + scaled(real);
@@ -38,23 +38,23 @@ public final class Clock {
         return nanos / MILLION * ppm + nanos % MILLION * ppm / MILLION;
     }
 
-    /** The time of day as this node sees it. It never goes back. */
+    /** Returns this node's wall-clock time, which never goes backwards. */
     public Instant instant() {
         return BEGINNING.plusNanos(read() + wallOffset);
     }
 
-    /** Real time that passes while this clock shows that so much has; at least that. */
+    /** Converts a duration on this clock to real time, rounding up. */
     public long real(long shown) {
         return ppm == 0 ? shown : shown - scaled(shown) + scaled(scaled(shown)) + 1;
     }
 
-    /** Its monotonic clock has stood still for so long. */
+    /** Records that the monotonic clock was stopped for this long. */
     public void stoodStill(long nanos) {
         offset -= nanos;
         wallOffset += nanos;
     }
 
-    /** Lets it run at another rate from now on. */
+    /** Changes the clock's rate from now on. */
     public void drift(int ppm) {
         offset = read();
         since = kernel.now();

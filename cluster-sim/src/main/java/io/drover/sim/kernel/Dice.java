@@ -3,20 +3,19 @@ package io.drover.sim.kernel;
 import java.util.SplittableRandom;
 
 /**
- * Chance from a seed. Each part of the world rolls its own, so that what one part does leaves the rolls of the others as
- * they were: a history from which a fault has been taken away stays alike in everything else for as long as it can.
+ * Seeded randomness. Each part of the world has its own stream and does not affect the others, so a history with one
+ * fault removed otherwise stays the same for as long as possible.
  */
 public final class Dice {
     private final long seed;
     private final SplittableRandom random;
 
-    /** From a seed. */
     public Dice(long seed) {
         this.seed = seed;
         this.random = new SplittableRandom(seed);
     }
 
-    /** Chance of its own for a part of the world; the same name gives the same. */
+    /** Derives a separate stream for a part of the world. The same name gives the same stream. */
     public Dice of(String name) {
         long mixed = seed;
         for (int i = 0; i < name.length(); i++) {
@@ -26,22 +25,22 @@ public final class Dice {
         return new Dice(mixed);
     }
 
-    /** Whether something happens that has this probability, 0 to 1. */
+    /** Returns true with the given probability, from 0 to 1. */
     public boolean chance(double probability) {
         return probability > 0 && random.nextDouble() < probability;
     }
 
-    /** From {@code least} to {@code most}, both included. */
+    /** Returns a value from {@code least} to {@code most}, inclusive. */
     public long between(long least, long most) {
         return least >= most ? least : least + random.nextLong(most - least + 1);
     }
 
-    /** From 0 to {@code bound}, which is not included. */
+    /** Returns a value from 0 up to but excluding {@code bound}. */
     public int below(int bound) {
         return random.nextInt(bound);
     }
 
-    /** From 0 to 1. */
+    /** Returns a value from 0 to 1. */
     public double share() {
         return random.nextDouble();
     }

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What happened in a run, line by line, and a fingerprint of it: two runs with the same fingerprint told the same story.
- * Keeps the newest lines only.
+ * The log of a run, with a fingerprint: runs with the same fingerprint logged the same events. Keeps only the newest
+ * lines.
  */
 public final class Journal {
     private static final long PRIME = 0x100000001B3L;
@@ -18,16 +18,16 @@ public final class Journal {
     private long count;
 
     /**
-     * An empty one.
+     * Creates an empty journal.
      *
-     * @param kept how many lines are kept; 0: none, the fingerprint only
+     * @param kept how many lines to keep; 0 keeps only the fingerprint
      */
     public Journal(Kernel kernel, int kept) {
         this.kernel = kernel;
         this.kept = kept;
     }
 
-    /** Notes something. */
+    /** Logs a line. */
     public void note(String text) {
         count++;
         mix(kernel.now());
@@ -48,27 +48,27 @@ public final class Journal {
         }
     }
 
-    /** Whether lines are kept, so that a text is worth making. */
+    /** Returns whether lines are kept, and so whether a message is worth building. */
     public boolean isKept() {
         return kept > 0;
     }
 
-    /** The newest lines, oldest first. */
+    /** Returns the newest lines, oldest first. */
     public List<String> lines() {
         return List.copyOf(lines.subList(Math.max(0, lines.size() - kept), lines.size()));
     }
 
-    /** A number that tells runs apart. */
+    /** Returns a hash that tells runs apart. */
     public long fingerprint() {
         return fingerprint;
     }
 
-    /** Lines noted, kept or not. */
+    /** Returns the number of lines logged, whether kept or not. */
     public long count() {
         return count;
     }
 
-    /** A moment in seconds with three decimals. */
+    /** Formats a time in seconds with three decimals. */
     public static String seconds(long nanos) {
         return String.format(Locale.ROOT, "%.3fs", nanos / 1e9);
     }

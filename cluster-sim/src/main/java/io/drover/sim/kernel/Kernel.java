@@ -5,12 +5,12 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Virtual time and what is to happen in it. Not safe for several threads.
+ * Virtual time and its event queue. Not thread-safe.
  *
- * <p>There are four kinds of happenings: <em>pending</em> ones, such as a message on its way; <em>planned</em> ones, which
- * are known long before, such as a fault of a scenario; <em>periodic</em> ones, such as a heartbeat; and <em>soft</em> ones,
- * such as a look at something that has not changed. While nothing is pending, {@link #leap} can pass over a stretch of time:
- * planned happenings bound it, periodic ones keep their phase, soft ones come late.
+ * <p>There are four kinds of events: <em>pending</em>, such as a message in flight; <em>planned</em> well ahead, such
+ * as a scenario's fault; <em>periodic</em>, such as a heartbeat; and <em>soft</em>, such as a poll of unchanged state.
+ * While nothing is pending, {@link #leap} can skip time: planned events bound the leap, periodic ones keep their phase,
+ * and soft ones run late.
  */
 public final class Kernel {
     private static final int FIRST_CAPACITY = 256;
@@ -20,7 +20,7 @@ public final class Kernel {
     private long executed;
     private int pending;
 
-    // A binary heap in parallel arrays: no object is made for an entry.
+    // A binary heap in parallel arrays, to avoid allocating an object per entry.
     private long[] times = new long[FIRST_CAPACITY];
     private long[] orders = new long[FIRST_CAPACITY];
     private Runnable[] actions = new Runnable[FIRST_CAPACITY];
@@ -34,44 +34,44 @@ public final class Kernel {
 
     private Runnable afterEach = () -> {};
 
-    /** At time zero, with nothing to happen. */
+    /** Starts at time zero with no events. */
     public Kernel() {}
 
-    /** Nanoseconds since the beginning. */
+    /** Returns the nanoseconds since the start. */
     public long now() {
         return now;
     }
 
-    /** Happenings so far. */
+    /** Returns the number of events run so far. */
     public long executed() {
         return executed;
     }
 
-    /** Calls back after each happening, before the next. */
+    /** Sets a callback that runs after each event, before the next. */
     public void afterEach(Runnable check) {
         this.afterEach = check;
     }
 
-    /** Something that happens once, soon. */
+    /** Schedules a pending event, which runs once after a short delay. */
     public void after(long nanos, Runnable action) {
         add(now + Math.max(0, nanos), action, PENDING);
     }
 
-    /** Something that happens once and is known now. */
+    /** Schedules a planned event, which runs once at a known time. */
     public void plan(long at, Runnable action) {
         add(Math.max(now, at), action, PLANNED);
     }
 
-    /** Something that happens once and may come late if nothing happens before. */
+    /** Schedules a soft event, which runs once and may be late if nothing happens before it. */
     public void soft(long nanos, Runnable action) {
         add(now + Math.max(0, nanos), action, SOFT);
     }
 
     /**
-     * Something that happens again and again.
+     * Schedules a periodic event.
      *
-     * @param first nanoseconds from now to the first time
-     * @param period nanoseconds between two times; positive
+     * @param first nanoseconds until the first run
+     * @param period nanoseconds between runs; positive
      */
     public Periodic every(long first, long period, Runnable action) {
         if (period <= 0) {
@@ -82,7 +82,7 @@ public final class Kernel {
         return periodic;
     }
 
-    /** Lets everything happen that is to happen up to a moment, and makes that the present. */
+    /** Runs all events due by the given time and advances the clock to it. */
     public void runUntil(long end) {
         while (size > 0 && times[0] <= end) {
             step();
@@ -90,7 +90,7 @@ public final class Kernel {
         now = Math.max(now, end);
     }
 
-    /** Lets the next thing happen; false if there is none. */
+    /** Runs the next event. Returns false if there is none. */
     public boolean step() {
         if (size == 0) {
             return false;
@@ -108,17 +108,17 @@ public final class Kernel {
         return true;
     }
 
-    /** When the next thing happens; {@link Long#MAX_VALUE} if nothing does. */
+    /** Returns the time of the next event, or {@link Long#MAX_VALUE} if there is none. */
     public long nextAt() {
         return size == 0 ? Long.MAX_VALUE : times[0];
     }
 
-    /** Whether nothing is under way: everything that is to happen is planned or periodic. */
+    /** Returns whether no event is pending: all remaining ones are planned, periodic or soft. */
     public boolean isQuiet() {
         return pending == 0;
     }
 
-    /** When the next planned thing happens; {@link Long#MAX_VALUE} if there is none. */
+    /** Returns the time of the next planned event, or {@link Long#MAX_VALUE} if there is none. */
     public long nextPlanned() {
         long next = Long.MAX_VALUE;
         for (int i = 0; i < size; i++) {
@@ -130,9 +130,9 @@ public final class Kernel {
     }
 
     /**
-     * Passes over time in which nothing but periodic things would have happened; they go on afterwards in the same phase.
+     * Skips time in which only periodic events would have run. They continue in the same phase.
      *
-     * @throws IllegalStateException if something is pending, or planned before then
+     * @throws IllegalStateException if an event is pending, or planned before the target time
      */
     public void leap(long to) {
         if (!isQuiet() || nextPlanned() < to) {
@@ -238,7 +238,7 @@ public final class Kernel {
         kinds = Arrays.copyOf(kinds, capacity);
     }
 
-    /** Something that happens again and again until it is cancelled. */
+    /** An event that repeats until it is cancelled. */
     public final class Periodic implements Runnable {
         private final long period;
         private final Runnable action;
@@ -249,7 +249,6 @@ public final class Kernel {
             this.action = action;
         }
 
-        /** Ends it. */
         public void cancel() {
             cancelled = true;
         }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** The objects that join two others. */
+/** The association objects, each of which links two others. */
 final class Associations {
     private static final long CREATED = 5;
 
@@ -73,7 +73,7 @@ final class Associations {
                 .with("ElementEffects", List.of(effect));
     }
 
-    /** Memory and processors depend on the node that they belong to. */
+    /** Memory and processors depend on their NUMA node. */
     private List<CimObject> hosted(SchemaClass type) {
         List<Ref> nodes = refs("Msvm_NumaNode");
         List<CimObject> all = new ArrayList<>();

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.zip.CRC32;
 
-/** Processors, compared: as vectors for a planner, and as an opaque blob between two hosts. */
+/** Processor compatibility: as vectors for a planner, and as an opaque blob between two hosts. */
 final class Compatibility {
-    /** What all processors of the last ten years have. */
+    /** The features common to all processors of the last ten years. */
     static final long BASELINE = 0xFFL;
 
     private static final long SUBSET = 2;
@@ -23,7 +23,7 @@ final class Compatibility {
 
     private Compatibility() {}
 
-    /** Vectors of a host or of a VM: vendor, features, width of addresses. */
+    /** Returns the vectors of a host or VM: vendor, features and address width. */
     static List<CimObject> vectors(Schema schema, long features) {
         return List.of(
                 vector(schema, 1, EQUAL, VENDOR),
@@ -39,10 +39,10 @@ final class Compatibility {
     }
 
     /**
-     * The blob: a mark, the features, whatever else a host has to say, and a checksum. Its form is this emulation's own:
-     * nobody but hosts reads it.
+     * Builds the blob: a marker, the features, space for other host data, and a checksum. The format is specific to
+     * this emulator, since only hosts read it.
      *
-     * @param length of it all, in bytes; not less than the shortest
+     * @param length the total size in bytes; raised to the minimum if smaller
      */
     static List<Object> blob(long features, int length) {
         ByteBuffer bytes = ByteBuffer.allocate(Math.max(length, SHORTEST));
@@ -56,7 +56,7 @@ final class Compatibility {
         return octets;
     }
 
-    /** The features in a blob; empty if it is none, or not as a host wrote it. */
+    /** Returns the features in a blob, or empty if it is malformed or has been altered. */
     static OptionalLong features(List<?> blob) {
         byte[] bytes = new byte[blob.size()];
         for (int i = 0; i < bytes.length; i++) {
@@ -81,7 +81,7 @@ final class Compatibility {
         return (vmFeatures & hostFeatures) == vmFeatures;
     }
 
-    /** Why a VM cannot run. */
+    /** Returns the error for an incompatible processor. */
     static MsvmError problem(EmulatedHost host) {
         return MsvmError.of("21502", 0, host.site().texts().text("processor") + " '" + host.hostName() + "'.");
     }

@@ -5,11 +5,11 @@ import io.drover.sim.hyperv.repository.WmiPath;
 import io.drover.sim.hyperv.schema.Schema;
 import java.util.List;
 
-/** VMs once more: under another identifier, or as another host sees them. */
+/** Copies VMs, under another ID or as another host sees them. */
 final class Copies {
     private Copies() {}
 
-    /** With another identifier in everything that has it in its name. */
+    /** Copies a VM, replacing its ID in every name that contains it. */
     static Vm renamed(EmulatedHost host, Vm vm, String id) {
         Vm copy = new Vm(id, rewritten(vm.settings, vm.id(), id));
         vm.resources.forEach(each -> copy.resources.add(rewritten(each, vm.id(), id)));
@@ -27,7 +27,7 @@ final class Copies {
         return copy;
     }
 
-    /** The same VM as planned at another host: paths name that host, and connections its switches of the same name. */
+    /** Copies a VM as planned on another host. Paths refer to that host, and connections to its same-named switches. */
     static Vm planned(Vm vm, EmulatedHost target) {
         Vm copy = new Vm(vm.id(), vm.settings.copy());
         vm.resources.forEach(each -> copy.resources.add(moved(each, target)));

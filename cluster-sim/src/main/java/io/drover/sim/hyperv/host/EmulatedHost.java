@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One host: its VMs, its settings, its jobs. As a {@link Repository} and as {@link Methods} it is used while the site's lock
- * is held; the other public methods take it themselves.
+ * One host with its VMs, settings and jobs. Callers of the {@link Repository} and {@link Methods} interfaces must hold
+ * the site lock; the other public methods take it themselves.
  */
 public final class EmulatedHost implements Repository, Methods {
     private final Site site;
@@ -49,17 +49,14 @@ public final class EmulatedHost implements Repository, Methods {
 
     // ---- what it is
 
-    /** What it is made of. */
     public HostShape shape() {
         return shape;
     }
 
-    /** Ways in which it lets callers down. */
     public Misbehaviours misbehaviours() {
         return misbehaviours;
     }
 
-    /** What it is told to fail at next. */
     public NextFailures nextFailures() {
         return nextFailures;
     }
@@ -88,7 +85,7 @@ public final class EmulatedHost implements Repository, Methods {
         return bootedAt;
     }
 
-    /** Whether it has power. */
+    /** Returns whether the host has power. */
     public boolean isUp() {
         synchronized (site.lock()) {
             return isUp;
@@ -117,7 +114,7 @@ public final class EmulatedHost implements Repository, Methods {
 
     // ---- its VMs
 
-    /** The VM of this identifier that is realised here, if there is one. */
+    /** Returns the realised VM with this ID, if any. */
     public Optional<Vm> vm(String id) {
         synchronized (site.lock()) {
             return vms.values().stream()
@@ -126,7 +123,7 @@ public final class EmulatedHost implements Repository, Methods {
         }
     }
 
-    /** The VM of this identifier that is planned here, if there is one. */
+    /** Returns the planned VM with this ID, if any. */
     public Optional<Vm> planned(String id) {
         synchronized (site.lock()) {
             return vms.values().stream()
@@ -135,14 +132,14 @@ public final class EmulatedHost implements Repository, Methods {
         }
     }
 
-    /** All VMs, also planned ones. */
+    /** Returns all VMs, including planned ones. */
     public List<Vm> vms() {
         synchronized (site.lock()) {
             return List.copyOf(vms.values());
         }
     }
 
-    /** Makes a VM with its files and registers it here. */
+    /** Creates a VM with its files and registers it here. */
     public Vm create(VmTemplate spec) {
         synchronized (site.lock()) {
             Vm vm = forms.make(spec, site.texts(), now());
@@ -163,7 +160,7 @@ public final class EmulatedHost implements Repository, Methods {
         }
     }
 
-    /** The same, as if on a processor that has more features than this one's. */
+    /** Starts a VM at once, as if on a processor with more features than this host's. */
     public void startNow(Vm vm, long moreFeatures) {
         synchronized (site.lock()) {
             boot(vm);
@@ -189,7 +186,7 @@ public final class EmulatedHost implements Repository, Methods {
         return (vm.isPlanned ? "planned " : "") + vm.id();
     }
 
-    /** Writes its configuration file, if this host has that open; of a planned VM nothing is written. */
+    /** Writes a VM's configuration file, unless the VM is planned or another host has the file open. */
     void save(Vm vm) {
         Path file = file(vm.configuration());
         if (!vm.isPlanned && storage().isFree(shape.name(), file)) {
@@ -214,7 +211,7 @@ public final class EmulatedHost implements Repository, Methods {
         vm.diskPaths().forEach(each -> storage().unlock(shape.name(), file(each)));
     }
 
-    /** A guest starts from its disk. */
+    /** Boots a guest from its disk. */
     void boot(Vm vm) {
         long before = vm.diskPaths().stream()
                 .findFirst()
@@ -247,13 +244,13 @@ public final class EmulatedHost implements Repository, Methods {
         }
     }
 
-    /** Whether a VM, which has one virtual NUMA node, can have so many MiB: on one node, if memory may not span them. */
+    /** Returns whether a VM with one virtual NUMA node can get this many MiB, from one node if spanning is off. */
     boolean hasRoom(long wanted, long free) {
         boolean isSpanning = settings.management.truth("NumaSpanningEnabled");
         return wanted <= (isSpanning ? free : free / shape.numaNodes());
     }
 
-    /** MiB that are left for VMs. */
+    /** Returns the MiB left for VMs. */
     long freeMemory() {
         long used = vms.values().stream()
                 .filter(each -> each.state.isInMemory() && !each.isPlanned)
@@ -264,7 +261,7 @@ public final class EmulatedHost implements Repository, Methods {
 
     // ---- what happens to it
 
-    /** It loses its power: what it ran is gone, its jobs too, and its files are closed. */
+    /** Cuts the power. Running guests and jobs are lost, and files are closed. */
     public void powerOff() {
         synchronized (site.lock()) {
             isUp = false;
@@ -280,7 +277,7 @@ public final class EmulatedHost implements Repository, Methods {
         }
     }
 
-    /** It has power again. What was registered here still is; files that another host has open are out of reach. */
+    /** Restores power. VMs stay registered, but files that another host has open are inaccessible. */
     public void powerOn() {
         synchronized (site.lock()) {
             isUp = true;
@@ -292,7 +289,7 @@ public final class EmulatedHost implements Repository, Methods {
         }
     }
 
-    /** Its management service starts anew: jobs and planned VMs of migrations are forgotten, guests execute on. */
+    /** Restarts the management service. Jobs and migrations' planned VMs are lost; guests keep running. */
     public void restartService() {
         synchronized (site.lock()) {
             jobs.all().stream().filter(each -> !each.isOver()).forEach(each -> each.undo.run());

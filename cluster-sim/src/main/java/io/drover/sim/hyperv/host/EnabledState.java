@@ -1,24 +1,18 @@
 package io.drover.sim.hyperv.host;
 
-/** States of a VM, with the number and the name that Msvm_ComputerSystem has for each. */
+/** VM states, with their number and name in Msvm_ComputerSystem. */
 public enum EnabledState {
-    /** Executes. */
     RUNNING(2, ""),
-    /** Does not exist but in its files. */
+    /** Exists only as files. */
     OFF(3, ""),
-    /** Is about to be off. */
     STOPPING(4, ""),
-    /** Lies in its files, ready to go on. */
+    /** Saved to its files and ready to resume. */
     SAVED(6, ""),
-    /** Is in memory and does not execute. */
+    /** In memory but not running. */
     PAUSED(9, ""),
-    /** Is about to execute. */
     STARTING(10, ""),
-    /** Is about to be saved. */
     SAVING(1, "Saving"),
-    /** Is about to be paused. */
     PAUSING(1, "Pausing"),
-    /** Is about to go on. */
     RESUMING(1, "Resuming");
 
     private final int enabledState;
@@ -29,22 +23,21 @@ public enum EnabledState {
         this.otherName = otherName;
     }
 
-    /** EnabledState. */
     int enabledState() {
         return enabledState;
     }
 
-    /** OtherEnabledState, empty if there is none. */
+    /** Returns OtherEnabledState, or an empty string if there is none. */
     String otherName() {
         return otherName;
     }
 
-    /** Whether it is not on its way to another state. */
+    /** Returns whether the state is not transitional. */
     boolean isSettled() {
         return this == RUNNING || this == OFF || this == SAVED || this == PAUSED;
     }
 
-    /** Whether it holds memory of its host. */
+    /** Returns whether the VM occupies host memory. */
     boolean isInMemory() {
         return this != OFF && this != SAVED;
     }

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** The devices of a VM that executes: integration services, its keyboard, and what it shows. */
+/** The devices of a running VM: integration services, keyboard and display. */
 final class GuestDevices {
-    /** Of each class, the end of its objects' identifiers. */
+    /** The suffix of the object IDs, by class. */
     private static final Map<String, String> COMPONENTS = new LinkedHashMap<>();
 
     private static final String SYNTHETIC = "Msvm_SyntheticDisplayController";
@@ -23,7 +23,7 @@ final class GuestDevices {
     private static final String HEAD = "Msvm_VideoHead";
     private static final Map<String, String> CONTROLLERS = new LinkedHashMap<>();
 
-    /** So small that its picture fits into the envelope that a host sends by default. */
+    /** Small enough for the image to fit in a host's default envelope size. */
     private static final long WIDTH = 320;
 
     private static final long HEIGHT = 240;
@@ -67,7 +67,7 @@ final class GuestDevices {
         methods.add("Msvm_VirtualSystemManagementService", "GetVirtualSystemThumbnailImage", this::picture);
     }
 
-    /** Classes of devices, as they belong to a VM. */
+    /** Returns the classes of the devices that belong to a VM. */
     static List<String> classes() {
         List<String> all = new ArrayList<>(COMPONENTS.keySet());
         all.addAll(CONTROLLERS.keySet());
@@ -75,7 +75,7 @@ final class GuestDevices {
         return all;
     }
 
-    /** All are on but one, as they are in a new VM. */
+    /** All services but one are enabled, as in a new VM. */
     private List<CimObject> settings(SchemaClass type, String id) {
         boolean isOn = !type.name().startsWith("Msvm_GuestServiceInterface");
         return host.vms().stream()
@@ -127,7 +127,7 @@ final class GuestDevices {
 
     // ---- what it shows
 
-    /** A VM starts with the simpler one of its two controllers, and its system goes over to the other. */
+    /** A VM boots with the simpler of its two controllers, and the guest OS switches to the other. */
     private List<CimObject> heads(SchemaClass type) {
         Map<String, Vm> up = guestsThatAreUp();
         List<CimObject> all = new ArrayList<>();
@@ -164,7 +164,7 @@ final class GuestDevices {
         return host.objectsOf(host.schema().get(Schema.VIRTUALIZATION, className));
     }
 
-    /** Lines from dark to bright, in RGB 565. */
+    /** Returns an image whose rows go from dark to bright, in RGB 565. */
     private Map<String, Object> picture(CimObject target, Map<String, Object> inputs) {
         long width = inputs.get("WidthPixels") instanceof Long number ? number : 0;
         long height = inputs.get("HeightPixels") instanceof Long number ? number : 0;

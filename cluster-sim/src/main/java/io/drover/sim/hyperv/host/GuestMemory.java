@@ -2,7 +2,7 @@ package io.drover.sim.hyperv.host;
 
 import java.time.Instant;
 
-/** What is in the memory of a VM, and so goes along with it. Not for many threads. */
+/** The contents of a VM's memory, which move with it. Not thread-safe. */
 final class GuestMemory {
     final long boot;
     final Instant bootedAt;
@@ -13,7 +13,6 @@ final class GuestMemory {
         this.bootedAt = bootedAt;
     }
 
-    /** The same memory once more. */
     GuestMemory copy() {
         GuestMemory copy = new GuestMemory(boot, bootedAt);
         copy.counter = counter;

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Finds who does what a method is asked for. */
+/** Dispatches method calls to their handlers. */
 final class HostMethods {
-    /** One method. An {@link IllegalArgumentException} says that an input is none that it knows. */
+    /** Handles one method. An {@link IllegalArgumentException} signals an invalid input. */
     interface Handler {
         Map<String, Object> invoke(CimObject target, Map<String, Object> inputs);
     }
@@ -65,7 +65,7 @@ final class HostMethods {
 
     // ---- what handlers share
 
-    /** The VM that a reference or an object means; its settings mean it too. */
+    /** Returns the VM that a reference points to, directly or through its settings. */
     static Optional<Vm> vmOf(EmulatedHost host, @Nullable Object reference) {
         if (!(reference instanceof Ref ref)) {
             return Optional.empty();
@@ -84,14 +84,14 @@ final class HostMethods {
         };
     }
 
-    /** What points to a VM. */
+    /** Returns a reference to a VM. */
     static Ref ref(EmulatedHost host, Vm vm) {
         return Ref.to(
                 vm.type(host.schema()),
                 Map.of("CreationClassName", vm.type(host.schema()).name(), "Name", vm.id()));
     }
 
-    /** An object that came as text. */
+    /** Parses an object that was passed as text. */
     static CimObject read(EmulatedHost host, String className, Object text) {
         return CimXml.parse(host.schema(), Schema.VIRTUALIZATION, className, text.toString());
     }

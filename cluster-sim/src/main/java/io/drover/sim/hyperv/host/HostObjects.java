@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Where the objects of each class come from. A class that is not here has none. */
+/** Maps each class to the source of its objects. Unlisted classes have none. */
 final class HostObjects {
     private final Map<String, Function<SchemaClass, List<CimObject>>> virtualization = new TreeMap<>();
     private final SystemObjects system;

@@ -5,7 +5,7 @@ import io.drover.sim.hyperv.schema.Schema;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What administrators set at a host. Not for many threads. */
+/** A host's administrative settings. Not thread-safe. */
 final class HostSettings {
     static final String USER_MANAGED = "Microsoft:UserManaged";
 
@@ -59,7 +59,7 @@ final class HostSettings {
         return address.substring(0, address.lastIndexOf('.')) + ".0";
     }
 
-    /** A network as an administrator adds it. */
+    /** Adds a network given by an administrator. */
     CimObject added(CimObject given) {
         CimObject added = network("0.0.0.0", 0, 0).takeFrom(given.copy().without("InstanceID"));
         networks.add(added);
@@ -70,7 +70,7 @@ final class HostSettings {
         return migration.truth("EnableVirtualSystemMigration");
     }
 
-    /** Addresses at which migrations are taken: the host's, if one of the networks has it. */
+    /** Returns the addresses that accept migrations: the host's, if one of the networks contains it. */
     List<String> listeners() {
         boolean isIn = networks.stream().anyMatch(this::hasAddress);
         return isMigrationOn() && isIn ? List.of(shape.migrationAddress()) : List.of();

@@ -3,16 +3,16 @@ package io.drover.sim.hyperv.host;
 import java.util.List;
 
 /**
- * What a host is made of.
+ * A host's identity and hardware.
  *
- * @param name without domain, in capitals
+ * @param name in upper case, without the domain
  * @param domain such as {@code drover.test}
- * @param memoryMib of the machine
- * @param numaNodes among which memory and processors are shared
- * @param logicalProcessors of all nodes
- * @param features of the processor, one bit each
- * @param migrationAddress of its listener for migrations
- * @param switches names of its virtual switches
+ * @param memoryMib the physical memory
+ * @param numaNodes how many nodes share the memory and processors
+ * @param logicalProcessors the total across all nodes
+ * @param features the processor features, one bit each
+ * @param migrationAddress the address of the migration listener
+ * @param switches the names of the virtual switches
  */
 public record HostShape(
         String name,
@@ -26,7 +26,6 @@ public record HostShape(
     /** MiB that the host needs for itself. */
     public static final long OWN_MEMORY_MIB = 2048;
 
-    /** Copies the list. */
     public HostShape {
         switches = List.copyOf(switches);
     }
@@ -36,7 +35,7 @@ public record HostShape(
         return name.toLowerCase(java.util.Locale.ROOT) + "." + domain;
     }
 
-    /** Whether this text means the host. */
+    /** Returns whether this name or address refers to the host. */
     public boolean isMeantBy(String text) {
         return text.equalsIgnoreCase(name) || text.equalsIgnoreCase(fqdn()) || text.equals(migrationAddress);
     }

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a host says of virtual disks by their paths. That a disk which another host has open cannot be looked at, and how
- * a share that is out of reach shows, is not documented: the numbers of Windows for both stand in the error of a job.
+ * Answers queries about virtual disks by path. Two behaviours are undocumented: that a disk open on another host cannot
+ * be inspected, and how an unreachable share is reported. Both put the Windows error code in a job's error.
  */
 final class ImageMethods {
     private static final Duration LENGTH = Duration.ofMillis(200);

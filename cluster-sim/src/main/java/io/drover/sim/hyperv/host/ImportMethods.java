@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Brings VMs here from their files: import makes a planned one, which is validated, mended and realised. */
+/** Imports VMs from their files. An import creates a planned VM, which is validated, repaired and realised. */
 final class ImportMethods {
     private static final String SERVICE = "Msvm_VirtualSystemManagementService";
     private static final Duration LENGTH = Duration.ofMillis(800);
@@ -34,7 +34,7 @@ final class ImportMethods {
         methods.add(SERVICE, "RealizePlannedSystem", this::realize);
     }
 
-    /** The VM that a configuration file describes, if it is there and is one. */
+    /** Returns the VM that a configuration file describes, or empty if the file is missing or invalid. */
     static Optional<Vm> vmIn(EmulatedHost host, String path) {
         try {
             return host.storage().read(host.file(path)).flatMap(text -> VmcxFile.parse(host.schema(), text));
@@ -150,7 +150,7 @@ final class ImportMethods {
         return MethodResult.started(job);
     }
 
-    /** What keeps a planned VM from being realised here. */
+    /** Returns the problems that keep a planned VM from being realised here. */
     static List<MsvmError> problems(EmulatedHost host, Vm vm) {
         List<MsvmError> all = new ArrayList<>();
         for (CimObject each : vm.resources("Msvm_EthernetPortAllocationSettingData")) {
@@ -189,7 +189,7 @@ final class ImportMethods {
             if (all.isEmpty() && host.vm(vm.id()).isEmpty()) {
                 host.remove(vm);
                 vm.isPlanned = false;
-                // What is registered elsewhere leaves the file behind that it came from, and nobody has that open.
+                // A VM registered at another path leaves its original file behind, unlocked.
                 host.storage().unlock(host.shape().name(), host.file(vm.definition()));
                 host.register(vm);
                 vm.importedFrom = "";

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Work that goes on after its method has returned. Not for many threads. */
+/** Work that continues after its method has returned. Not thread-safe. */
 final class Job {
     static final int RUNNING = 4;
     static final int COMPLETED = 7;
@@ -23,7 +23,7 @@ final class Job {
     final int jobType;
     final Instant submittedAt;
     final Duration expected;
-    /** Objects that it changes, and those that it made. */
+    /** The objects the job changes; the next field lists those it created. */
     final List<Ref> affected = new ArrayList<>();
 
     final List<Ref> created = new ArrayList<>();
@@ -33,11 +33,11 @@ final class Job {
     long errorCode;
     boolean isCancellable;
     boolean isStuck;
-    /** It will fail and has not begun anything. */
+    /** Whether the job will fail without having started anything. */
     boolean isRefused;
 
     Optional<Instant> endedAt = Optional.empty();
-    /** What cancelling it undoes. */
+    /** Undoes the job's work when it is cancelled. */
     Runnable undo = () -> {};
 
     Job(String id, SchemaClass type, int jobType, Instant submittedAt, Duration expected, Map<String, Object> details) {
@@ -57,7 +57,7 @@ final class Job {
         return endedAt.isPresent();
     }
 
-    /** By the time that it was expected to take; never all before it has ended. */
+    /** Estimates progress from the expected duration. Stays below 100 until the job completes. */
     long percent(Instant now) {
         if (state == COMPLETED || state == COMPLETED_WITH_WARNINGS) {
             return 100;

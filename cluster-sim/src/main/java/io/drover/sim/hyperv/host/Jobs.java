@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-/** The jobs of one host. Not for many threads. */
+/** The jobs of one host. Not thread-safe. */
 final class Jobs {
-    /** Time for which a job that is over can still be asked for. */
+    /** How long a finished job can still be queried. */
     static final Duration KEPT = Duration.ofMinutes(5);
 
     private final Schema schema;
@@ -36,7 +36,7 @@ final class Jobs {
         this.texts = texts;
     }
 
-    /** Begins one that is not over before somebody says so. */
+    /** Starts a job that runs until it is explicitly ended. */
     Job begin(String className, int jobType, Duration expected, Map<String, Object> details) {
         SchemaClass type = schema.get(Schema.VIRTUALIZATION, className);
         String id = UUID.randomUUID().toString().toUpperCase(Locale.ROOT);
@@ -45,7 +45,7 @@ final class Jobs {
         return job;
     }
 
-    /** Begins one that ends well after the time that it is expected to take, after something was done. */
+    /** Starts a job that does its work after the given time, then succeeds unless the work ended it. */
     Job run(String className, int jobType, Duration length, List<Ref> affected, Consumer<Job> work) {
         Job job = begin(className, jobType, length, Map.of());
         job.affected.addAll(affected);
@@ -84,7 +84,7 @@ final class Jobs {
         }
     }
 
-    /** All are gone, and nothing that they were about to do happens. */
+    /** Discards all jobs and their pending work. */
     void forgetAll() {
         List.copyOf(jobs.values()).forEach(job -> end(job, Job.KILLED));
         jobs.clear();
@@ -149,7 +149,7 @@ final class Jobs {
         return object;
     }
 
-    /** RequestStateChange of a job: 4 ends it in order, 5 at once. */
+    /** Implements a job's RequestStateChange: 4 ends it cleanly, 5 immediately. */
     Map<String, Object> change(String id, Map<String, Object> inputs) {
         if (inputs.containsKey("TimeoutPeriod")) {
             return MethodResult.of(ReturnCode.TIMEOUT_NOT_SUPPORTED);
@@ -171,7 +171,7 @@ final class Jobs {
         return MethodResult.of(ReturnCode.DONE);
     }
 
-    /** GetErrorEx. */
+    /** Implements GetErrorEx. */
     Map<String, Object> errors(String id) {
         Job job = find(id).orElseThrow();
         List<String> texts =
@@ -179,7 +179,7 @@ final class Jobs {
         return MethodResult.done("Errors", texts);
     }
 
-    /** GetError: the first one only. */
+    /** Implements GetError, which returns only the first error. */
     Map<String, Object> error(String id) {
         return find(id).orElseThrow().problems.stream()
                 .findFirst()

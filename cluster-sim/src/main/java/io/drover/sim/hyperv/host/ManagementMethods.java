@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Makes, changes and removes VMs, and says in short how they are. */
+/** Creates, modifies, removes and summarizes VMs. */
 final class ManagementMethods {
     private static final String SERVICE = "Msvm_VirtualSystemManagementService";
 
@@ -54,7 +54,7 @@ final class ManagementMethods {
         return MethodResult.done("ResultingSystem", HostMethods.ref(host, vm));
     }
 
-    /** Deletes the configuration file too, if nobody else has it open, but no disk. */
+    /** Also deletes the configuration file, unless another host has it open. Disks are kept. */
     private Map<String, Object> destroy(CimObject target, Map<String, Object> inputs) {
         Optional<Vm> found = HostMethods.vmOf(host, inputs.get("AffectedSystem"));
         if (found.isEmpty()) {
@@ -76,7 +76,7 @@ final class ManagementMethods {
         boolean isMine =
                 host.storage().holder(file).map(host.shape().name()::equals).orElse(false);
         if (vm.isPlanned) {
-            // What was imported in place keeps its file; a planned VM of a migration has none that is open here.
+            // A VM imported in place keeps its file; a migration's planned VM has none open here.
             if (host.vm(vm.id()).isEmpty()) {
                 host.storage().unlock(host.shape().name(), file);
             }
@@ -134,14 +134,14 @@ final class ManagementMethods {
                 : MethodResult.done("ResultingResourceSettings", modified);
     }
 
-    /** Their number is as it was when the VM was started; a caller may well send it along unchanged. */
+    /** The processor count is fixed once the VM has started, but a caller may send it unchanged. */
     private static boolean changesProcessors(CimObject known, CimObject wanted) {
         return known.type().name().equals("Msvm_ProcessorSettingData")
                 && wanted.value("VirtualQuantity").isPresent()
                 && !wanted.value("VirtualQuantity").equals(known.value("VirtualQuantity"));
     }
 
-    /** A planned VM first: its resources have the same identifiers as those of the realised one. */
+    /** Prefers a planned VM, whose resources have the same IDs as those of the realised one. */
     private Optional<Vm> ownerOf(String instanceId) {
         return host.vms().stream()
                 .filter(each -> resource(each, instanceId).isPresent())
@@ -180,7 +180,7 @@ final class ManagementMethods {
             return MethodResult.of(ReturnCode.INVALID_PARAMETER);
         }
         if (VmObjects.isStorageGone(host, vm.get())) {
-            // Its definition is out of reach, or another host's to write: it can only be turned off or removed.
+            // Its definition is unreachable or locked by another host, so it can only be turned off or removed.
             return MethodResult.of(ReturnCode.INVALID_STATE);
         }
         if (!HostMethods.ignoresWrites(host)) {

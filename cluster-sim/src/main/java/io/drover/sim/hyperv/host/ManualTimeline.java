@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.PriorityQueue;
 import java.util.concurrent.CountDownLatch;
 
-/** Time that passes when a test says so. Safe for many threads. */
+/** A timeline that a test advances. Thread-safe. */
 public final class ManualTimeline implements Timeline {
     private final Object lock;
     private final PriorityQueue<Event> events = new PriorityQueue<>();
@@ -21,9 +21,9 @@ public final class ManualTimeline implements Timeline {
     }
 
     /**
-     * Stands still.
+     * Creates a stopped timeline.
      *
-     * @param lock that of the site
+     * @param lock the site lock
      */
     public ManualTimeline(Object lock, Instant begin) {
         this.lock = lock;
@@ -44,7 +44,7 @@ public final class ManualTimeline implements Timeline {
         }
     }
 
-    /** Lets time pass, and everything happen that happens in it. */
+    /** Advances time and runs the events that fall due. */
     public void advance(Duration length) {
         synchronized (lock) {
             Instant end = now.plus(length);

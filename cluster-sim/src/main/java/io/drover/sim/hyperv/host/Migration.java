@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** One migration, from its job to its end. Not for many threads. */
+/** One migration, from the start of its job to its end. Not thread-safe. */
 final class Migration {
-    /** Behind the first number in OperationalStatus. */
+    /** The second value of OperationalStatus. */
     static final int MIGRATING = 32774;
 
     private static final int STORAGE_MOVING = 32778;
@@ -40,19 +40,19 @@ final class Migration {
         job.affected.add(HostMethods.ref(source, vm));
     }
 
-    /** Begins one and gives its job. */
+    /** Starts a migration and returns its job. */
     static Job begin(EmulatedHost source, MigrationRequest request) {
         Migration migration = new Migration(source, request);
         migration.begin();
         return migration.job;
     }
 
-    /** How many VMs are on their way from or to a host. */
+    /** Returns how many VMs are migrating from or to a host. */
     static int active(EmulatedHost host) {
         return count(host, JOB_MOVING, JOB_MOVING_ALL);
     }
 
-    /** How many VMs' storage is on its way. */
+    /** Returns how many storage migrations involve a host. */
     static int activeStorage(EmulatedHost host) {
         return count(host, JOB_MOVING_STORAGE, JOB_MOVING_ALL);
     }
@@ -74,7 +74,7 @@ final class Migration {
         return count;
     }
 
-    /** The planned VM at the target that a request names. */
+    /** Returns the planned VM that a request names on the target. */
     static Optional<Vm> planned(EmulatedHost target, MigrationRequest request) {
         String id = request.settings().text("DestinationPlannedVirtualSystemId");
         return id.isEmpty() ? Optional.empty() : target.planned(id);
@@ -174,7 +174,7 @@ final class Migration {
         }
     }
 
-    /** Gives a VM the folders and disk paths that were asked for. */
+    /** Applies the requested folders and disk paths to a VM. */
     private void relocate(Vm moved) {
         request.newSystem().ifPresent(wanted -> {
             for (String each :
@@ -221,7 +221,7 @@ final class Migration {
                                 + why)));
     }
 
-    /** The VM stays where it is, as it is; what was prepared goes. */
+    /** Leaves the VM unchanged on the source and removes what was prepared. */
     private void undo() {
         vm.operation = 0;
         boolean isLeft = source.misbehaviours().has(Misbehaviour.PLANNED_VM_LEFT_BEHIND);

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Why a migration cannot be done, found out before it begins. */
+/** Finds the reasons a migration cannot succeed, before it begins. */
 final class MigrationChecks {
     private final EmulatedHost source;
     private final MigrationRequest request;
@@ -42,7 +42,7 @@ final class MigrationChecks {
             }
             checkServices(target.get());
             if (problems.isEmpty()) {
-                checkTarget(target.get()); // Nobody looks at a host that cannot be connected to.
+                checkTarget(target.get()); // An unreachable host is not checked.
             }
         }
         checkStorage();
@@ -95,7 +95,7 @@ final class MigrationChecks {
             problems.add(Compatibility.problem(target));
         }
         if (request.type() == MigrationRequest.STAGED) {
-            return; // What has no switch there is what such a VM is prepared for.
+            return; // A VM is staged precisely so that missing switches can be fixed.
         }
         Optional<Vm> planned = Migration.planned(target, request);
         if (planned.isEmpty()

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** Moves VMs, and says whether they could be moved. */
+/** Migrates VMs and checks whether they can be migrated. */
 final class MigrationMethods {
     static final String SERVICE = "Msvm_VirtualSystemMigrationService";
     private static final Duration CHECK = Duration.ofMillis(400);
@@ -72,7 +72,7 @@ final class MigrationMethods {
                 "IsMigratable", MigrationChecks.of(host, request).isEmpty());
     }
 
-    /** Features that the VM needs, or that the host has if it is meant. */
+    /** Returns the features the VM needs, or the host's features if the input names the host. */
     private Optional<Long> features(Map<String, Object> inputs) {
         boolean isHost = inputs.get("ComputerSystem") instanceof Ref ref
                 && ref.className().equals("Msvm_ComputerSystem")

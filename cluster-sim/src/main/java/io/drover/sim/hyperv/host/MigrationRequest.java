@@ -6,13 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a migration is asked to do.
+ * The parameters of a migration.
  *
- * @param vm which VM
- * @param destination text that names the target; empty for none
- * @param settings how
- * @param newSystem settings that the VM is to have; NULL ones as they are
- * @param newResources resources that it is to have
+ * @param destination the target's name; empty for none
+ * @param newSystem the VM's new settings; NULL properties stay unchanged
+ * @param newResources the VM's new resources
  */
 record MigrationRequest(
         Vm vm, String destination, CimObject settings, Optional<CimObject> newSystem, List<CimObject> newResources) {
@@ -23,9 +21,9 @@ record MigrationRequest(
     static final long STORAGE_DEEP_CHECK = 32772;
 
     /**
-     * Reads what a method was called with.
+     * Parses a method's inputs.
      *
-     * @throws IllegalArgumentException if a parameter is not what it has to be
+     * @throws IllegalArgumentException if a parameter is invalid
      */
     static MigrationRequest read(EmulatedHost host, Map<String, Object> inputs) {
         Vm vm = HostMethods.vmOf(host, inputs.get("ComputerSystem"))
@@ -62,7 +60,7 @@ record MigrationRequest(
         return type() == VM_AND_STORAGE || type() == STORAGE_ONLY || type() == STORAGE_DEEP_CHECK;
     }
 
-    /** The path that a disk is to have, as it was asked for. */
+    /** Returns the requested path for a disk. */
     String newPath(CimObject disk) {
         return newResources.stream()
                 .filter(each -> each.text("InstanceID").equalsIgnoreCase(disk.text("InstanceID")))

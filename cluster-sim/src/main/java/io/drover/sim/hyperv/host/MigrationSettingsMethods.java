@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Changes how a host takes part in migrations. */
+/** Changes a host's migration settings. */
 final class MigrationSettingsMethods {
     private static final String NETWORK = "Msvm_VirtualSystemMigrationNetworkSettingData";
 

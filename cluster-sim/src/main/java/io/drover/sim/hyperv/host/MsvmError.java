@@ -5,10 +5,10 @@ import io.drover.sim.hyperv.repository.CimXml;
 import io.drover.sim.hyperv.schema.Schema;
 
 /**
- * Why something failed, as Msvm_Error says it.
+ * A failure as Msvm_Error reports it.
  *
- * @param messageId number of the message or event
- * @param hresult code of Windows, 0 if there is none
+ * @param messageId the message or event number
+ * @param hresult the Windows error code, or 0 for none
  * @param text in the host's language
  */
 record MsvmError(String messageId, long hresult, String text) {
@@ -26,14 +26,14 @@ record MsvmError(String messageId, long hresult, String text) {
         return new MsvmError(messageId, hresult, text);
     }
 
-    /** The whole message, with the code as hosts write it. */
+    /** Returns the full message, with the code formatted as hosts do. */
     String message() {
         return hresult == 0
                 ? text
                 : text + " (0x" + Long.toHexString(hresult).toUpperCase(java.util.Locale.ROOT) + ").";
     }
 
-    /** As text of an Msvm_Error. */
+    /** Formats the error as an Msvm_Error instance. */
     String instance(Schema schema, String host) {
         return CimXml.format(new CimObject(schema.get(Schema.VIRTUALIZATION, "Msvm_Error"))
                 .with("CIMStatusCode", 1L)

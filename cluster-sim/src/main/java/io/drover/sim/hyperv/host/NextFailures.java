@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What a host is told to fail at next, each once and in the order in which it was told. Safe for many threads.
+ * Failures queued for a host. Each occurs once, in the order queued. Thread-safe.
  *
- * <p>What real hosts say comes with numbers that nobody can bring about at will; here any number can be.
+ * <p>A real host's error codes cannot be provoked at will; here any code can.
  */
 public final class NextFailures {
-    /** Work that can be told to fail. */
+    /** Work that can be made to fail. */
     public enum Work {
         /** The check whether a VM could move. */
         CHECK,
@@ -27,7 +27,7 @@ public final class NextFailures {
         VALIDATE,
         /** The realisation of a planned VM. */
         REALIZE,
-        /** A move that succeeds, and says this as a warning. */
+        /** A move that succeeds and reports the error as a warning. */
         WARN_OF_MOVE
     }
 
@@ -39,16 +39,16 @@ public final class NextFailures {
     NextFailures() {}
 
     /**
-     * The next such work fails.
+     * Makes the next work of this kind fail.
      *
-     * @param messageId number of the message or event; empty for none
-     * @param hresult code of Windows that is in the message's text; 0 for none
+     * @param messageId the message or event number; empty for none
+     * @param hresult the Windows error code in the message text; 0 for none
      */
     public synchronized void fail(Work work, String messageId, long hresult) {
         failures.computeIfAbsent(work, unused -> new ArrayDeque<>()).add(new Failure(messageId, hresult));
     }
 
-    /** The next call of a method, of whatever object, does nothing and returns this. */
+    /** Makes the next call of a method, on any object, do nothing and return this value. */
     public synchronized void answer(String method, long returnValue) {
         answers.computeIfAbsent(method, unused -> new ArrayDeque<>()).add(returnValue);
     }

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /** Starts, stops, saves and pauses VMs, and asks guests to shut down. */
 final class PowerMethods {
-    /** How long changes of state take. */
+    /** How long state changes take. */
     static final Duration CHANGE = Duration.ofMillis(500);
 
     static final Duration SAVE = Duration.ofSeconds(2);
@@ -151,7 +151,7 @@ final class PowerMethods {
         return Optional.empty();
     }
 
-    /** Of a planned VM only the saved state can be thrown away. */
+    /** The only change a planned VM allows is discarding its saved state. */
     private Map<String, Object> changePlanned(CimObject target, Map<String, Object> inputs) {
         Optional<Vm> vm = host.planned(target.text("Name"));
         boolean isDiscard = inputs.getOrDefault("RequestedState", 0L).equals(3L);

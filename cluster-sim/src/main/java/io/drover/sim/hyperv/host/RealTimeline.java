@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** Time as it passes, or faster. Has a thread of its own until it is closed. */
+/** A timeline that runs in real time or faster. It owns a thread until it is closed. */
 public final class RealTimeline implements Timeline {
     private static final Logger LOG = System.getLogger(RealTimeline.class.getName());
 
@@ -18,10 +18,10 @@ public final class RealTimeline implements Timeline {
     private final ScheduledThreadPoolExecutor thread;
 
     /**
-     * Begins now.
+     * Starts at the current time.
      *
-     * @param lock that of the site
-     * @param speed how many seconds pass here in one
+     * @param lock the site lock
+     * @param speed emulated seconds per real second
      */
     public RealTimeline(Object lock, double speed) {
         this.lock = lock;

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a host says of resources that a VM could be given: for each kind how it is by default, for memory and processors
- * also how much there can be. They are objects of the same classes as the resources of VMs, and clients tell them apart by
- * their identifiers; what has to be added to a VM starts from a copy of the default.
+ * A host's definitions of the resources a VM can have: the defaults for each kind, plus the limits for memory and
+ * processors. They use the same classes as the resources of VMs, and clients tell them apart by ID. A resource to be
+ * added to a VM starts as a copy of the default.
  */
 final class ResourceDefinitions {
     /** A kind of resource. */

@@ -13,7 +13,7 @@ final class ResourceForms {
         this.host = host;
     }
 
-    /** Adds one; a VM has its memory and its processors already, so that these are changed. */
+    /** Adds a resource. A VM already has memory and processors, so those are modified instead. */
     Ref add(Vm vm, CimObject wanted) {
         String className = classOf(wanted);
         boolean isOnce = className.equals("Msvm_MemorySettingData") || className.equals("Msvm_ProcessorSettingData");
@@ -34,7 +34,7 @@ final class ResourceForms {
         return added.ref();
     }
 
-    /** Clients may call every resource an Msvm_ResourceAllocationSettingData; hosts know better, by its type. */
+    /** Clients may send any resource as Msvm_ResourceAllocationSettingData; hosts infer the class from its type. */
     private static String classOf(CimObject wanted) {
         boolean isGeneric = wanted.type().name().equals("Msvm_ResourceAllocationSettingData");
         if (!isGeneric) {

@@ -1,6 +1,6 @@
 package io.drover.sim.hyperv.host;
 
-/** Numbers that methods of Hyper-V return. */
+/** The return codes of Hyper-V methods. */
 final class ReturnCode {
     static final long DONE = 0;
     static final long JOB_STARTED = 4096;
@@ -11,7 +11,7 @@ final class ReturnCode {
     static final long INVALID_PARAMETER = 32773;
     static final long INVALID_STATE = 32775;
     static final long FILE_IN_USE = 32779;
-    /** Of the service of images; the same number as a file that is in use, of an import. */
+    /** Returned by the image service. For an import, the same code means that a file is in use. */
     static final long FILE_NOT_FOUND = 32779;
 
     static final long NOT_READY = 32780;

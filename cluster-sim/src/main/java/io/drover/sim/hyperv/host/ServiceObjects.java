@@ -73,7 +73,7 @@ final class ServiceObjects {
         return listeners.isEmpty() ? service : service.with("MigrationServiceListenerIPAddressList", listeners);
     }
 
-    /** For each kind of migration the settings that a caller starts from. */
+    /** Returns the template settings for each kind of migration. */
     private static List<CimObject> migrations(SchemaClass type) {
         List<CimObject> all = new ArrayList<>();
         for (long kind = MigrationRequest.VM_ONLY; kind <= MigrationRequest.STORAGE_DEEP_CHECK; kind++) {
@@ -185,7 +185,7 @@ final class ServiceObjects {
                 .toList();
     }
 
-    /** The connections of switches with their network adapters. */
+    /** Returns the connections between switches and their network adapters. */
     List<CimObject> switchPorts(SchemaClass type) {
         List<Ref> uplinks =
                 host.objectsOf(host.schema().get(Schema.VIRTUALIZATION, "Msvm_ExternalEthernetPort")).stream()

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * All emulated hosts, and what is between them. Everything in it happens while its lock is held; methods of hosts that say
- * so take it themselves.
+ * All emulated hosts and what they share. Everything runs under the site lock, which host methods take themselves where
+ * documented.
  */
 public final class Site {
     private final Object lock;
@@ -24,10 +24,10 @@ public final class Site {
     private boolean isClosed;
 
     /**
-     * Without hosts yet.
+     * Creates a site with no hosts.
      *
-     * @param lock that of the timeline too
-     * @param language of what hosts say, such as {@code en-US}
+     * @param lock shared with the timeline
+     * @param language the language of host messages, such as {@code en-US}
      * @param tickEvery how often guests write to their disks
      */
     public Site(
@@ -48,7 +48,6 @@ public final class Site {
         }
     }
 
-    /** Puts a host up. */
     public EmulatedHost add(HostShape shape) {
         synchronized (lock) {
             EmulatedHost host = new EmulatedHost(this, shape);
@@ -64,27 +63,24 @@ public final class Site {
         }
     }
 
-    /** Held by whoever looks into the site or changes it. */
+    /** Returns the lock that must be held to read or change the site. */
     public Object lock() {
         return lock;
     }
 
-    /** Its clock. */
     public Timeline timeline() {
         return timeline;
     }
 
-    /** The files. */
     public SharedStorage storage() {
         return storage;
     }
 
-    /** The classes. */
     public Schema schema() {
         return schema;
     }
 
-    /** The language of what hosts say. */
+    /** Returns the language of host messages. */
     public String language() {
         return texts.language();
     }
@@ -93,7 +89,7 @@ public final class Site {
         return texts;
     }
 
-    /** Changes the network over which VMs move, for what starts from now on. */
+    /** Changes the network for migrations that start from now on. */
     public void network(MigrationLink changed) {
         synchronized (lock) {
             network = changed;
@@ -104,14 +100,14 @@ public final class Site {
         return network;
     }
 
-    /** All hosts, by name. */
+    /** Returns all hosts, sorted by name. */
     public List<EmulatedHost> hosts() {
         return hosts.stream()
                 .sorted(Comparator.comparing(each -> each.shape().name()))
                 .toList();
     }
 
-    /** The host that a text means: its name, with or without domain, or its address for migrations. */
+    /** Finds a host by its name, with or without the domain, or by its migration address. */
     public Optional<EmulatedHost> find(String text) {
         return hosts.stream().filter(each -> each.shape().isMeantBy(text)).findFirst();
     }

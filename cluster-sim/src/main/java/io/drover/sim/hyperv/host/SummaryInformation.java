@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What GetSummaryInformation says, and what the objects of Msvm_SummaryInformation are. */
+/** Builds the results of GetSummaryInformation and the Msvm_SummaryInformation objects. */
 final class SummaryInformation {
-    /** What guests call their system. */
+    /** The OS name that guests report. */
     static final String GUEST_SYSTEM = "Windows Server 2022 Standard";
 
-    /** The number of each property that can be asked for. */
+    /** The request code of each property. */
     private static final Map<Long, String> CODES = new TreeMap<>();
 
     static {
@@ -48,7 +48,7 @@ final class SummaryInformation {
         this.host = host;
     }
 
-    /** The properties that are asked for, all others NULL. */
+    /** Returns the requested properties, with all others NULL. */
     CimObject of(Vm vm, List<?> codes) {
         CimObject all = all(vm, jobsNow());
         CimObject asked = new CimObject(all.type());
@@ -60,7 +60,7 @@ final class SummaryInformation {
         return asked;
     }
 
-    /** Those of all VMs, as a query finds them; others ask for them so, on real hosts. */
+    /** Returns the summaries of all VMs for a query, which is how other clients get them from real hosts. */
     List<CimObject> objects() {
         List<Job> jobs = jobsNow();
         return host.vms().stream()
@@ -132,7 +132,7 @@ final class SummaryInformation {
                 : Duration.ZERO;
     }
 
-    /** Something that is not always the same, and the same for the same tick. */
+    /** Returns a load that varies over time but is fixed for a given tick. */
     static long load(Vm vm) {
         long counter = vm.guest.map(guest -> guest.counter).orElse(0L);
         return vm.state == EnabledState.RUNNING ? 5 + Math.floorMod(vm.id().hashCode() + counter / 10, 40) : 0;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** Identifiers of virtual switches: each host has its own for a switch of the same name. */
+/** Virtual switch IDs. Switches with the same name have a different ID on each host. */
 final class Switches {
     private Switches() {}
 
@@ -19,12 +19,12 @@ final class Switches {
                 .toUpperCase(Locale.ROOT);
     }
 
-    /** Of the network adapter that a switch leads to. */
+    /** Returns the ID of a switch's uplink adapter. */
     static String uplink(String host, String name) {
         return "{" + id(host, name + "/uplink") + "}";
     }
 
-    /** What that calls itself. */
+    /** Returns the name of a switch's uplink adapter. */
     static String adapter(String name) {
         return "Ethernet Adapter of " + name;
     }

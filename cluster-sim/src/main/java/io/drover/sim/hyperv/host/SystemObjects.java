@@ -167,7 +167,7 @@ final class SystemObjects {
                 .with("Version", "1"));
     }
 
-    /** As on a host on which nobody has switched anything of it on. */
+    /** Reports Device Guard with none of its features enabled. */
     private List<CimObject> deviceGuard(SchemaClass type) {
         return List.of(new CimObject(type)
                 .with("AvailableSecurityProperties", List.of(1L, 2L, 3L))

@@ -32,7 +32,7 @@ final class SystemParts {
         return "\\\\?\\Volume{" + Switches.id(host.hostName(), "volume") + "}\\";
     }
 
-    /** The space of the folder that stands for all storage. */
+    /** Reports the space of the folder that backs all storage. */
     private CimObject withSpace(CimObject volume, String size, String free) {
         try {
             FileStore store = Files.getFileStore(host.storage().root());
@@ -109,7 +109,7 @@ final class SystemParts {
                 .with("SystemName", host.hostName());
     }
 
-    /** One: by its version a client knows which Hyper-V is here. */
+    /** Returns a single file, whose version tells clients the Hyper-V version. */
     private List<CimObject> files(SchemaClass type) {
         return List.of(new CimObject(type)
                 .with("Caption", "c:\\windows\\system32\\vmms.exe")

@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Texts that hosts write in their own language. A caller that looks at one of them works on hosts of one language only. The
- * description of a VM is in English everywhere, that of the host is not; so it was recorded.
+ * Localized host messages. A client that matches on one works only with hosts in that language. As in the recordings, a
+ * VM's description is always English, while the host's is localized.
  */
 final class Texts {
     private static final Map<String, String> ENGLISH = Map.ofEntries(

@@ -3,12 +3,12 @@ package io.drover.sim.hyperv.host;
 import java.time.Duration;
 import java.time.InstantSource;
 
-/** The clock of all emulated hosts, and what is still to happen. What happens does so while the site's lock is held. */
+/** The clock and event queue of all emulated hosts. Events run under the site lock. */
 public interface Timeline extends InstantSource, AutoCloseable {
-    /** Does something when so much time has passed. */
+    /** Runs a task after a delay. */
     void after(Duration delay, Runnable what);
 
-    /** Lets the calling thread wait until so much time has passed. It must not hold the site's lock. */
+    /** Blocks for the given time. The caller must not hold the site lock. */
     void await(Duration length);
 
     @Override

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A virtual machine as one host knows it. Not for many threads. */
+/** A virtual machine as one host sees it. Not thread-safe. */
 public final class Vm {
     static final int RESOURCE_DISK = 31;
     static final String DISK = "Microsoft:Hyper-V:Virtual Hard Disk";
@@ -22,18 +22,18 @@ public final class Vm {
     Instant stateSince = Instant.EPOCH;
     Instant configuredAt = Instant.EPOCH;
     Optional<GuestMemory> guest = Optional.empty();
-    /** What keeps it busy, as a number behind the first one in OperationalStatus; 0 for nothing. */
+    /** The operation in progress, as the second value of OperationalStatus; 0 for none. */
     int operation;
-    /** Another host has its files open: it can be removed and nothing else. */
+    /** Whether another host has the VM's files open, so that it can only be removed. */
     boolean isBroken;
 
-    /** The file that it was imported from; empty if it was not. */
+    /** The file the VM was imported from; empty if it was not imported. */
     String importedFrom = "";
 
     boolean isShuttingDown;
     boolean isLocked;
     long processId;
-    /** Features of the processor that the guest saw when it started. */
+    /** The processor features the guest saw when it started. */
     long features;
 
     Vm(String id, CimObject settings) {
@@ -41,70 +41,65 @@ public final class Vm {
         this.settings = settings;
     }
 
-    /** The identifier, in capitals. */
+    /** Returns the ID, in upper case. */
     public String id() {
         return id;
     }
 
-    /** The name that people gave it. */
+    /** Returns the display name. */
     public String name() {
         return settings.text("ElementName");
     }
 
-    /** What it does. */
     public EnabledState state() {
         return state;
     }
 
-    /** Whether it is only prepared, by an import or a migration. */
+    /** Returns whether the VM has only been prepared, by an import or a migration. */
     public boolean isPlanned() {
         return isPlanned;
     }
 
-    /** The class of its object. */
     SchemaClass type(Schema schema) {
         return schema.get(Schema.VIRTUALIZATION, isPlanned ? "Msvm_PlannedComputerSystem" : "Msvm_ComputerSystem");
     }
 
-    /** Its resources of a class. */
     List<CimObject> resources(String className) {
         return resources.stream()
                 .filter(each -> each.type().name().equals(className))
                 .toList();
     }
 
-    /** Its virtual hard disks. */
+    /** Returns the virtual hard disks. */
     List<CimObject> disks() {
         return resources("Msvm_StorageAllocationSettingData").stream()
                 .filter(each -> each.text("ResourceSubType").equals(DISK))
                 .toList();
     }
 
-    /** Paths of its virtual hard disks. */
     List<String> diskPaths() {
         return disks().stream()
                 .flatMap(each -> each.texts("HostResource").stream())
                 .toList();
     }
 
-    /** The path of its configuration file. */
+    /** Returns the path of the configuration file. */
     String configuration() {
         return settings.text("ConfigurationDataRoot") + "\\" + settings.text("ConfigurationFile");
     }
 
-    /** The same of a planned VM, whose definition is still where it was imported from. */
+    /** Returns the path of a planned VM's definition, which is still where it was imported from. */
     String definition() {
         return importedFrom.isEmpty() ? configuration() : importedFrom;
     }
 
-    /** MiB that it starts with. */
+    /** Returns the startup memory in MiB. */
     long memory() {
         return resources("Msvm_MemorySettingData").stream()
                 .mapToLong(each -> each.number("VirtualQuantity"))
                 .sum();
     }
 
-    /** Virtual processors. */
     long processors() {
         return resources("Msvm_ProcessorSettingData").stream()
                 .mapToLong(each -> each.number("VirtualQuantity"))

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 
-/** Makes the settings of new VMs, with the identifiers and the relations that Hyper-V gives them. */
+/** Builds the settings of new VMs, with the IDs and relations that Hyper-V gives them. */
 final class VmForms {
     static final String VERSION = "9.0";
     private static final String MEMORY = "4764334D-E001-4176-82EE-5594EC9B530E";
@@ -90,7 +90,7 @@ final class VmForms {
                 .with("VirtualSystemType", "Microsoft:Hyper-V:System:Realized");
     }
 
-    /** What all resources have. */
+    /** Creates a resource with the common properties. */
     CimObject resource(String className, String id, String part, int type, String subType) {
         return object(className, UNIT + id + "\\" + part)
                 .with("AllocationUnits", "count")
@@ -205,7 +205,7 @@ final class VmForms {
         return WmiPath.format(host, object.ref());
     }
 
-    /** What stands behind the identifier of the VM in that of a resource. */
+    /** Returns the part of a resource's ID that follows the VM's ID. */
     static String partOf(CimObject resource) {
         String id = resource.text("InstanceID");
         return id.substring(id.indexOf('\\') + 1);

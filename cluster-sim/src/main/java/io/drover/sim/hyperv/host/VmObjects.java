@@ -52,7 +52,7 @@ final class VmObjects {
         return host.misbehaviours().has(Misbehaviour.CRITICAL_IO) ? MAJOR_FAILURE : OK;
     }
 
-    /** The first number says how it is, the second one what is being done to it. */
+    /** The first value is the VM's condition, and the second the operation in progress. */
     static List<Object> operationalStatus(EmulatedHost host, Vm vm) {
         List<Object> status = new ArrayList<>();
         status.add(isStorageGone(host, vm) ? 3L : 2L);
@@ -171,7 +171,7 @@ final class VmObjects {
                 .toList();
     }
 
-    /** Resources of VMs, and the definitions that hosts have for each kind of them. */
+    /** Returns the VMs' resources and the host's definitions for each kind. */
     List<CimObject> resources(SchemaClass type) {
         List<CimObject> all = new ArrayList<>();
         host.vms().forEach(vm -> vm.resources(type.name()).forEach(each -> all.add(each.copy())));
@@ -179,7 +179,7 @@ final class VmObjects {
         return all;
     }
 
-    /** Components of integration services, which are there while a VM executes. */
+    /** Returns the integration service components, which exist while a VM runs. */
     List<CimObject> components(SchemaClass type, String subType) {
         return host.vms().stream()
                 .filter(each -> !each.isPlanned && each.state.isInMemory())

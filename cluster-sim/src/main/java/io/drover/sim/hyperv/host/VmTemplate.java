@@ -1,19 +1,18 @@
 package io.drover.sim.hyperv.host;
 
 /**
- * What a new VM is to be like.
+ * The parameters of a new VM.
  *
- * @param id its identifier, in capitals
- * @param name for people
- * @param memoryMib what it starts with
- * @param processors virtual ones
- * @param folder in which its files are, as a path of Windows
- * @param switchName the switch that it is connected to; empty for none
- * @param hasDisk whether it gets a disk
+ * @param id in upper case
+ * @param name the display name
+ * @param memoryMib the startup memory
+ * @param processors the number of virtual processors
+ * @param folder the Windows path of the VM's files
+ * @param switchName the switch to connect to; empty for none
  */
 public record VmTemplate(
         String id, String name, long memoryMib, int processors, String folder, String switchName, boolean hasDisk) {
-    /** The path of its disk. */
+    /** Returns the path of the VM's disk. */
     public String disk() {
         return folder + "\\Virtual Hard Disks\\" + name + ".vhdx";
     }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What stands in for Hyper-V's configuration file, of which the real form is not public: one object a line, the settings
- * first. A saved guest is in it too.
+ * A stand-in for Hyper-V's configuration file, whose real format is not public. It has one object per line, settings
+ * first, and also holds a saved guest.
  */
 final class VmcxFile {
     private static final String HEAD = "emulated vmcx 1";
@@ -33,7 +33,7 @@ final class VmcxFile {
         return CimXml.format(object).replace("\r", "&#13;").replace("\n", "&#10;") + "\n";
     }
 
-    /** Reads a file; empty if it is none. */
+    /** Parses a file. Returns empty if it is not in this format. */
     static Optional<Vm> parse(Schema schema, String text) {
         List<String> lines = text.lines().toList();
         if (lines.size() < 3 || !lines.get(0).equals(HEAD)) {

@@ -3,14 +3,13 @@ package io.drover.sim.hyperv.misbehaviour;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** What is on at a host. Safe for many threads. */
+/** The misbehaviours enabled on a host. Thread-safe. */
 public final class Misbehaviours {
     private final Set<Misbehaviour> on = ConcurrentHashMap.newKeySet();
 
-    /** Of a host that behaves. */
+    /** Starts with none enabled. */
     public Misbehaviours() {}
 
-    /** Switches one of them. */
     public void set(Misbehaviour which, boolean isOn) {
         if (isOn) {
             on.add(which);
@@ -19,17 +18,15 @@ public final class Misbehaviours {
         }
     }
 
-    /** Whether one of them is on. */
     public boolean has(Misbehaviour which) {
         return on.contains(which);
     }
 
-    /** All off. */
     public void clear() {
         on.clear();
     }
 
-    /** All that are on. */
+    /** Returns the enabled misbehaviours. */
     public Set<Misbehaviour> all() {
         return Set.copyOf(on);
     }

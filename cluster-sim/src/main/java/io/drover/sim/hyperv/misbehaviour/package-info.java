@@ -1,4 +1,4 @@
-/** Ways in which hosts are known, or believed, to let a caller down. */
+/** Faults that real hosts are known or believed to have. */
 @NullMarked
 package io.drover.sim.hyperv.misbehaviour;
 

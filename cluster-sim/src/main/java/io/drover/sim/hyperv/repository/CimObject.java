@@ -12,27 +12,26 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * An object: values by properties of its class. Values are {@link String}, {@link Boolean}, {@link Long} for all whole
- * numbers, {@link Instant} and {@link Duration} for datetime, {@link Ref}, {@link CimObject}, and lists of them. What has no
- * value is NULL.
+ * An instance of a class, as values by property. Values are {@link String}, {@link Boolean}, {@link Long} for all
+ * integers, {@link Instant} and {@link Duration} for datetime, {@link Ref}, {@link CimObject}, and lists of these. A
+ * property without a value is NULL.
  *
- * <p>Not for many threads.
+ * <p>Not thread-safe.
  */
 public final class CimObject {
     private final SchemaClass type;
     private final SortedMap<String, Object> values = new TreeMap<>();
 
-    /** An object of which all properties are NULL. */
+    /** Creates an object with all properties NULL. */
     public CimObject(SchemaClass type) {
         this.type = type;
     }
 
-    /** The class. */
     public SchemaClass type() {
         return type;
     }
 
-    /** Sets a property that the class has, in the schema's spelling; one that this version of it lacks is left out. */
+    /** Sets a property, spelled as in the schema. Ignores one that this version of the class lacks. */
     @CanIgnoreReturnValue
     public CimObject with(String property, Object value) {
         Optional<Property> known = type.property(property);
@@ -65,52 +64,51 @@ public final class CimObject {
         return this;
     }
 
-    /** The value of a property, empty if it is NULL. */
+    /** Returns a property's value, or empty if it is NULL. */
     public Optional<Object> value(String property) {
         return Optional.ofNullable(values.get(property));
     }
 
-    /** A property as text, empty if it is NULL. */
+    /** Returns a property as text, or an empty string if it is NULL. */
     public String text(String property) {
         Object value = values.get(property);
         return value == null ? "" : value instanceof Ref ref ? WmiPath.relative(ref) : value.toString();
     }
 
-    /** A property as a number, 0 if it is NULL. */
+    /** Returns a property as a number, or 0 if it is NULL. */
     public long number(String property) {
         return values.get(property) instanceof Long number ? number : 0;
     }
 
-    /** A property as a truth, false if it is NULL. */
+    /** Returns a property as a boolean, or false if it is NULL. */
     public boolean truth(String property) {
         return values.get(property) instanceof Boolean truth && truth;
     }
 
-    /** The texts of a property that is an array, none if it is NULL. */
+    /** Returns an array property as strings, or an empty list if it is NULL. */
     public List<String> texts(String property) {
         return values.get(property) instanceof List<?> list
                 ? list.stream().map(Object::toString).toList()
                 : List.of();
     }
 
-    /** All values that are not NULL, by property. */
+    /** Returns all non-NULL values, by property. */
     public Map<String, Object> values() {
         return Map.copyOf(values);
     }
 
-    /** Takes over all values that another object has. */
+    /** Copies all non-NULL values from another object. */
     @CanIgnoreReturnValue
     public CimObject takeFrom(CimObject other) {
         other.values.forEach(this::with);
         return this;
     }
 
-    /** Another object with the same values. */
     public CimObject copy() {
         return new CimObject(type).takeFrom(this);
     }
 
-    /** What points to it. */
+    /** Returns a reference to this object. */
     public Ref ref() {
         SortedMap<String, String> keys = new TreeMap<>();
         for (String key : type.keys()) {

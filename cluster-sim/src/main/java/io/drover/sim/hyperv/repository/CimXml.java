@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 import org.w3c.dom.Element;
 
 /**
- * Objects as text, in CIM-XML (DSP0201): how Hyper-V's methods take and give objects in parameters of type string. What is
- * read is checked against the class, in names, in their case, and in types.
+ * Converts objects to and from CIM-XML (DSP0201), which Hyper-V methods use for objects in string parameters. Parsed
+ * names, their case, and types are checked against the class.
  */
 public final class CimXml {
     private static final Pattern MOMENT = Pattern.compile("(\\d{14})\\.(\\d{6})([+-]\\d{3})");
@@ -28,7 +28,7 @@ public final class CimXml {
 
     private CimXml() {}
 
-    /** Writes an object; what is NULL is left out. */
+    /** Formats an object, omitting NULL properties. */
     public static String format(CimObject object) {
         StringBuilder text =
                 new StringBuilder("<INSTANCE CLASSNAME=\"" + object.type().name() + "\">");
@@ -58,10 +58,10 @@ public final class CimXml {
     }
 
     /**
-     * Reads an object.
+     * Parses an object.
      *
-     * @param className the class that it has to be of, or derive from; empty for any
-     * @throws IllegalArgumentException if a host would call the parameter invalid
+     * @param className the required class or superclass; empty for any
+     * @throws IllegalArgumentException if a host would reject the parameter as invalid
      */
     public static CimObject parse(Schema schema, String namespace, String className, String text) {
         Element root = Xml.parse(text.strip())
@@ -88,7 +88,7 @@ public final class CimXml {
         }
         String name = element.getAttribute("NAME");
         if (name.startsWith("__")) {
-            // What WMI itself writes of every object beside its properties.
+            // WMI adds these system properties to every object.
             return;
         }
         Property property = object.type()
@@ -143,7 +143,7 @@ public final class CimXml {
                 return number;
             }
         } catch (NumberFormatException e) {
-            // Said below, with what is expected.
+            // Reported below, with the expected type.
         }
         throw new IllegalArgumentException(property.name() + ": '" + word + "' (expected: "
                 + property.type().cimName() + ")");
@@ -166,7 +166,7 @@ public final class CimXml {
                         .minus(Duration.ofMinutes(Long.parseLong(moment.group(3))));
             }
         } catch (DateTimeException e) {
-            // Said below, with what is expected.
+            // Reported below, with the expected format.
         }
         throw new IllegalArgumentException(property.name() + ": '" + word + "' (expected: a datetime of DMTF)");
     }

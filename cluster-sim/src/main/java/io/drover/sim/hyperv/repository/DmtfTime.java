@@ -6,7 +6,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** Moments and intervals as DMTF writes them, in queries and in CIM-XML. */
+/** Timestamps and intervals in DMTF format, as used in queries and CIM-XML. */
 public final class DmtfTime {
     private static final DateTimeFormatter MOMENT = DateTimeFormatter.ofPattern(
                     "yyyyMMddHHmmss.SSSSSS'+000'", Locale.ROOT)
@@ -14,7 +14,7 @@ public final class DmtfTime {
 
     private DmtfTime() {}
 
-    /** A moment or an interval as text. */
+    /** Formats a timestamp or an interval. */
     public static String format(Object value) {
         if (value instanceof Instant moment) {
             return MOMENT.format(moment);

@@ -3,18 +3,17 @@ package io.drover.sim.hyperv.repository;
 import io.drover.sim.hyperv.schema.Method;
 import java.util.Map;
 
-/** Runs methods of objects. */
+/** Invokes methods on objects. */
 @FunctionalInterface
 public interface Methods {
-    /** The name under which results have the number that every method returns. */
+    /** The key of the return code in every method's result. */
     String RETURN_VALUE = "ReturnValue";
 
     /**
-     * Runs a method.
+     * Invokes a method.
      *
-     * @param target the object
-     * @param inputs values of parameters; what is not given is NULL. Embedded objects are texts
-     * @return values of the outputs, and the return value
+     * @param inputs the parameter values; missing ones are NULL, and embedded objects are strings
+     * @return the output values and the return value
      */
     Map<String, Object> invoke(CimObject target, Method method, Map<String, Object> inputs);
 }

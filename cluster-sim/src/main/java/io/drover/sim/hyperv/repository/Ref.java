@@ -7,29 +7,26 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Points to an object by its class and its keys.
+ * Refers to an object by its class and keys.
  *
  * @param namespace such as {@code root/virtualization/v2}
- * @param className of the object
- * @param keys values by the names of the key properties
+ * @param keys the values of the key properties, by name
  */
 public record Ref(String namespace, String className, SortedMap<String, String> keys) {
-    /** Copies the keys. */
     public Ref {
         keys = Collections.unmodifiableSortedMap(new TreeMap<>(keys));
     }
 
-    /** To an object of a class, by its keys. */
     public static Ref to(SchemaClass type, Map<String, String> keys) {
         return new Ref(type.namespace(), type.name(), new TreeMap<>(keys));
     }
 
-    /** The value of a key, empty if it has none of this name. */
+    /** Returns a key's value, or an empty string if there is no such key. */
     public String key(String name) {
         return keys.getOrDefault(name, "");
     }
 
-    /** Whether both mean the same object: WMI does not tell cases apart in names and in keys. */
+    /** Returns whether both refer to the same object. WMI ignores case in names and keys. */
     public boolean matches(Ref other) {
         return namespace.equalsIgnoreCase(other.namespace)
                 && className.equalsIgnoreCase(other.className)

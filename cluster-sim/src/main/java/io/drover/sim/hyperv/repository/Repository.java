@@ -6,25 +6,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Objects of a host, as they are at this moment. */
+/** The current objects of a host. */
 public interface Repository {
-    /** The classes. */
     Schema schema();
 
-    /** The host's name, without domain, in capitals as WMI writes it. */
+    /** Returns the host name as WMI writes it: in upper case, without the domain. */
     String hostName();
 
-    /** The objects of exactly this class; new ones at each call. */
+    /** Returns fresh copies of the objects of exactly this class. */
     List<CimObject> objectsOf(SchemaClass type);
 
-    /** The objects of a class and of all that derive from it. */
+    /** Returns the objects of a class and its subclasses. */
     default List<CimObject> familyOf(SchemaClass type) {
         List<CimObject> all = new ArrayList<>();
         schema().familyOf(type).forEach(each -> all.addAll(objectsOf(each)));
         return all;
     }
 
-    /** The object that a reference points to. */
+    /** Resolves a reference. */
     default Optional<CimObject> find(Ref target) {
         return schema().findIgnoringCase(target.namespace(), target.className())
                 .flatMap(type -> familyOf(type).stream()

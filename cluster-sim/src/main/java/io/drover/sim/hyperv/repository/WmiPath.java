@@ -8,11 +8,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Paths of objects as WMI writes them: {@code \\HOST\root\virtualization\v2:Class.Key="value"}, with backslashes and
- * quotes inside of values escaped by a backslash.
+ * WMI object paths: {@code \\HOST\root\virtualization\v2:Class.Key="value"}. Backslashes and quotes in values are
+ * escaped with a backslash.
  */
 public final class WmiPath {
-    /** The key of a path that does not name it, as {@code Class="value"} does. */
+    /** The key name for a path that omits it, such as {@code Class="value"}. */
     public static final String ONLY_KEY = "";
 
     private static final Pattern PREFIX =
@@ -20,21 +20,21 @@ public final class WmiPath {
     private static final Pattern KEY = Pattern.compile(
             "\\s*+(\\w*+)\\s*+=\\s*+(?:\"((?:[^\"\\\\]++|\\\\.)*+)\"|'((?:[^'\\\\]++|\\\\.)*+)'|([^,\\s\"']++))\\s*+(?:,|$)");
 
-    /** A backslash before anything else is one: clients write paths of devices with single ones, and WMI takes them. */
+    /** Any other backslash is literal: clients write device paths with single ones, and WMI accepts them. */
     private static final Pattern ESCAPED = Pattern.compile("\\\\([\\\\\"'])");
 
     private WmiPath() {}
 
     /**
-     * Writes a path.
+     * Formats a path.
      *
-     * @param host name of the host, without domain
+     * @param host the host name, without the domain
      */
     public static String format(String host, Ref target) {
         return "\\\\" + host + "\\" + target.namespace().replace('/', '\\') + ":" + relative(target);
     }
 
-    /** Writes the part of a path behind the namespace. */
+    /** Formats the part of a path after the namespace. */
     public static String relative(Ref target) {
         String keys = target.keys().entrySet().stream()
                 .map(key -> key.getKey() + "=\"" + escape(key.getValue()) + "\"")
@@ -43,10 +43,10 @@ public final class WmiPath {
     }
 
     /**
-     * Reads a path.
+     * Parses a path.
      *
-     * @param namespace that of paths that name none
-     * @return empty if it is none
+     * @param namespace the default namespace
+     * @return empty if the path is malformed
      */
     public static Optional<Ref> parse(String path, String namespace) {
         Matcher prefix = PREFIX.matcher(path.strip());

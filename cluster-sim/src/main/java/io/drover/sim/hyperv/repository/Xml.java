@@ -17,19 +17,19 @@ import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
 import org.xml.sax.SAXParseException;
 
-/** Reads XML, without document types and without anything from outside, and finds its way in it. */
+/** Parses and navigates XML, with DTDs and external resources disabled. */
 public final class Xml {
-    /** Deeper ones would need more stack than there may be to find their way in. */
+    /** Traversing deeper documents could overflow the stack. */
     private static final int DEPTH_MAX = 100;
 
     private Xml() {}
 
-    /** The root of a document, if it is well formed. */
+    /** Returns the root of a document, if it is well formed. */
     public static Optional<Element> parse(byte[] bytes) {
         return parse(new InputSource(new ByteArrayInputStream(bytes)));
     }
 
-    /** The same of a text, of which it does not matter in what encoding it says that it was. */
+    /** Parses a string, ignoring its declared encoding. */
     public static Optional<Element> parse(String text) {
         return parse(new InputSource(new StringReader(text)));
     }
@@ -53,13 +53,13 @@ public final class Xml {
         }
     }
 
-    /** Whether it is this element. */
+    /** Returns whether an element has this namespace and name. */
     public static boolean is(Element element, String namespace, String name) {
         return name.equals(element.getLocalName())
                 && namespace.equals(element.getNamespaceURI() == null ? "" : element.getNamespaceURI());
     }
 
-    /** The elements directly below. */
+    /** Returns the direct child elements. */
     public static List<Element> children(Element parent) {
         List<Element> children = new ArrayList<>();
         for (Node each = parent.getFirstChild(); each != null; each = each.getNextSibling()) {
@@ -70,19 +70,19 @@ public final class Xml {
         return children;
     }
 
-    /** The first such element directly below. */
+    /** Returns the first matching direct child. */
     public static Optional<Element> child(Element parent, String namespace, String name) {
         return children(parent).stream()
                 .filter(each -> is(each, namespace, name))
                 .findFirst();
     }
 
-    /** What an element says, without the white space around it. */
+    /** Returns an element's text without surrounding whitespace. */
     public static String text(Element element) {
         return element.getTextContent().strip();
     }
 
-    /** Text inside of an element or of an attribute. */
+    /** Escapes text for an element or an attribute. */
     public static String escape(String text) {
         StringBuilder escaped = new StringBuilder(text.length() + 16);
         for (int i = 0; i < text.length(); i++) {
@@ -98,7 +98,7 @@ public final class Xml {
         return escaped.toString();
     }
 
-    /** Nothing of what a caller sends belongs on the console. */
+    /** Keeps client input off the console. */
     private static final class Quiet implements ErrorHandler {
         @Override
         public void warning(SAXParseException exception) {}

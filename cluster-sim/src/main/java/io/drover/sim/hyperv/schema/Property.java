@@ -1,10 +1,9 @@
 package io.drover.sim.hyperv.schema;
 
 /**
- * A property of a class, or a parameter of a method.
+ * A class property or a method parameter.
  *
- * @param name as the schema spells it: XML is case-sensitive
- * @param type of one value
- * @param isArray whether it has many values
+ * @param name as spelled in the schema, because XML is case-sensitive
+ * @param type the type of a single value
  */
 public record Property(String name, SchemaType type, boolean isArray) {}

@@ -25,45 +25,45 @@ public final class Schema {
     }
 
     /**
-     * The classes of Windows Server.
+     * Loads the Windows Server classes.
      *
-     * @param withNewer also the properties that came after Windows Server 2019
+     * @param withNewer whether to include the properties added after Windows Server 2019
      */
     public static Schema load(boolean withNewer) {
         return new SchemaFiles(withNewer).load();
     }
 
-    /** Whether there is such a namespace; in any case. */
+    /** Returns whether a namespace exists, ignoring case. */
     public boolean hasNamespace(String namespace) {
         return namespaces.containsKey(namespace);
     }
 
-    /** The class of this name, in this spelling; the namespace in any case. */
+    /** Finds a class. The name is case-sensitive; the namespace is not. */
     public Optional<SchemaClass> find(String namespace, String name) {
         return Optional.ofNullable(classes(namespace).get(name));
     }
 
-    /** The class of this name in any case, as queries may spell it. */
+    /** Finds a class ignoring case, as queries do. */
     public Optional<SchemaClass> findIgnoringCase(String namespace, String name) {
         return classes(namespace).values().stream()
                 .filter(each -> each.name().equalsIgnoreCase(name))
                 .findFirst();
     }
 
-    /** A class that is known to be there. */
+    /** Returns a class that must exist. */
     public SchemaClass get(String namespace, String name) {
         return find(namespace, name)
                 .orElseThrow(() -> new IllegalArgumentException("no class " + name + " in " + namespace));
     }
 
-    /** The class and all that derive from it, by name. */
+    /** Returns a class and its subclasses, sorted by name. */
     public List<SchemaClass> familyOf(SchemaClass ancestor) {
         return classes(ancestor.namespace()).values().stream()
                 .filter(each -> each.isA(ancestor.name()))
                 .toList();
     }
 
-    /** All classes of a namespace whose objects join two others. */
+    /** Returns the association classes of a namespace. */
     public List<SchemaClass> associations(String namespace) {
         return classes(namespace).values().stream()
                 .filter(SchemaClass::isAssociation)

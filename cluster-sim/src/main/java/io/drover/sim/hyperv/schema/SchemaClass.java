@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A class with all its properties, also the inherited ones. Immutable. */
+/** A class with all its properties, including inherited ones. Immutable. */
 public final class SchemaClass {
-    /** What comes before the class in a resource URI, and before the namespace. */
+    /** The prefix of a resource URI, before the namespace and class. */
     public static final String URI_ROOT = "http://schemas.microsoft.com/wbem/wsman/1/wmi/";
 
     private final String namespace;
@@ -39,69 +39,69 @@ public final class SchemaClass {
         this.isSingleton = isSingleton;
     }
 
-    /** Such as {@code root/virtualization/v2}. */
+    /** Returns the namespace, such as {@code root/virtualization/v2}. */
     public String namespace() {
         return namespace;
     }
 
-    /** As the schema spells it. */
+    /** Returns the name as spelled in the schema. */
     public String name() {
         return name;
     }
 
-    /** The class that it derives from. */
+    /** Returns the superclass. */
     public Optional<SchemaClass> base() {
         return base;
     }
 
-    /** The class at the top of those that it derives from, or itself. */
+    /** Returns the topmost ancestor, or this class if it has none. */
     public SchemaClass root() {
         return base.map(SchemaClass::root).orElse(this);
     }
 
-    /** Names of the properties that tell its objects apart; empty if it has no objects of its own. */
+    /** Returns the names of the key properties; empty if the class has no objects of its own. */
     public List<String> keys() {
         return keys;
     }
 
-    /** A service of which a host has one, addressed by its {@code CreationClassName} alone. */
+    /** Returns whether this is a one-per-host service, addressed by its {@code CreationClassName} alone. */
     public boolean isSingleton() {
         return isSingleton;
     }
 
-    /** In alphabetical order, as hosts list them. */
+    /** Returns the properties in alphabetical order, as hosts list them. */
     public Collection<Property> properties() {
         return properties.values();
     }
 
-    /** The property of this name, in this spelling. */
+    /** Finds a property by its case-sensitive name. */
     public Optional<Property> property(String wanted) {
         return Optional.ofNullable(properties.get(wanted));
     }
 
-    /** The property of this name in any case, as queries may spell it. */
+    /** Finds a property ignoring case, as queries do. */
     public Optional<Property> propertyIgnoringCase(String wanted) {
         return properties.values().stream()
                 .filter(each -> each.name().equalsIgnoreCase(wanted))
                 .findFirst();
     }
 
-    /** Its own method of this name, or an inherited one, in this spelling. */
+    /** Finds a declared or inherited method by its case-sensitive name. */
     public Optional<Method> method(String wanted) {
         return Optional.ofNullable(methods.get(wanted)).or(() -> base.flatMap(each -> each.method(wanted)));
     }
 
-    /** Whether it is this class or derives from it; in any case. */
+    /** Returns whether this is the named class or a subclass of it, ignoring case. */
     public boolean isA(String other) {
         return name.equalsIgnoreCase(other) || base.map(each -> each.isA(other)).orElse(false);
     }
 
-    /** The resource URI. */
+    /** Returns the resource URI. */
     public String uri() {
         return URI_ROOT + namespace + "/" + name;
     }
 
-    /** Whether its objects join two others. */
+    /** Returns whether each object of this class links two others. */
     public boolean isAssociation() {
         return properties.values().stream()
                                 .filter(each -> each.type() == SchemaType.REFERENCE)

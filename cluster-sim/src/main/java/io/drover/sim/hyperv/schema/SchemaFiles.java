@@ -19,7 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads the schema: {@code hyperv-schema.tsv}, which says for each property in which version of Windows Server it is, and
+ * Reads the schema from {@code hyperv-schema.tsv}, which lists the Windows Server versions that have each property, and
  * {@code classes.txt}, which has the rest.
  */
 final class SchemaFiles {
@@ -34,7 +34,7 @@ final class SchemaFiles {
     private String namespace = "";
     private Draft draft = new Draft("", "", "", List.of(), false);
 
-    /** A class of which the lines are being read. */
+    /** A class that is still being parsed. */
     private record Draft(
             String namespace,
             String name,
@@ -69,7 +69,7 @@ final class SchemaFiles {
         return new Schema(made.values());
     }
 
-    /** A class that is only derived from has the properties that all of its heirs have. */
+    /** Gives an abstract class the properties common to all its subclasses. */
     private void addCommonProperties(Draft ancestor) {
         List<Draft> heirs = drafts.values().stream()
                 .filter(each -> !each.properties.isEmpty() && !each.keys.isEmpty() && derives(each, ancestor))
@@ -114,7 +114,7 @@ final class SchemaFiles {
         }
     }
 
-    /** The type that the reference gives or, where it gives none, that of the class definitions of a live server. */
+    /** Returns the documented type or, if there is none, the type from a live server's class definitions. */
     private static SchemaType typeOf(String documented, String generated) {
         String name = documented.equals("?") ? generated : documented;
         if (name.endsWith(" REF") || name.startsWith("CIM_")) {
@@ -186,7 +186,7 @@ final class SchemaFiles {
         return new Property(name, SchemaType.valueOf(words[0].toUpperCase(Locale.ROOT)), isArray);
     }
 
-    /** Those that others derive from come first in the file. */
+    /** Base classes come first in the file. */
     private void make(Draft each) {
         Optional<SchemaClass> base = each.base.isEmpty()
                 ? Optional.empty()

@@ -2,13 +2,11 @@ package io.drover.sim.hyperv.schema;
 
 import java.util.Locale;
 
-/** Types of CIM (DSP0004), as far as the classes of Hyper-V use them. */
+/** The CIM types (DSP0004) that Hyper-V classes use. */
 public enum SchemaType {
-    /** True or false. */
     BOOLEAN,
-    /** Text. */
     STRING,
-    /** A moment or an interval. */
+    /** A timestamp or an interval. */
     DATETIME,
     /** 0 to 255. */
     UINT8,
@@ -18,25 +16,25 @@ public enum SchemaType {
     UINT16,
     /** -32768 to 32767. */
     SINT16,
-    /** 32 bits without a sign. */
+    /** Unsigned, 32 bits. */
     UINT32,
-    /** 32 bits with a sign. */
+    /** Signed, 32 bits. */
     SINT32,
-    /** 64 bits without a sign; values of more than 63 bits do not occur here. */
+    /** Unsigned, 64 bits. Values that need more than 63 bits do not occur here. */
     UINT64,
-    /** 64 bits with a sign. */
+    /** Signed, 64 bits. */
     SINT64,
     /** Points to an object. */
     REFERENCE,
-    /** An object inside of another one, as its properties. */
+    /** An object embedded in another, written as its properties. */
     OBJECT;
 
-    /** The name in schemas and in the TYPE attribute of CIM-XML. */
+    /** Returns the name used in schemas and in the CIM-XML TYPE attribute. */
     public String cimName() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether values are whole numbers. */
+    /** Returns whether values are integers. */
     public boolean isNumber() {
         return switch (this) {
             case UINT8, SINT8, UINT16, SINT16, UINT32, SINT32, UINT64, SINT64 -> true;
@@ -44,7 +42,7 @@ public enum SchemaType {
         };
     }
 
-    /** Whether a number is one of this type. */
+    /** Returns whether a number is in this type's range. */
     public boolean holds(long value) {
         return switch (this) {
             case UINT8 -> value >= 0 && value <= 0xFF;

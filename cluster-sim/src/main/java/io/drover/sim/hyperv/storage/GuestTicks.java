@@ -18,8 +18,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * What guests did, by what they wrote to their disks themselves; no host and no daemon is asked. It proves that no VM
- * executed twice at a time, and says how often each was started, where it went, and how long it was silent.
+ * What guests did according to their own disk writes, independent of any host or daemon. It proves that no VM ran twice
+ * at once, and shows how often each was started, where it moved and how long it was silent.
  */
 public final class GuestTicks {
     private static final Comparator<Tick> ORDER = Comparator.comparing(Tick::at)
@@ -41,12 +41,12 @@ public final class GuestTicks {
         }
     }
 
-    /** The last start that a disk knows of, 0 if there was none. */
+    /** Returns the last boot number on a disk, or 0 if there is none. */
     public static long lastBoot(Path disk) {
         return ticksOf(disk).stream().mapToLong(Tick::boot).max().orElse(0);
     }
 
-    /** Reads all disks below a folder. A copy of a disk, with what was written before, counts once. */
+    /** Reads all disks under a folder. Ticks duplicated by copying a disk count once. */
     public static GuestTicks read(Path root) {
         GuestTicks truth = new GuestTicks();
         SortedMap<String, TreeSet<Tick>> found = new TreeMap<>();
@@ -72,19 +72,19 @@ public final class GuestTicks {
         }
     }
 
-    /** All VMs that ever executed. */
+    /** Returns all VMs that ever ran. */
     public List<String> vms() {
         return List.copyOf(ticks.keySet());
     }
 
-    /** All ticks of a VM, the oldest first. */
+    /** Returns a VM's ticks, oldest first. */
     public List<Tick> ticks(String vm) {
         return ticks.getOrDefault(vm, List.of());
     }
 
     /**
-     * VMs that executed twice at a time, in words; empty if none did. A copy gives itself away when a counter does not go up,
-     * or when one speaks that was started before another that has spoken already.
+     * Describes the VMs that ran twice at once; empty if none did. A second copy shows up as a counter that does not
+     * increase, or as a tick from an earlier boot after one from a later boot.
      */
     public List<String> doubles() {
         List<String> all = new ArrayList<>();
@@ -106,12 +106,12 @@ public final class GuestTicks {
         return all;
     }
 
-    /** How often a VM was started from its disk, without the first time. */
+    /** Returns how often a VM booted from its disk, not counting the first time. */
     public long restarts(String vm) {
         return Math.max(0, ticks(vm).stream().map(Tick::boot).distinct().count() - 1);
     }
 
-    /** Where a VM executed, one entry for each move. */
+    /** Returns the hosts a VM ran on, with a new entry for each move. */
     public List<String> hosts(String vm) {
         List<String> hosts = new ArrayList<>();
         for (Tick each : ticks(vm)) {
@@ -122,7 +122,7 @@ public final class GuestTicks {
         return hosts;
     }
 
-    /** When a VM last executed. */
+    /** Returns when a VM last ran. */
     public Optional<Instant> lastAt(String vm) {
         List<Tick> all = ticks(vm);
         return all.isEmpty()

@@ -12,31 +12,29 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A folder in place of a file server and of the hosts' own drives: {@code \\server\share\x} is {@code smb/server/share/x}
- * below it, and {@code C:\x} of a host is {@code hosts/HOST/C/x}. Hosts open files exclusively: what one has open, no other
- * gets. Not for many threads.
+ * A folder that stands in for a file server and the hosts' local drives. {@code \\server\share\x} maps to
+ * {@code smb/server/share/x}, and a host's {@code C:\x} to {@code hosts/HOST/C/x}. Hosts open files exclusively. Not
+ * thread-safe.
  */
 public final class SharedStorage {
     private final Path root;
     private final Map<Path, String> holders = new TreeMap<>();
 
-    /** Below a folder, which is made if it is absent. */
+    /** Creates the root folder if it is missing. */
     public SharedStorage(Path root) {
         this.root = root;
         create(root);
     }
 
-    /** The folder. */
     public Path root() {
         return root;
     }
 
     /**
-     * Where a path of Windows is.
+     * Resolves a Windows path as a host sees it.
      *
-     * @param host which sees it
      * @param path absolute, with a drive or a server
-     * @throws IllegalArgumentException if it is not absolute or leads out of the folder
+     * @throws IllegalArgumentException if the path is not absolute or escapes the folder
      */
     public Path resolve(String host, String path) {
         String slashed = path.replace('\\', '/');
@@ -60,12 +58,12 @@ public final class SharedStorage {
         return resolved;
     }
 
-    /** Whether all hosts see the same file under this path. */
+    /** Returns whether all hosts see the same file at this path. */
     public static boolean isShared(String path) {
         return path.startsWith("\\\\");
     }
 
-    /** Opens a file exclusively, and says whether that worked; again is no error. */
+    /** Opens a file exclusively and returns whether that succeeded. The holder may lock it again. */
     public boolean lock(String host, Path file) {
         return holders.putIfAbsent(file, host) == null || host.equals(holders.get(file));
     }
@@ -85,17 +83,17 @@ public final class SharedStorage {
         holders.put(file, target);
     }
 
-    /** Who has a file open. */
+    /** Returns the host that has a file open. */
     public Optional<String> holder(Path file) {
         return Optional.ofNullable(holders.get(file));
     }
 
-    /** Whether the host may open a file: nobody else has. */
+    /** Returns whether no other host has the file open. */
     public boolean isFree(String host, Path file) {
         return holder(file).map(host::equals).orElse(true);
     }
 
-    /** Writes a whole file, and the folders above it. */
+    /** Writes a whole file, creating its parent folders. */
     public void write(Path file, String text) {
         create(parent(file));
         try {
@@ -105,7 +103,7 @@ public final class SharedStorage {
         }
     }
 
-    /** Reads a whole file, if it is there. */
+    /** Reads a whole file, if it exists. */
     public Optional<String> read(Path file) {
         try {
             return Files.isRegularFile(file)
@@ -116,7 +114,7 @@ public final class SharedStorage {
         }
     }
 
-    /** Copies a file, over one that is there. */
+    /** Copies a file, replacing any existing one. */
     public void copy(Path from, Path to) {
         create(parent(to));
         try {
@@ -126,7 +124,7 @@ public final class SharedStorage {
         }
     }
 
-    /** Deletes a file, if it is there. */
+    /** Deletes a file, if it exists. */
     public void delete(Path file) {
         try {
             Files.deleteIfExists(file);

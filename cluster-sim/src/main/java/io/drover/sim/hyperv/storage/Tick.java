@@ -6,23 +6,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A sign of life of a guest, as it writes one to its own disk again and again while it executes.
+ * A sign of life that a running guest periodically writes to its own disk.
  *
- * @param vm its identifier
- * @param boot how often it had been started from this disk, from 1
- * @param counter from 0 at each start; goes on through migrations, pauses and saved states
- * @param host where it executed
- * @param at when
+ * @param vm the VM's ID
+ * @param boot how often it has booted from this disk, from 1
+ * @param counter starts at 0 on each boot and continues across migrations, pauses and saves
+ * @param host where it ran
  */
 public record Tick(String vm, long boot, long counter, String host, Instant at) {
     private static final Pattern LINE = Pattern.compile("tick (\\S+) (\\d+) (\\d+) (\\S+) (\\S+)");
 
-    /** As a line of a disk. */
+    /** Formats the tick as a line on disk. */
     String line() {
         return "tick " + vm + " " + boot + " " + counter + " " + host + " " + at + "\n";
     }
 
-    /** Reads a line of a disk, if it is a tick. */
+    /** Parses a line from a disk, if it is a tick. */
     static Optional<Tick> parse(String line) {
         Matcher parts = LINE.matcher(line);
         return parts.matches()

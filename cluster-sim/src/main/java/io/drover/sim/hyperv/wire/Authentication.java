@@ -3,11 +3,11 @@ package io.drover.sim.hyperv.wire;
 import com.sun.net.httpserver.HttpExchange;
 import java.util.List;
 
-/** A way to say who one is. Safe for many threads. */
+/** An authentication scheme. Thread-safe. */
 public interface Authentication {
-    /** Whether the caller has proved to be one who may call; may add headers to the answer. */
+    /** Returns whether the caller has authenticated as a permitted user. May add response headers. */
     boolean isGood(HttpExchange exchange);
 
-    /** What is told to a caller who has not, one for each header WWW-Authenticate; may be none. */
+    /** Returns the WWW-Authenticate header values for an unauthenticated caller; may be empty. */
     List<String> challenges();
 }

@@ -6,19 +6,19 @@ import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.List;
 
-/** User and password in clear, as hosts take them only when they are told to. */
+/** A cleartext user and password, which hosts accept only if configured to. */
 public final class BasicAuthentication implements Authentication {
     private static final String SCHEME = "Basic ";
 
     private final byte[] expected;
 
-    /** For one user. */
+    /** Accepts a single user. */
     public BasicAuthentication(String user, String password) {
         String pair = user + ":" + password;
         this.expected = Base64.getEncoder().encode(pair.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The name of the scheme is in any case. */
+    /** The scheme name is case-insensitive. */
     @Override
     public boolean isGood(HttpExchange exchange) {
         String given = exchange.getRequestHeaders().getFirst("Authorization");

@@ -5,12 +5,12 @@ import com.sun.net.httpserver.HttpsExchange;
 import java.util.List;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
-/** A certificate of the caller, which the TLS handshake has checked already. */
+/** A client certificate, already verified by the TLS handshake. */
 public final class CertificateAuthentication implements Authentication {
-    /** What callers name in their header Authorization. */
+    /** The value that clients send in the Authorization header. */
     public static final String SCHEME = "http://schemas.dmtf.org/wbem/wsman/1/wsman/secprofile/https/mutual";
 
-    /** Takes every certificate that the server's trust takes. */
+    /** Accepts any certificate that the server trusts. */
     public CertificateAuthentication() {}
 
     @Override

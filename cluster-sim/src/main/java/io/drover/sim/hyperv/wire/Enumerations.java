@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Enumerations that callers have begun and not finished. Not for many threads. */
+/** The open enumerations. Not thread-safe. */
 final class Enumerations {
-    /** A context that nobody asked for in so long is forgotten. */
+    /** A context expires after being idle this long. */
     static final Duration IDLE_MAX = Duration.ofSeconds(60);
 
     private static final int OPEN_MAX = 1000;
@@ -36,7 +36,7 @@ final class Enumerations {
         this.clock = clock;
     }
 
-    /** Begins one and names it. */
+    /** Opens an enumeration and returns its context. */
     String begin(List<String> items) {
         expire();
         if (open.size() >= OPEN_MAX) {
@@ -47,7 +47,7 @@ final class Enumerations {
         return context;
     }
 
-    /** What is left of one, from which the caller takes; empty if it is unknown or was forgotten. */
+    /** Returns the remaining items for the caller to consume; empty if the context is unknown or expired. */
     Optional<Deque<String>> find(String context) {
         expire();
         Optional<Open> found = Optional.ofNullable(open.get(context));

@@ -21,8 +21,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 
 /**
- * The listener of one host: {@code /wsman} over HTTP or HTTPS, on the loopback interface. A plain body over HTTP is taken
- * only with Basic: Windows hosts refuse what is not sealed unless they were told otherwise.
+ * One host's loopback listener for {@code /wsman} over HTTP or HTTPS. An unencrypted body over HTTP is accepted only
+ * with Basic, because Windows rejects unsealed messages by default.
  */
 public final class HttpEndpoint implements AutoCloseable {
     private static final int REQUEST_MAX = 500 << 10;
@@ -44,10 +44,10 @@ public final class HttpEndpoint implements AutoCloseable {
      * Opens the port.
      *
      * @param port 0 for any
-     * @param tls how to answer TLS; empty for plain HTTP
-     * @param authentications one of which must be met
-     * @param lock held while the service answers
-     * @param wait lets time pass, by the clock of the host
+     * @param tls empty for plain HTTP
+     * @param authentications a caller must pass one of these
+     * @param lock held while the service handles a request
+     * @param wait sleeps by the host's clock
      */
     public HttpEndpoint(
             int port,
@@ -81,7 +81,6 @@ public final class HttpEndpoint implements AutoCloseable {
         server.start();
     }
 
-    /** The port that it listens on. */
     public int port() {
         return server.getAddress().getPort();
     }
@@ -120,7 +119,7 @@ public final class HttpEndpoint implements AutoCloseable {
         }
     }
 
-    /** Paths are in any case, as Windows has them. */
+    /** Paths are case-insensitive, as on Windows. */
     private static boolean isOurs(HttpExchange exchange) {
         String path = pathOf(exchange);
         return path.equals(PATH) || path.startsWith(PATH + "/") || path.equals(ANONYMOUS_PATH);
@@ -130,7 +129,7 @@ public final class HttpEndpoint implements AutoCloseable {
         return exchange.getRequestURI().getPath().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether the caller asks only who is here, and says so: hosts tell that to everybody. */
+    /** Returns whether the caller asks for an anonymous Identify, which hosts answer for anyone. */
     private static boolean isStranger(HttpExchange exchange) {
         String said = exchange.getRequestHeaders().getFirst("WSMANIDENTIFY");
         return pathOf(exchange).equals(ANONYMOUS_PATH) || (said != null && said.equalsIgnoreCase("unauthenticated"));
@@ -144,7 +143,7 @@ public final class HttpEndpoint implements AutoCloseable {
         if (!answer.delay().isZero()) {
             wait.accept(answer.delay());
         }
-        // Before a byte of the answer has gone out, the end of the exchange is the end of its connection.
+        // Closing the exchange before any of the response is sent closes the connection.
         if (!misbehaviours.has(Misbehaviour.ANSWERS_LOST) && !misbehaviours.has(Misbehaviour.CONNECTIONS_RESET)) {
             send(exchange, answer.status(), answer.envelope());
         }
@@ -160,7 +159,7 @@ public final class HttpEndpoint implements AutoCloseable {
         return type != null && MEDIA_TYPE.equalsIgnoreCase(type.split(";", 2)[0].strip());
     }
 
-    /** Windows' own clients write UTF-16 and say so in the header alone; a reader of XML needs to see it in the bytes. */
+    /** Adds a byte order mark for the XML parser, because Windows clients declare UTF-16 only in the header. */
     private static byte[] withByteOrder(HttpExchange exchange, byte[] bytes) {
         String type = exchange.getRequestHeaders().getFirst("Content-Type");
         boolean isWide = type != null && type.toLowerCase(Locale.ROOT).contains("utf-16");
@@ -174,7 +173,7 @@ public final class HttpEndpoint implements AutoCloseable {
         return marked;
     }
 
-    /** What the service calls too much is read on, so that the caller gets to hear that; what is far too much is not. */
+    /** Drains an oversized request, up to a limit, so that the caller receives the service's error. */
     private static byte[] read(InputStream body) throws IOException {
         byte[] bytes = body.readNBytes(REQUEST_MAX + 1);
         byte[] rest = new byte[8192];
@@ -197,7 +196,7 @@ public final class HttpEndpoint implements AutoCloseable {
         }
     }
 
-    /** Asks for a certificate and does without. */
+    /** Requests a client certificate but does not require one. */
     private static final class Configurator extends HttpsConfigurator {
         Configurator(SSLContext context) {
             super(context);

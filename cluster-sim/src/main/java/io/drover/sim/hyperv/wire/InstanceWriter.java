@@ -13,13 +13,13 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes objects as Windows hosts do: properties in alphabetical order, NULL with {@code xsi:nil}, NULL arrays not at all,
- * arrays as repeated elements. From recordings of a real host.
+ * Writes objects as Windows does: properties in alphabetical order, NULL as {@code xsi:nil}, NULL arrays omitted, and
+ * arrays as repeated elements. Based on recordings of a real host.
  */
 final class InstanceWriter {
     private InstanceWriter() {}
 
-    /** A whole object as an element of its own. */
+    /** Writes a whole object as its own element. */
     static String object(CimObject object) {
         String name = object.type().name();
         return "<p:" + name + " xmlns:xsi=\"" + WsmanUris.XSI + "\" xmlns:p=\""
@@ -27,7 +27,7 @@ final class InstanceWriter {
                 + properties(object, "p:") + "</p:" + name + ">";
     }
 
-    /** Some properties only: a fragment, in which nothing belongs to a namespace. */
+    /** Writes selected properties as a fragment, with no namespace on its contents. */
     static String fragment(CimObject object, List<String> projection) {
         StringBuilder xml = new StringBuilder("<w:XmlFragment xmlns:xsi=\"" + WsmanUris.XSI + "\">");
         for (Property each : object.type().properties()) {
@@ -38,7 +38,7 @@ final class InstanceWriter {
         return xml.append("</w:XmlFragment>").toString();
     }
 
-    /** An object inside of another element, of which the children are in the namespace of the object's class. */
+    /** Writes an object inside another element, whose children use the namespace of the object's class. */
     static String embedded(String element, CimObject object) {
         return "<p:" + element + " xmlns:e=\"" + object.type().uri() + "\" xsi:type=\"e:"
                 + object.type().name() + "_Type\">" + properties(object, "e:") + "</p:" + element + ">";
@@ -82,14 +82,14 @@ final class InstanceWriter {
         xml.append("</").append(name).append('>');
     }
 
-    /** As Windows writes it, with all fields. */
+    /** Formats an interval with all fields, as Windows does. */
     private static String interval(Duration interval) {
         return "P" + interval.toDays() + "DT" + interval.toHoursPart() + "H" + interval.toMinutesPart() + "M"
                 + interval.toSecondsPart() + "." + String.format(Locale.ROOT, "%06d", interval.toNanosPart() / 1000)
                 + "S";
     }
 
-    /** What a reference consists of, without an element around it. */
+    /** Writes a reference's contents without an enclosing element. */
     static String reference(Ref ref) {
         StringBuilder xml =
                 new StringBuilder("<a:Address>" + WsmanUris.ANONYMOUS + "</a:Address><a:ReferenceParameters>");

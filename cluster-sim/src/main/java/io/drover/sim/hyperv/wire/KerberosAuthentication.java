@@ -18,14 +18,14 @@ import org.ietf.jgss.GSSCredential;
 import org.ietf.jgss.GSSException;
 import org.ietf.jgss.GSSManager;
 
-/** Negotiate, with Kerberos behind it: takes tickets for any of the names that a keytab has. */
+/** Negotiate with Kerberos. Accepts tickets for any principal in a keytab. */
 public final class KerberosAuthentication implements Authentication {
     private static final String SCHEME = "Negotiate";
 
     private final Subject subject;
 
     /**
-     * With the keys of the hosts.
+     * Loads the hosts' keys.
      *
      * @throws IllegalArgumentException if the file has none
      */

@@ -16,16 +16,16 @@ public final class Listeners {
     private Listeners() {}
 
     /**
-     * Opens one for HTTP.
+     * Opens an HTTP port.
      *
      * @param port 0 for any
-     * @throws IOException if it cannot be had; its text names the port
+     * @throws IOException if the port is unavailable; the message names it
      */
     public static HttpServer plain(int port) throws IOException {
         return open(port, address -> HttpServer.create(address, 0));
     }
 
-    /** The same for HTTPS. */
+    /** Opens an HTTPS port. */
     static HttpsServer secure(int port) throws IOException {
         return open(port, address -> HttpsServer.create(address, 0));
     }

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.w3c.dom.Element;
 
-/** Reads what a method is called with, strictly, and writes what it gives back. */
+/** Strictly parses a method's inputs, and writes its outputs. */
 final class Parameters {
     private final Schema schema;
 
@@ -26,7 +26,7 @@ final class Parameters {
         this.schema = schema;
     }
 
-    /** One client puts the outermost element, and nothing else, into the namespace of WS-Management; hosts take it. */
+    /** One client puts only the outermost element in the WS-Management namespace, and hosts accept that. */
     private static boolean isInput(SchemaClass type, Method method, Element input) {
         String name = method.name() + "_INPUT";
         return Xml.is(input, type.uri(), name) || Xml.is(input, WsmanUris.WSMAN, name);
@@ -108,7 +108,7 @@ final class Parameters {
                 return number;
             }
         } catch (NumberFormatException e) {
-            // Said below.
+            // Reported below.
         }
         throw WsmanFault.schema("The parameter " + parameter.name() + " is '" + word + "' (expected: "
                 + parameter.type().cimName() + ").");
@@ -150,7 +150,7 @@ final class Parameters {
                 type.namespace(), type.name(), SoapRequest.selectors(Xml.child(parts, WsmanUris.WSMAN, "SelectorSet")));
     }
 
-    /** Octets are one element in base64: libvirt reads pictures of screens so. */
+    /** Writes octets as one base64 element, which is how libvirt reads screenshots. */
     private static List<?> elements(Method method, String name, Object value) {
         boolean isOctets = method.outputs().stream()
                 .anyMatch(each -> each.name().equals(name) && each.isArray() && each.type() == SchemaType.UINT8);

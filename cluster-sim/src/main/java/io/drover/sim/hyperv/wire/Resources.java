@@ -9,14 +9,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Finds what a resource URI and selectors mean. */
+/** Resolves resource URIs and selectors. */
 final class Resources {
-    /** Behind the namespace of a URI that stands for all of its classes. */
+    /** Follows the namespace in a URI that stands for all of its classes. */
     static final String ALL = "*";
 
     private Resources() {}
 
-    /** The class behind a URI. */
     static SchemaClass classOf(Schema schema, String uri) {
         String namespace = namespaceOf(schema, uri);
         String name = lastOf(uri);
@@ -24,7 +23,6 @@ final class Resources {
                 .orElseThrow(() -> WsmanFault.noClass("There is no class " + name + " in " + namespace + ".", true));
     }
 
-    /** The namespace of a URI. */
     static String namespaceOf(Schema schema, String uri) {
         int end = uri.lastIndexOf('/');
         if (!uri.startsWith(SchemaClass.URI_ROOT) || end < SchemaClass.URI_ROOT.length()) {
@@ -37,12 +35,12 @@ final class Resources {
         return namespace;
     }
 
-    /** What stands last in a URI. */
+    /** Returns the last segment of a URI. */
     static String lastOf(String uri) {
         return uri.substring(uri.lastIndexOf('/') + 1);
     }
 
-    /** The object that selectors mean, none missing and none too many. */
+    /** Returns the selected object. Missing or extra selectors are rejected. */
     static CimObject object(Repository repository, SchemaClass type, Map<String, String> selectors) {
         if (type.isSingleton()) {
             return singleton(repository, type, selectors);
@@ -56,7 +54,7 @@ final class Resources {
                 .orElseThrow(() -> WsmanFault.notFound("There is no such " + type.name() + "."));
     }
 
-    /** One client sends the class of the system too, and hosts take it. */
+    /** One client also sends the system's class, and hosts accept that. */
     private static CimObject singleton(Repository repository, SchemaClass type, Map<String, String> selectors) {
         if (!selectors.getOrDefault("CreationClassName", "").equalsIgnoreCase(type.name())) {
             throw WsmanFault.methodParameters("Selector CreationClassName=" + type.name() + " is missing.");

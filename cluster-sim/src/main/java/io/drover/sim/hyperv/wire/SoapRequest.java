@@ -12,15 +12,13 @@ import javax.xml.datatype.DatatypeFactory;
 import org.w3c.dom.Element;
 
 /**
- * A request as it came, with its headers checked.
+ * A received request with validated headers.
  *
- * @param action what is to be done
- * @param messageId of the request
- * @param resourceUri of what, empty if it names none
- * @param selectors keys of the object
- * @param envelopeMax bytes that the caller takes
+ * @param resourceUri empty if the request names none
+ * @param selectors the object's keys
+ * @param envelopeMax the largest response the caller accepts, in bytes
  * @param timeout how long the caller waits
- * @param body first element of the body, if there is one
+ * @param body the first element of the body, if any
  */
 record SoapRequest(
         String action,
@@ -57,7 +55,7 @@ record SoapRequest(
             "{" + WsmanUris.WSMAN_MICROSOFT + "}OperationID",
             "{" + WsmanUris.WSMAN_MICROSOFT + "}SequenceId");
 
-    /** Whether an envelope asks who answers: the only request that needs no headers. */
+    /** Returns whether an envelope is an Identify, the only request that needs no headers. */
     static boolean isIdentify(Element envelope) {
         return Xml.child(envelope, WsmanUris.SOAP, "Body")
                 .flatMap(body -> Xml.child(body, WsmanUris.IDENTITY, "Identify"))
@@ -117,7 +115,7 @@ record SoapRequest(
         return Xml.child(header, namespace, name).map(Xml::text);
     }
 
-    /** Reads a set of selectors, also that of a reference. */
+    /** Parses the selector set of a request or a reference. */
     static SortedMap<String, String> selectors(Optional<Element> set) {
         SortedMap<String, String> selectors = new TreeMap<>();
         for (Element each : set.map(Xml::children).orElse(List.of())) {
@@ -148,7 +146,7 @@ record SoapRequest(
         }
     }
 
-    /** As XML Schema writes it: also with years and months, of which nobody has any here. */
+    /** Parses an XML Schema duration. Years and months are allowed, though no client uses them here. */
     private static Duration duration(String text) {
         try {
             javax.xml.datatype.Duration read = DatatypeFactory.newInstance().newDuration(text);

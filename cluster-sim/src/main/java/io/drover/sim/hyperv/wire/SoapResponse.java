@@ -3,12 +3,7 @@ package io.drover.sim.hyperv.wire;
 import io.drover.sim.hyperv.repository.Xml;
 import java.util.UUID;
 
-/**
- * An answer.
- *
- * @param status of HTTP
- * @param envelope the text
- */
+/** A response: its HTTP status and envelope text. */
 record SoapResponse(int status, String envelope) {
     private static final String PREFIXES = " xmlns:s=\"" + WsmanUris.SOAP + "\" xmlns:a=\"" + WsmanUris.ADDRESSING
             + "\" xmlns:n=\"" + WsmanUris.ENUMERATION + "\" xmlns:w=\"" + WsmanUris.WSMAN + "\"";

@@ -1,10 +1,10 @@
 package io.drover.sim.hyperv.wire;
 
 /**
- * A request that is answered with a SOAP fault.
+ * An error that is returned as a SOAP fault.
  *
- * <p>Codes are those that Windows gives, as far as they are known from recordings or from other clients' sources; the
- * others are WinRM's own for the kind of error, and nothing should depend on them.
+ * <p>Codes match those of Windows where they are known from recordings or other clients' sources. The rest are WinRM's
+ * codes for that kind of error, and nothing should depend on them.
  */
 public final class WsmanFault extends RuntimeException {
     private static final long serialVersionUID = 1;
@@ -15,7 +15,7 @@ public final class WsmanFault extends RuntimeException {
     /** WBEM_E_INVALID_METHOD_PARAMETERS. */
     static final long INVALID_METHOD_PARAMETERS = 0x8004102FL;
 
-    /** Clients that look for Hyper-V's older namespace know it by this number. */
+    /** Clients that probe for Hyper-V's older namespace check for this code. */
     private static final long INVALID_NAMESPACE = 2150858778L;
 
     private final String reason;
@@ -25,12 +25,12 @@ public final class WsmanFault extends RuntimeException {
     private final long wmiError;
 
     /**
-     * A fault.
+     * Creates a fault.
      *
-     * @param subcode with its prefix, {@code w} for WS-Management or {@code a} for addressing
-     * @param isSenders whether the sender is to blame
-     * @param code of WinRM
-     * @param wmiError what WMI said, 0 if it was not asked
+     * @param subcode with its prefix: {@code w} for WS-Management or {@code a} for addressing
+     * @param isSenders whether the sender is at fault
+     * @param code the WinRM code
+     * @param wmiError the WMI code, or 0 if WMI was not called
      */
     WsmanFault(String subcode, boolean isSenders, long code, long wmiError, String message) {
         super(message);
@@ -41,7 +41,7 @@ public final class WsmanFault extends RuntimeException {
         this.wmiError = wmiError;
     }
 
-    /** The message does not fit the schema of what it asks for. */
+    /** The message does not match its operation's schema. */
     static WsmanFault schema(String message) {
         return new WsmanFault("w:SchemaValidationError", true, 2150858817L, 0, message);
     }
@@ -56,7 +56,7 @@ public final class WsmanFault extends RuntimeException {
         return new WsmanFault("w:InvalidSelectors", true, 2150858843L, 0, message);
     }
 
-    /** No such class or namespace. Of namespaces WMI is not asked: its error has the number of WinRM itself. */
+    /** No such class or namespace. WMI is not asked about namespaces, so that error repeats the WinRM code. */
     static WsmanFault noClass(String message, boolean hasNamespace) {
         return new WsmanFault(
                 "a:DestinationUnreachable",
@@ -81,7 +81,7 @@ public final class WsmanFault extends RuntimeException {
         return new WsmanFault("w:InternalError", false, 2150858819L, INVALID_METHOD_PARAMETERS, message);
     }
 
-    /** The operation took longer than the caller, or the host, waits. */
+    /** The operation exceeded the caller's or the host's timeout. */
     static WsmanFault timedOut() {
         return new WsmanFault("w:TimedOut", false, 2150858793L, 0, "The operation did not end in time.");
     }

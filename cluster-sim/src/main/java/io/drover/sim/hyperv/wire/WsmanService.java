@@ -24,14 +24,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.w3c.dom.Element;
 
-/** Answers the requests of WS-Management that a host gets. Not for many threads. */
+/** Handles a host's WS-Management requests. Not thread-safe. */
 public final class WsmanService {
     private static final Logger LOG = System.getLogger(WsmanService.class.getName());
     private static final int ENVELOPE_OVERHEAD = 2048;
-    /** MaxEnvelopeSizekb of winrm/config, as it comes with Windows. */
+    /** The Windows default for MaxEnvelopeSizekb in winrm/config. */
     private static final int REQUEST_MAX = 500 << 10;
 
-    /** What hosts call themselves before strangers. */
+    /** The version reported to anonymous callers. */
     private static final String NO_VERSION = "0.0.0";
 
     private static final int ITEMS_MAX = 32_000;
@@ -44,10 +44,10 @@ public final class WsmanService {
     private final String language;
 
     /**
-     * Over a host.
+     * Creates a host's service.
      *
-     * @param version of Windows, such as {@code 10.0.20348}
-     * @param language of texts, such as {@code en-US}
+     * @param version the Windows version, such as {@code 10.0.20348}
+     * @param language the message language, such as {@code en-US}
      */
     public WsmanService(
             Repository repository,
@@ -64,21 +64,15 @@ public final class WsmanService {
         this.language = language;
     }
 
-    /**
-     * An answer, and when it goes out.
-     *
-     * @param status of HTTP
-     * @param envelope the text
-     * @param delay by which it is late
-     */
+    /** A response: its HTTP status, its envelope text and the delay before it is sent. */
     public record Answer(int status, String envelope, Duration delay) {}
 
-    /** Forgets all enumerations, as a service that starts anew. */
+    /** Discards all enumerations, as a service restart does. */
     public void restart() {
         enumerations.endAll();
     }
 
-    /** Answers one request of a caller who has not said who it is: all that it learns is that a host is here. */
+    /** Answers an anonymous request, revealing only that a host is here. */
     public Optional<Answer> answerAnonymously(byte[] bytes) {
         boolean isIdentify = bytes.length <= REQUEST_MAX
                 && Xml.parse(bytes).map(SoapRequest::isIdentify).orElse(false);
@@ -318,7 +312,7 @@ public final class WsmanService {
                 .orElseThrow(() -> WsmanFault.schema("There is no EnumerationContext."));
     }
 
-    /** One, unless the caller says how many. */
+    /** Returns MaxElements, which defaults to one. */
     private static int elementsMax(Element body, String namespace) {
         try {
             int max = Xml.child(body, namespace, "MaxElements")
@@ -329,12 +323,12 @@ public final class WsmanService {
                 return Math.min(max, ITEMS_MAX);
             }
         } catch (NumberFormatException e) {
-            // Said below.
+            // Reported below.
         }
         throw WsmanFault.schema("MaxElements is no number from 1.");
     }
 
-    /** The first items, as many as are asked for and fit into the envelope, but at least one. */
+    /** Takes as many items as were requested and fit in the envelope, but at least one. */
     private static String taken(Deque<String> items, int max, int envelopeMax) {
         StringBuilder xml = new StringBuilder();
         int bytes = ENVELOPE_OVERHEAD;

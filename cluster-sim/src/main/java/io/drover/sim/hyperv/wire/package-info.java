@@ -1,4 +1,4 @@
-/** WS-Management as a Windows host speaks it: strict in what it takes, exact in what it gives. */
+/** WS-Management as a Windows host implements it, with strict parsing and exact output. */
 @NullMarked
 package io.drover.sim.hyperv.wire;
 

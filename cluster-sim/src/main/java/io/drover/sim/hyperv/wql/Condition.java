@@ -1,6 +1,6 @@
 package io.drover.sim.hyperv.wql;
 
-/** What stands behind WHERE. */
+/** A WHERE condition. */
 sealed interface Condition {
     /** Both hold. */
     record And(Condition left, Condition right) implements Condition {}
@@ -8,13 +8,13 @@ sealed interface Condition {
     /** One of them holds. */
     record Or(Condition left, Condition right) implements Condition {}
 
-    /** It does not hold. */
+    /** The inner condition does not hold. */
     record Not(Condition inner) implements Condition {}
 
     /** A property has no value. */
     record IsNull(String property) implements Condition {}
 
-    /** The object is of a class, or of one that derives from it. */
+    /** The object is an instance of a class or of a subclass. */
     record IsA(String property, String className) implements Condition {}
 
     /** A comparison of two sides; a word on either side is a property. */

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Cuts a query into words, signs, texts, numbers and paths in braces. */
+/** Splits a query into words, symbols, strings, numbers and paths in braces. */
 final class Lexer {
-    /** What a token is. */
+    /** The type of a token. */
     enum Kind {
         WORD,
         SIGN,
@@ -28,7 +28,7 @@ final class Lexer {
         }
     }
 
-    /** Each repetition takes what it can and gives nothing back: a text of any length needs no stack. */
+    /** The quantifiers are possessive, so a string of any length needs no stack. */
     private static final Pattern TOKEN = Pattern.compile("\\s*+(?:"
             + "(?<word>[A-Za-z_][\\w.]*+)"
             + "|(?<number>0[xX][0-9A-Fa-f]{1,16}+|[+-]?\\d++(?:\\.\\d++)?(?:[eE][+-]?\\d{1,3})?)"

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A pattern of LIKE: % for any text, _ for any character, [abc], [a-c] or [a=c] for one of them, [^abc] for any other.
- * Without regard to case. Matching takes no more steps than the lengths of pattern and text multiplied, and no stack.
+ * A case-insensitive LIKE pattern: % matches any text, _ any character, [abc], [a-c] or [a=c] one of a set, and [^abc]
+ * any other. Matching takes at most pattern length times text length steps, with no recursion.
  */
 final class LikePattern {
     /** One character of the text, or any number of them. */
@@ -72,7 +72,7 @@ final class LikePattern {
                 part++;
                 at++;
             } else if (retryPart >= 0) {
-                // What the last % took was too little by one character.
+                // Backtrack: let the last % consume one more character.
                 part = retryPart;
                 at = ++retryAt;
             } else {
@@ -85,7 +85,7 @@ final class LikePattern {
         return part == parts.size();
     }
 
-    /** Character by character, so that nothing changes its place. */
+    /** Folds case one character at a time, so that positions do not shift. */
     private static String fold(String text) {
         StringBuilder folded = new StringBuilder(text.length());
         for (int i = 0; i < text.length(); i++) {

@@ -16,9 +16,9 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out whether an object meets a condition. Texts compare without regard to case, as in WMI. */
+/** Evaluates a condition on an object. String comparisons ignore case, as in WMI. */
 final class Matching {
-    /** What __GENUS says of objects; classes have another number. */
+    /** The __GENUS of instances; classes have another value. */
     private static final long INSTANCE = 2;
 
     private final Repository repository;
@@ -76,7 +76,7 @@ final class Matching {
         };
     }
 
-    /** A number compares with a text only if that is one. */
+    /** A number can be compared with a string only if the string is numeric. */
     private static void checkTypes(Condition.Compare compare, CimObject object) {
         boolean isOrder = compare.operator() != Operator.LIKE;
         if (isOrder
@@ -102,7 +102,7 @@ final class Matching {
                 && (operand.text().equalsIgnoreCase("__PATH") || operand.text().equalsIgnoreCase("__RELPATH"));
     }
 
-    /** Paths are equal when they mean the same object, in whatever order and case they name it. */
+    /** Paths are equal if they refer to the same object, regardless of key order and case. */
     private boolean comparesPath(Condition.Compare compare, CimObject object) {
         Operand other = isPath(compare.left()) ? compare.right() : compare.left();
         Optional<Ref> wanted = WmiPath.parse(other.text(), object.type().namespace());
@@ -142,7 +142,7 @@ final class Matching {
         };
     }
 
-    /** Also arrays can be asked for that, which compare with nothing. */
+    /** Arrays can be tested for NULL, although they cannot be compared. */
     private boolean isNull(String name, CimObject object) {
         Optional<Property> property = object.type().propertyIgnoringCase(name);
         return property.isPresent() ? object.value(property.get().name()).isEmpty() : value(name, object) == null;

@@ -4,13 +4,12 @@ import io.drover.sim.hyperv.repository.CimObject;
 import java.util.List;
 
 /**
- * What a query found.
+ * The results of a query.
  *
  * @param objects whole objects
- * @param projection in the schema's spelling, the properties that were asked for; empty if all were
+ * @param projection the selected properties, as spelled in the schema; empty for all
  */
 public record Results(List<CimObject> objects, List<String> projection) {
-    /** Copies the lists. */
     public Results {
         objects = List.copyOf(objects);
         projection = List.copyOf(projection);

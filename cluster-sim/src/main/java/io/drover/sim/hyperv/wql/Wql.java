@@ -16,7 +16,7 @@ import java.util.TreeSet;
 
 /** Answers queries from a repository. */
 public final class Wql {
-    /** What every object has beside the properties of its class; nothing of it goes over WS-Management. */
+    /** Every object has these besides its class's properties. None is sent over WS-Management. */
     private static final Set<String> SYSTEM_PROPERTIES = Set.of(
             "__CLASS",
             "__DERIVATION",
@@ -32,17 +32,15 @@ public final class Wql {
     private final Repository repository;
     private final Matching matching;
 
-    /** Over the objects of a host. */
     public Wql(Repository repository) {
         this.repository = repository;
         this.matching = new Matching(repository);
     }
 
     /**
-     * Runs a query.
+     * Runs a query in a namespace.
      *
-     * @param namespace where its classes are
-     * @throws WqlException if the host would refuse it
+     * @throws WqlException if a host would reject it
      */
     public Results run(String namespace, String text) {
         WqlQuery query = WqlParser.parse(text);
@@ -65,7 +63,7 @@ public final class Wql {
                         .orElseThrow(() -> WqlException.invalid("no property '" + name + "' of " + type.name())));
             }
         }
-        // A condition on what is not there is refused also when there is nothing to test it on.
+        // Reject a condition on an unknown property even when there are no objects to test.
         select.condition().ifPresent(condition -> matching.holds(condition, new CimObject(type)));
         List<CimObject> found = repository.familyOf(type).stream()
                 .filter(each -> select.condition()
@@ -110,7 +108,7 @@ public final class Wql {
         return found;
     }
 
-    /** A path has all keys of its class; of one that has one key, the path need not name it. */
+    /** A path must have all keys of its class. It may omit the name of a sole key. */
     private static Ref withKeys(SchemaClass type, Ref path) {
         boolean isUnnamed = path.keys().keySet().equals(Set.of(WmiPath.ONLY_KEY));
         if (isUnnamed && type.keys().size() == 1) {

@@ -1,6 +1,6 @@
 package io.drover.sim.hyperv.wql;
 
-/** A query that a host refuses: it is malformed, or names what is not there. */
+/** Rejects a query that is malformed or names something that does not exist. */
 public final class WqlException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -29,12 +29,11 @@ public final class WqlException extends RuntimeException {
         return new WqlException("invalid object path: " + message, INVALID_OBJECT_PATH);
     }
 
-    /** What is wrong. */
     public String reason() {
         return reason;
     }
 
-    /** The number that WMI has for it. */
+    /** Returns the WMI error code. */
     public long code() {
         return code;
     }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Reads queries. WQL has no joins and no ORDER BY; keywords are in any case. */
+/** Parses queries. WQL has no joins or ORDER BY, and its keywords are case-insensitive. */
 final class WqlParser {
     private static final int DEPTH_MAX = 64;
 

@@ -3,27 +3,23 @@ package io.drover.sim.hyperv.wql;
 import java.util.List;
 import java.util.Optional;
 
-/** A query that has been read. */
+/** A parsed query. */
 sealed interface WqlQuery {
     /**
-     * SELECT.
+     * A SELECT query.
      *
-     * @param properties what is asked for; empty for all
-     * @param className the class
-     * @param condition which objects
+     * @param properties the selected properties; empty for all
      */
     record Select(List<String> properties, String className, Optional<Condition> condition) implements WqlQuery {}
 
     /**
-     * ASSOCIATORS OF and REFERENCES OF. Each name is empty if it is not asked for.
+     * An ASSOCIATORS OF or REFERENCES OF query. Names that were not given are empty.
      *
-     * @param path of the object
-     * @param wantsAssociations whether the associations are wanted, not the objects at their other ends
-     * @param assocClass class of the association
-     * @param resultClass class of the result
-     * @param role property of the association that points to the object
-     * @param resultRole property of the association that points to the result
-     * @param isSchemaOnly whether the classes are wanted, not the objects
+     * @param path the source object's path
+     * @param wantsAssociations whether to return the associations instead of the objects at their other ends
+     * @param role the association property that points to the source object
+     * @param resultRole the association property that points to the result
+     * @param isSchemaOnly whether to return classes instead of objects
      */
     record Related(
             String path,
