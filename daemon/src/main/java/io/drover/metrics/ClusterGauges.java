@@ -22,8 +22,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Gauges over the cluster as this agent sees it: all of one scrape from one picture. Each state is a gauge of its own
- * with the value 1 or 0, so that a rule can ask for it by name.
+ * Gauges for this agent's view of the cluster, using one snapshot per scrape. Each state has its own 0 or 1 gauge, so
+ * that rules can select it by name.
  */
 final class ClusterGauges {
     private final PrometheusRegistry registry;
@@ -33,8 +33,8 @@ final class ClusterGauges {
     /**
      * Registers the gauges.
      *
-     * @param picture the picture of the present scrape: the same for all gauges
-     * @param probes verdicts of this node's own probes
+     * @param picture the current scrape's snapshot, shared by all gauges
+     * @param probes the results of this node's probes
      */
     ClusterGauges(
             PrometheusRegistry registry, Supplier<GetStatusResponse> picture, Supplier<List<ProbeStatus>> probes) {

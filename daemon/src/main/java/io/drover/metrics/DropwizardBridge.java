@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * The counters and timers of Dropwizard Metrics as Prometheus shows them. The library's own bridge gives them a help text
- * of class names, and its timers no sum, without which no average can be drawn; both are added here.
+ * Exports Dropwizard counters and timers to Prometheus. Adds what the library's own bridge lacks: real help texts
+ * instead of class names, and the timer sums needed for averages.
  */
 final class DropwizardBridge implements MultiCollector {
     private final MetricRegistry registry = new MetricRegistry();
@@ -27,13 +27,13 @@ final class DropwizardBridge implements MultiCollector {
     private final Map<String, String> helps = new ConcurrentHashMap<>();
     private final Map<String, LongAdder> sumsNanos = new ConcurrentHashMap<>();
 
-    /** A new counter; its name without {@code _total}. */
+    /** Creates a counter. The name omits {@code _total}. */
     Counter counter(String name, String help) {
         helps.put(name, help);
         return registry.counter(name);
     }
 
-    /** A new timer; its name ends with {@code _seconds}. */
+    /** Creates a timer. The name ends with {@code _seconds}. */
     Stopwatch stopwatch(String name, String help) {
         helps.put(name, help);
         LongAdder sum = new LongAdder();
@@ -41,7 +41,7 @@ final class DropwizardBridge implements MultiCollector {
         return new Stopwatch(registry.timer(name), sum);
     }
 
-    /** Takes durations. */
+    /** Records durations. */
     record Stopwatch(Timer timer, LongAdder sumNanos) {
         void took(Duration duration) {
             timer.update(duration);

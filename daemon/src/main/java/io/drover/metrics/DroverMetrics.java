@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the agent counts and measures. Names are {@code drover_<thing>_<unit>[_total]}, in seconds and bytes. All methods
- * may be called by any thread and do not block, {@link #prometheusText} excepted.
+ * The agent's metrics, named {@code drover_<thing>_<unit>[_total]} and measured in seconds and bytes. Thread-safe; only
+ * {@link #prometheusText} blocks.
  */
 public final class DroverMetrics {
     /** Content type of {@link #prometheusText}. */
@@ -66,13 +66,13 @@ public final class DroverMetrics {
     private volatile Supplier<GetStatusResponse> status = GetStatusResponse::getDefaultInstance;
     private volatile Supplier<List<ProbeStatus>> probes = List::of;
 
-    /** The picture of the scrape that is under way; guarded by this. */
+    /** The current scrape's cluster snapshot; guarded by this. */
     private GetStatusResponse scraped = GetStatusResponse.getDefaultInstance();
 
     /**
-     * All figures at zero.
+     * Creates all metrics at zero.
      *
-     * @param version version of the agent
+     * @param version the agent's version
      */
     public DroverMetrics(String version) {
         registry.register(dropwizard);
@@ -100,45 +100,43 @@ public final class DroverMetrics {
         var unused = new ClusterGauges(registry, () -> scraped, () -> probes.get());
     }
 
-    /** Those of leases. */
     public LeaseMetrics lease() {
         return lease;
     }
 
-    /** Those of fencing devices and take-overs. */
     public FencingMetrics fencing() {
         return fencing;
     }
 
-    /** Where the length of the event loop's queue comes from. */
+    /** Sets the source of the event loop's queue length. */
     public void queueLengthFrom(IntSupplier length) {
         queueLength = length;
     }
 
-    /** Where the picture of the cluster comes from: asked once for each scrape, by the scraping thread. */
+    /** Sets the source of the cluster status. The scraping thread calls it once per scrape. */
     public void statusFrom(Supplier<GetStatusResponse> supplier) {
         status = supplier;
     }
 
-    /** Where the verdicts of this node's probes come from. */
+    /** Sets the source of this node's probe results. */
     public void probesFrom(Supplier<List<ProbeStatus>> supplier) {
         probes = supplier;
     }
 
-    /** This node has become the coordinator. */
+    /** Records that this node became the coordinator. */
     public void electionWon(long newEpoch) {
         electionsWon.inc();
         epoch = newEpoch;
         coordinator = true;
     }
 
-    /** This node is the coordinator no more. */
+    /** Records that this node is no longer the coordinator. */
     public void electionLost() {
         electionsLost.inc();
         coordinator = false;
     }
 
-    /** The connection to the coordination service has changed. */
+    /** Records a change in the coordination service connection. */
     public void connection(Connection now) {
         switch (now) {
             case CONNECTED -> {}
@@ -149,9 +147,9 @@ public final class DroverMetrics {
     }
 
     /**
-     * A migration of which this node was the source has ended.
+     * Records the end of a migration from this node.
      *
-     * @param blackout time in which the guest did not run; counts only if the migration succeeded
+     * @param blackout the guest's downtime; counted only on success
      * @param duration from the offer to the end
      * @param bytes bytes sent
      */
@@ -165,30 +163,30 @@ public final class DroverMetrics {
     }
 
     /**
-     * A target has refused an offer.
+     * Counts an offer that a target refused.
      *
-     * @param reason the typed reason, as a constant of the wire or of the engine
+     * @param reason a protocol or engine constant
      */
     public void refused(Enum<?> reason) {
         refusals.increment(Labels.of(reason, "reject_reason_"));
     }
 
-    /** The engine has decided. */
+    /** Records the duration of an engine decision. */
     public void decisionTook(Duration duration) {
         decisionTime.took(duration);
     }
 
     /**
-     * A write has been answered.
+     * Records a write's outcome.
      *
-     * @param latency from the write to the answer
+     * @param latency from the write to the response
      */
     public void committed(CommitOutcome outcome, Duration latency) {
         commits.increment(outcomeLabel(outcome));
         commitTime.took(latency);
     }
 
-    /** All figures in Prometheus' text format; blocks while the picture of the cluster is asked for. */
+    /** Returns all metrics in Prometheus text format. Blocks while fetching the cluster status. */
     public synchronized String prometheusText() {
         scraped = statusOrNone();
         ByteArrayOutputStream text = new ByteArrayOutputStream();
@@ -227,7 +225,7 @@ public final class DroverMetrics {
                 .register(registry);
     }
 
-    /** A scrape shows what it can: the agent's own figures matter most when the picture cannot be had. */
+    /** Lets a scrape continue without the status, when the agent's own metrics matter most. */
     private GetStatusResponse statusOrNone() {
         try {
             return status.get();

@@ -4,25 +4,25 @@ import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
 
-/** What is measured of fencing devices and of take-overs, by the node that coordinates. Safe for any thread. */
+/** The coordinator's metrics for fencing devices and failovers. Thread-safe. */
 public final class FencingMetrics {
-    /** What a device is asked. */
+    /** A request to a device. */
     public enum Request {
-        /** Whether there is power. */
+        /** Read the power state. */
         READ,
-        /** To switch the power off. */
+        /** Power off. */
         OFF,
-        /** To switch it on. */
+        /** Power on. */
         ON
     }
 
-    /** A part of a take-over. */
+    /** A phase of a failover. */
     public enum Part {
-        /** From the last sign of life to the record that the node is being fenced. */
+        /** From the last sign of life until the node is recorded as being fenced. */
         DETECTION,
-        /** From that record to the one that says that the node is fenced. */
+        /** From then until the node is recorded as fenced. */
         PROOF,
-        /** From that record until a VM of the node runs elsewhere; once for each VM. */
+        /** From then until one of its VMs runs elsewhere; measured per VM. */
         START
     }
 
@@ -53,15 +53,15 @@ public final class FencingMetrics {
     }
 
     /**
-     * A fencing device has answered, or has not in time.
+     * Records a fencing device's response or timeout.
      *
-     * @param result the power that was read, or whether the order was taken: a constant whose name says it
+     * @param result a constant's name giving the power state or whether the command was accepted
      */
     public void requested(String device, Request request, String result, Duration took) {
         requests.labelValues(device, Labels.of(request), result).observe(took.toNanos() / 1e9);
     }
 
-    /** A part of a take-over is over. */
+    /** Records the duration of a failover phase. */
     public void took(Part part, Duration duration) {
         takeovers.labelValues(Labels.of(part)).observe(Math.max(0, duration.toNanos()) / 1e9);
     }

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** A counter with one label. It has no more values than a scrape can bear. */
+/** A counter with one label of bounded cardinality. */
 final class LabelledCounter {
-    /** Different values of the label; whatever comes beyond is counted under {@value #OTHER}. */
+    /** The maximum number of label values. Further values are counted under {@value #OTHER}. */
     static final int VALUES_MAX = 64;
 
     static final String OTHER = "other";

@@ -12,13 +12,10 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/**
- * What is counted of this node's lease, of its guests because of it, and of this node as a voter. Safe for any thread;
- * nothing blocks.
- */
+/** Metrics for this node's lease, its effects on guests, and the node's voting. Thread-safe and non-blocking. */
 public final class LeaseMetrics {
 
-    /** Close at the low end, where it matters how little was left. */
+    /** The buckets are finer at the low end, where the margin matters. */
     private static final double[] MARGINS = {0, 0.25, 0.5, 1, 1.5, 2, 2.5, 3, 3.5, 4, 6, 8, 10, 15, 20, 30, 60};
 
     private final Counter renewals;
@@ -65,31 +62,31 @@ public final class LeaseMetrics {
                 .register(registry);
     }
 
-    /** A voter was asked for a promise. */
+    /** Counts a renewal request to a voter. */
     public void asked(String voter, RenewalOutcome answer) {
         renewals.labelValues(voter, Labels.of(answer)).inc();
     }
 
     /**
-     * The lease was renewed by a majority.
+     * Records a renewal by a majority.
      *
-     * @param before what was left of it until then; negative if it had ended
+     * @param before the time left on the old lease; negative if it had expired
      */
     public void renewed(Duration before) {
         margin.observe(before.toNanos() / 1e9);
     }
 
-    /** A guest was paused, resumed or turned off. */
+    /** Counts a guest being paused, resumed or turned off. */
     public void did(LeaseAction deed) {
         guests.labelValues(Labels.of(deed)).inc();
     }
 
-    /** Where the rest of the lease comes from. */
+    /** Sets the source of the remaining lease time. */
     public void leftFrom(Supplier<Optional<Duration>> time) {
         left = time;
     }
 
-    /** Where the figures of this node as a voter come from: promises, and requests that got none. */
+    /** Sets the sources of this voter's counts of granted and refused requests. */
     public void voterFrom(LongSupplier grants, LongSupplier refusals) {
         granted = grants;
         refused = refusals;

@@ -1,6 +1,6 @@
 /**
- * Figures about what the agent does, kept with Dropwizard Metrics and served in Prometheus' text format. Callers see
- * typed methods and no metrics library.
+ * Agent metrics, kept with Dropwizard Metrics and served in Prometheus text format. Typed methods hide the metrics
+ * library from callers.
  */
 @NullMarked
 package io.drover.metrics;

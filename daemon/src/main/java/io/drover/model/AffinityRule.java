@@ -4,13 +4,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * VMs that belong on one node, or on different ones.
+ * A rule that keeps VMs together or apart.
  *
- * @param name of the rule, unique in the cluster
- * @param kind what it asks for
- * @param vms at least two, each once; VMs that are not clustered are ignored
- * @param enforced whether it is kept at any price: a VM that cannot run without breaking it waits. Otherwise it is
- *     kept where that is possible
+ * @param name unique in the cluster
+ * @param vms at least two, without duplicates; VMs that are not clustered are ignored
+ * @param enforced if true, a VM waits rather than break the rule; otherwise the rule is best effort
  */
 public record AffinityRule(String name, Kind kind, List<VmId> vms, boolean enforced) {
     /** What a rule asks for. */
@@ -23,7 +21,7 @@ public record AffinityRule(String name, Kind kind, List<VmId> vms, boolean enfor
     }
 
     /**
-     * Copies the list and checks it.
+     * Validates the rule.
      *
      * @throws IllegalArgumentException if it names fewer than two VMs, or one twice
      */

@@ -1,11 +1,9 @@
 package io.drover.model;
 
 /**
- * One VM of a node.
+ * A VM assigned to a node.
  *
- * @param vm its name
- * @param generation its generation
- * @param revision revision of its record at the write that put this here: a change is a hint to read the record
- * @param role what the node has to do with it
+ * @param generation the VM's generation
+ * @param revision the VM record's revision when this was written; a change is a cue to read the record
  */
 public record Assignment(VmId vm, long generation, long revision, AssignmentRole role) {}

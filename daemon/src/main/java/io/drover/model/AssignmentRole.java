@@ -1,13 +1,13 @@
 package io.drover.model;
 
-/** What a node has to do with a VM. */
+/** A node's role for a VM. */
 public enum AssignmentRole {
-    /** It alone may execute it. */
+    /** The only node that may run the VM. */
     OWNER,
 
-    /** It sends it away. */
+    /** The node sends the VM. */
     SOURCE,
 
-    /** It receives it. */
+    /** The node receives the VM. */
     TARGET
 }

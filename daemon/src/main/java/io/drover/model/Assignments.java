@@ -8,28 +8,26 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * All that one node has to do: the one record that its agent watches.
+ * All of a node's assignments: the single record that its agent watches.
  *
- * @param node its name
- * @param byVm the assignments by VM, in the order of names
+ * @param byVm the assignments, sorted by VM name
  */
 public record Assignments(NodeId node, SortedMap<VmId, Assignment> byVm) {
-    /** Copies the map. */
     public Assignments {
         byVm = Collections.unmodifiableSortedMap(new TreeMap<>(byVm));
     }
 
-    /** Of a node that has nothing to do. */
+    /** Returns an empty set of assignments. */
     public static Assignments none(NodeId node) {
         return new Assignments(node, new TreeMap<>());
     }
 
-    /** With the assignment that a VM's record gives this node, or without one if it gives none. */
+    /** Returns a copy with the VM's assignment set or removed to match its record. */
     public Assignments follow(VmRecord vm) {
         return follow(List.of(vm));
     }
 
-    /** The same for several VMs, in their order. */
+    /** Returns a copy that matches several VM records, applied in order. */
     public Assignments follow(Collection<VmRecord> vms) {
         SortedMap<VmId, Assignment> next = new TreeMap<>(byVm);
         for (VmRecord vm : vms) {
@@ -43,7 +41,6 @@ public record Assignments(NodeId node, SortedMap<VmId, Assignment> byVm) {
         return new Assignments(node, next);
     }
 
-    /** Without a VM. */
     public Assignments without(VmId vm) {
         SortedMap<VmId, Assignment> next = new TreeMap<>(byVm);
         next.remove(vm);

@@ -3,19 +3,19 @@ package io.drover.model;
 import java.time.Duration;
 
 /**
- * Waits between tries: each twice as long as the one before, up to a longest.
+ * Exponential backoff: each delay doubles, up to a limit.
  *
- * @param first the wait after the first try; more than zero
- * @param longest at most so long
+ * @param first the delay after the first attempt; positive
+ * @param longest the maximum delay
  */
 public record BackOff(Duration first, Duration longest) {
-    /** More doublings than any wait needs, and few enough for the figure to stay one. */
+    /** More doublings than any delay needs, but too few to overflow. */
     private static final int DOUBLINGS_MAX = 10;
 
     /**
-     * The wait before the next try.
+     * Returns the delay before the next attempt.
      *
-     * @param tries how many there have been; from 1, and less counts as 1
+     * @param tries attempts so far; less than 1 counts as 1
      */
     public Duration after(int tries) {
         Duration wait = first.multipliedBy(1L << Math.min(DOUBLINGS_MAX, Math.max(0, tries - 1)));

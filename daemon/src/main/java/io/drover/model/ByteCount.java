@@ -1,6 +1,6 @@
 package io.drover.model;
 
-/** Byte counts in words, for reasons and tables. */
+/** Formats byte counts for reasons and tables. */
 public final class ByteCount {
     private static final String[] UNITS = {"bytes", "KiB", "MiB", "GiB", "TiB", "PiB"};
 
@@ -14,7 +14,7 @@ public final class ByteCount {
             value /= 1024;
             unit++;
         }
-        // Not String.format: a full cluster asks for this once for every waiting VM and node.
+        // Avoid String.format: a full cluster calls this for every waiting VM and node.
         long tenths = Math.round(Math.abs(value) * 10);
         return (bytes < 0 ? "-" : "") + tenths / 10 + (tenths % 10 == 0 ? "" : "." + tenths % 10) + " " + UNITS[unit];
     }

@@ -5,22 +5,22 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Settings of the whole cluster, stored in ZooKeeper.
+ * Cluster-wide settings, stored in ZooKeeper.
  *
- * @param migrationsPerNode migrations that one node takes part in at a time, in and out together; 1 to 100
- * @param migrationsPerCluster migrations in the whole cluster at a time; 1 to 1000
- * @param attemptsPerStep times a step of an operation is tried before it counts as failed; 1 to 100
- * @param retryDelay wait before the second try; doubles with each further one, up to 60 s
+ * @param migrationsPerNode concurrent migrations per node, incoming plus outgoing; 1 to 100
+ * @param migrationsPerCluster concurrent migrations in the cluster; 1 to 1000
+ * @param attemptsPerStep attempts before an operation's step fails; 1 to 100
+ * @param retryDelay the delay before the second attempt; doubles with each further one, up to 60 s
  * @param operationsKept how long a finished operation is kept
- * @param migrationBandwidth limit of one migration, bytes a second; 0: none
- * @param downtimeLimit longest blackout that a live migration may aim at
- * @param migrationTimeout longest time that one live migration may take
+ * @param migrationBandwidth the limit per migration in bytes per second; 0 for unlimited
+ * @param downtimeLimit the longest blackout a live migration may aim for
+ * @param migrationTimeout the time limit for one live migration
  * @param shutdownTimeout how long a guest has to shut down before it is turned off
- * @param lease how nodes hold on and let go
- * @param failover what the cluster does by itself
+ * @param lease the timing of leases and self-fencing
+ * @param failover the policy for automatic actions
  * @param rules which VMs belong together or apart
- * @param longestLease the longest terms by which a node or a voter may still go, who may not have heard of {@code lease}
- *     yet; never shorter than that
+ * @param longestLease the longest terms that a node or voter unaware of {@code lease} may still be using; never shorter
+ *     than {@code lease}
  */
 @RecordBuilder
 public record ClusterSettings(
@@ -56,7 +56,7 @@ public record ClusterSettings(
             FailoverPolicy.DEFAULTS,
             List.of());
 
-    /** Settings whose terms of leases everybody knows. */
+    /** Creates settings whose lease terms all nodes know. */
     public ClusterSettings(
             int migrationsPerNode,
             int migrationsPerCluster,
@@ -102,27 +102,24 @@ public record ClusterSettings(
         }
     }
 
-    /** With other terms of leases. */
     public ClusterSettings withLease(LeaseTerms lease) {
         return ClusterSettingsBuilder.builder(this).lease(lease).build();
     }
 
-    /** After everybody has gone by the present terms of leases for long enough. */
+    /** Returns the settings for when all nodes have used the current lease terms long enough. */
     public ClusterSettings leaseKnown() {
         return ClusterSettingsBuilder.builder(this).longestLease(lease).build();
     }
 
-    /** With another policy of failover. */
     public ClusterSettings withFailover(FailoverPolicy failover) {
         return ClusterSettingsBuilder.builder(this).failover(failover).build();
     }
 
-    /** With other rules. */
     public ClusterSettings withRules(List<AffinityRule> rules) {
         return ClusterSettingsBuilder.builder(this).rules(rules).build();
     }
 
-    /** Wait before the try after this many: doubles from {@link #retryDelay}, at most a minute. */
+    /** Returns the delay after this many attempts, doubling from {@link #retryDelay} up to a minute. */
     public Duration delayAfter(int attempts) {
         return new BackOff(retryDelay, Duration.ofMinutes(1)).after(attempts);
     }

@@ -2,9 +2,9 @@ package io.drover.model;
 
 /** What a VM should be doing. */
 public enum DesiredState {
-    /** It should run. */
+    /** The VM should run. */
     RUNNING,
 
-    /** It should not. */
+    /** The VM should be off. */
     OFF
 }

@@ -1,6 +1,6 @@
 package io.drover.model;
 
-/** How far the last drain of a node has come. */
+/** The progress of a node's last drain. */
 public enum DrainStatus {
     /** No drain since the node was last resumed. */
     NOT_INITIATED,
@@ -11,6 +11,6 @@ public enum DrainStatus {
     /** The node owns nothing. */
     COMPLETED,
 
-    /** Something is left; the operation says what and why. */
+    /** Some VMs remain; the operation says which and why. */
     FAILED
 }

@@ -2,10 +2,10 @@ package io.drover.model;
 
 /** Which VMs return to a node that is taken back into service. */
 public enum FailbackMode {
-    /** Those that the drain took away, at once. */
+    /** The VMs that the drain moved away return immediately. */
     IMMEDIATE,
 
-    /** Those whose preferred owners rank the node higher than the one they are on. */
+    /** VMs return if their preferred owners rank the node above their current one. */
     POLICY,
 
     /** None. */

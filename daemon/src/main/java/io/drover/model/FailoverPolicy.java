@@ -6,22 +6,22 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What the cluster does by itself, and how far it goes.
+ * The cluster's automatic actions and their limits.
  *
- * @param armed whether it acts by itself at all; disarmed, it fences nobody, starts, restarts and moves nothing unasked
- * @param armedAgainAt when a disarmed cluster arms itself again; empty: only when asked
- * @param disarmReason why it was disarmed; empty while it is armed
- * @param failback what VMs do whose own policy is {@link FailbackMode#POLICY} when a node comes up that suits them
- *     better: {@code IMMEDIATE} returns to a more preferred owner at once, {@code POLICY} and {@code NONE} only when a
- *     node is resumed
- * @param shutdownPolicy what becomes of a node's VMs when its host shuts down
- * @param suspectAfter without report and renewal for so long a node is suspected; less than the lease
- * @param startsPerNode VMs that are starting on one node at a time; 1 to 100
- * @param restartWindow failures of a VM count against its limits for so long
- * @param quarantineAfter departures within {@code quarantineWindow} that put a node into quarantine; 0: never
+ * @param armed whether automatic actions are enabled; a disarmed cluster does not fence, start, restart or move
+ *     anything unless asked
+ * @param armedAgainAt when a disarmed cluster rearms itself; if empty, only on request
+ * @param disarmReason why it was disarmed; empty while armed
+ * @param failback what VMs set to {@link FailbackMode#POLICY} do when a more preferred owner comes up:
+ *     {@code IMMEDIATE} returns them at once, {@code POLICY} and {@code NONE} only when a node is resumed
+ * @param shutdownPolicy what happens to a node's VMs when its host shuts down
+ * @param suspectAfter a node is suspected after this long with no report or renewal; less than the lease
+ * @param startsPerNode concurrent VM starts per node; 1 to 100
+ * @param restartWindow how long a VM's failures count against its limits
+ * @param quarantineAfter departures within {@code quarantineWindow} that quarantine a node; 0 for never
  * @param quarantineWindow how far back departures count
  * @param quarantineDuration how long a quarantine lasts
- * @param acceptedEpoch records of an earlier epoch than this one are accepted, as somebody has said; 0 if nobody had to
+ * @param acceptedEpoch records older than this epoch have been explicitly accepted; 0 if never needed
  */
 @RecordBuilder
 public record FailoverPolicy(
@@ -38,7 +38,7 @@ public record FailoverPolicy(
         Duration quarantineDuration,
         long acceptedEpoch) {
 
-    /** A start that takes longer holds its slot no more: it may hang, and others must not wait for it for ever. */
+    /** A start that takes longer loses its slot, so that a hung start cannot block others forever. */
     public static final Duration START_PATIENCE = Duration.ofSeconds(60);
 
     /** The defaults. Three departures in an hour and two hours of quarantine are those of Windows Server. */
@@ -73,22 +73,22 @@ public record FailoverPolicy(
         }
     }
 
-    /** Whether the cluster acts by itself at a moment. */
+    /** Returns whether automatic actions are enabled at the given time. */
     public boolean isArmed(Instant now) {
         return armed || armedAgainAt.filter(at -> !now.isBefore(at)).isPresent();
     }
 
-    /** Acting by itself again. */
+    /** Returns an armed copy. */
     public FailoverPolicy rearmed() {
         return with(true, Optional.empty(), "");
     }
 
-    /** Not acting by itself, until asked or until a moment. */
+    /** Returns a copy that is disarmed until the given time or until rearmed. */
     public FailoverPolicy disarmed(Optional<Instant> until, String reason) {
         return with(false, until, reason);
     }
 
-    /** With records that are accepted, though nodes have seen this epoch. */
+    /** Returns a copy that accepts the records even though nodes have seen this epoch. */
     public FailoverPolicy accepting(long epoch) {
         return FailoverPolicyBuilder.builder(this).acceptedEpoch(epoch).build();
     }

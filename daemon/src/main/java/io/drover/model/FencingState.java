@@ -1,16 +1,16 @@
 package io.drover.model;
 
-/** Whether a node's incarnation may still execute VMs. */
+/** Whether a node's incarnation may still run VMs. */
 public enum FencingState {
-    /** It may. */
+    /** The node may run VMs. */
     CLEAR,
 
-    /** A proof that it does not is being sought; it is granted nothing any more. */
+    /** The cluster is seeking proof that the node runs no VMs, and grants it nothing more. */
     FENCING,
 
-    /** It is proved that it does not. */
+    /** The node is proven to run no VMs. */
     FENCED,
 
-    /** It stopped by itself, owning nothing; it comes back with its next incarnation. */
+    /** The node stopped voluntarily while owning nothing. It returns with its next incarnation. */
     LEFT
 }

@@ -1,13 +1,13 @@
 package io.drover.model;
 
-/** What can be done to a guest's execution. */
+/** Actions that change a guest's run state. */
 public enum GuestControl {
-    /** Holds it, its memory in place. */
+    /** Pauses the guest, keeping its memory. */
     PAUSE,
-    /** Lets it go on: after a pause, after its departure failed, or after its arrival. */
+    /** Resumes the guest after a pause, a failed departure or an arrival. */
     RESUME,
-    /** Writes its memory to disk and ends it. */
+    /** Writes the guest's memory to disk and stops it. */
     SAVE,
-    /** Brings it back from {@link #SAVE} and lets it go on. */
+    /** Restores the guest after {@link #SAVE} and resumes it. */
     RESTORE
 }

@@ -3,16 +3,16 @@ package io.drover.model;
 import java.util.Optional;
 
 /**
- * What an agent says of one guest.
+ * An agent's report on one guest.
  *
- * @param vm its name
- * @param state what the hypervisor says
+ * @param state as reported by the hypervisor
  * @param memory bytes in use
- * @param message what the agent does with it, or what is wrong; empty when there is nothing to say
- * @param move how far it has come, while this node sends it away
- * @param isListed whether the node's own disk says that it is the cluster's, so that lease and guard hold it; an agent that
- *     is too old to say lists it as soon as it reads its record
- * @param isExpected whether that stays so for long enough to write a record, though there is none: the node was told of it
+ * @param message what the agent is doing with the guest, or what is wrong; may be empty
+ * @param move the progress of an outgoing migration
+ * @param isListed whether the node's own disk lists the guest as clustered, so that the lease and guard cover it; an
+ *     agent too old to report this lists a guest as soon as it reads its record
+ * @param isExpected whether the node was notified of the guest, so that it stays listed without a record for long
+ *     enough to write one
  */
 public record GuestReport(
         VmId vm,
@@ -22,7 +22,7 @@ public record GuestReport(
         Optional<MoveProgress> move,
         boolean isListed,
         boolean isExpected) {
-    /** One that is held by the node's lease. */
+    /** Creates a report for a guest covered by the node's lease. */
     public GuestReport(VmId vm, GuestState state, long memory, String message, Optional<MoveProgress> move) {
         this(vm, state, memory, message, move, true, true);
     }

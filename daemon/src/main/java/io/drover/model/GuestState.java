@@ -1,11 +1,11 @@
 package io.drover.model;
 
-/** What a node's hypervisor says of one guest. */
+/** A guest's state as reported by a node's hypervisor. */
 public enum GuestState {
-    /** It executes. */
+    /** Running. */
     RUNNING,
 
-    /** It is held, and would execute on resume. */
+    /** Paused; runs again when resumed. */
     PAUSED,
 
     /** Defined, no process. */
@@ -14,21 +14,21 @@ public enum GuestState {
     /** Its memory is on disk. */
     SAVED,
 
-    /** It receives its state from another node; that is not complete. */
+    /** Still receiving its state from another node. */
     INCOMING,
 
-    /** All of its state is here; it waits for the right to run. */
+    /** Fully received and waiting for permission to run. */
     ARRIVED,
 
-    /** Its state has gone to another node; it would execute again only if resumed. */
+    /** Sent to another node; runs here again only if resumed. */
     DEPARTED;
 
-    /** Whether its memory is on this node, or on its way to it, for anybody to go on from. */
+    /** Returns whether memory that the guest could continue from is on this node or arriving. */
     public boolean isHere() {
         return this == RUNNING || this == PAUSED || this == INCOMING || this == ARRIVED;
     }
 
-    /** Whether the guest executes instructions now. */
+    /** Returns whether the guest is running now. */
     public boolean isExecuting() {
         return this == RUNNING;
     }

@@ -1,6 +1,6 @@
 package io.drover.model;
 
-/** Verdict of a probe, and of a node: the worst of its probes. Later constants are worse. */
+/** The result of a probe, or a node's worst probe result. Later constants are worse. */
 public enum HealthLevel {
     /** Nothing is wrong. */
     HEALTHY,
@@ -14,7 +14,7 @@ public enum HealthLevel {
     /** The node cannot run VMs. */
     FATAL;
 
-    /** This one, or the other if this is worse. */
+    /** Returns this level, capped at the given one. */
     public HealthLevel atMost(HealthLevel worst) {
         return compareTo(worst) <= 0 ? this : worst;
     }

@@ -1,13 +1,13 @@
 package io.drover.model;
 
-/** A side of a host that its hypervisor can be asked about, apart from whether it answers. */
+/** An aspect of a host that its hypervisor can check, beyond reachability. */
 public enum HostAspect {
-    /** Whether it is set up as it is wanted, and starts none of the cluster's VMs by itself. */
+    /** Whether the host is configured as desired and starts no clustered VM automatically. */
     SETTINGS,
 
-    /** Whether the virtual switches work that VMs of the cluster are connected to. */
+    /** Whether the virtual switches used by clustered VMs work. */
     SWITCHES,
 
-    /** Whether VMs of the cluster reach their storage. */
+    /** Whether clustered VMs can reach their storage. */
     GUESTS
 }

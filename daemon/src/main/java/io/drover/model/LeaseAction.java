@@ -2,10 +2,10 @@ package io.drover.model;
 
 /** What an agent did to a guest because of its lease. */
 public enum LeaseAction {
-    /** It stands still, its memory in place. */
+    /** The guest was paused, keeping its memory. */
     PAUSED,
-    /** It executes again. */
+    /** The guest was resumed. */
     RESUMED,
-    /** It was turned off. */
+    /** The guest was turned off. */
     TURNED_OFF
 }

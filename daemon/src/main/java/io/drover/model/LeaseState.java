@@ -1,16 +1,16 @@
 package io.drover.model;
 
-/** How a node stands to its lease. */
+/** The state of a node's lease. */
 public enum LeaseState {
-    /** It holds one and may execute VMs. */
+    /** The node holds a lease and may run VMs. */
     HELD,
 
-    /** The end is near: VMs are paused, nothing is started or taken in. */
+    /** The lease is about to expire: VMs are paused, and none is started or received. */
     ENDING,
 
-    /** It holds none: nothing may execute. */
+    /** The node has no lease, so nothing may run. */
     NONE,
 
-    /** It has held none for so long that the paused copies are turned off. */
+    /** The node has had no lease for so long that its paused copies are turned off. */
     GIVEN_UP
 }

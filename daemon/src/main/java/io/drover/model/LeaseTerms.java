@@ -3,20 +3,20 @@ package io.drover.model;
 import java.time.Duration;
 
 /**
- * How long a node may go on without its voters, and how it lets go. The same on all nodes.
+ * How long a node may run without its voters, and how it self-fences. The same on all nodes.
  *
- * <p>Counted from the last renewal that a majority answered: at {@code duration - pauseBefore} the node pauses its VMs, so
- * that all of them stand still at {@code duration}; from then on the rest of the cluster may have them once {@code
- * killTime} and the margins have passed as well; at {@code duration + keepPaused} a node that is still alone turns its
- * paused copies off, so that their storage is free for whoever got them.
+ * <p>Times count from the last renewal that a majority answered. At {@code duration - pauseBefore} the node pauses its
+ * VMs, so that all are paused by {@code duration}. The rest of the cluster may take them over once {@code killTime} and
+ * the margins have also passed. At {@code duration + keepPaused} a node that is still isolated turns off its paused
+ * copies, freeing their storage for the new owners.
  *
  * @param duration what a voter promises with each renewal; at least four times {@code renewEvery}, at most an hour
- * @param renewEvery time between two renewals; 10 ms to a minute
- * @param pauseBefore how long before the end the pausing begins: it has to be complete at the end
- * @param keepPaused how long after the end a paused copy is kept for a resume without a restart; at most a week
- * @param killTime the longest that the hardest way of stopping a guest takes, counted from the end; at most an hour
- * @param granularity added once to every wait for timers and schedulers that fire late; at most a minute
- * @param driftPpm how much faster or slower than real time a node's monotonic clock may run, in millionths; 0 to 100,000
+ * @param renewEvery the renewal interval; 10 ms to a minute
+ * @param pauseBefore how long before expiry pausing starts; it must be complete by expiry
+ * @param keepPaused how long after expiry a paused copy is kept so it can resume without a restart; at most a week
+ * @param killTime the longest time the most forceful stop of a guest takes, counted from expiry; at most an hour
+ * @param granularity added once to every wait to allow for late timers and schedulers; at most a minute
+ * @param driftPpm how fast or slow a node's monotonic clock may run, in parts per million; 0 to 100,000
  */
 public record LeaseTerms(
         Duration duration,
@@ -33,7 +33,6 @@ public record LeaseTerms(
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Duration WEEK = Duration.ofDays(7);
 
-    /** The defaults. */
     public static final LeaseTerms DEFAULTS = new LeaseTerms(
             Duration.ofMillis(3500),
             Duration.ofMillis(500),
@@ -44,9 +43,9 @@ public record LeaseTerms(
             500);
 
     /**
-     * Checks the ranges and what they must be to each other.
+     * Checks the ranges and the constraints between values.
      *
-     * @throws IllegalArgumentException if a value is out of its range
+     * @throws IllegalArgumentException if a value is out of range
      */
     public LeaseTerms {
         check("lease.duration", duration, MILLISECOND, HOUR);
@@ -69,12 +68,12 @@ public record LeaseTerms(
         }
     }
 
-    /** Whoever has not renewed for so long has missed a renewal, and is not merely a little late. */
+    /** Returns the time after which a renewal counts as missed rather than late. */
     public Duration missedAfter() {
         return Duration.ofNanos(renewEvery.toNanos() * 3 / 2);
     }
 
-    /** These terms with the longer of both for all that others have to wait for. */
+    /** Returns these terms, taking the larger of the two for each value that other nodes must wait out. */
     public LeaseTerms orLonger(LeaseTerms other) {
         return new LeaseTerms(
                 TimeOrder.longer(duration, other.duration),
@@ -87,8 +86,8 @@ public record LeaseTerms(
     }
 
     /**
-     * The terms nearest to what is stored, which may be from a time without upper limits. They may be shorter than what
-     * voters still promise: a node counts the shorter of both.
+     * Returns the valid terms nearest to stored values, which may predate the upper limits. They may be shorter than
+     * what voters still promise; a node uses the shorter of the two.
      */
     public static LeaseTerms stored(
             Duration duration,

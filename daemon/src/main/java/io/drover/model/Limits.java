@@ -8,7 +8,7 @@ public final class Limits {
     /** VMs in a cluster. */
     public static final int VMS = 40_000;
 
-    /** VMs that are given to one node: as many as Hyper-V runs on a host. */
+    /** VMs assigned to one node: Hyper-V's limit of running VMs per host. */
     public static final int VMS_PER_NODE = 1_024;
 
     /** Affinity rules in a cluster. */

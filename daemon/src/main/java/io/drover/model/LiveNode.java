@@ -1,18 +1,17 @@
 package io.drover.model;
 
 /**
- * The ephemeral record of an agent that has a session. A hint, never a proof.
+ * The ephemeral record of an agent that has a session. It is advisory, never proof.
  *
- * @param id its name
- * @param incarnation the incarnation that it joined with
+ * @param incarnation the incarnation it joined with
  * @param grpcAddress host:port of its gRPC services
  * @param httpAddress host:port of its HTTP pages
- * @param version version of the agent
- * @param folder identity of its data folder; empty: of a version without identities
+ * @param version the agent's version
+ * @param folder the ID of its data folder; empty for versions without folder IDs
  */
 public record LiveNode(
         NodeId id, long incarnation, String grpcAddress, String httpAddress, String version, String folder) {
-    /** Of an agent that does not say which data folder it has. */
+    /** Creates the record of an agent that reports no data folder. */
     public LiveNode(NodeId id, long incarnation, String grpcAddress, String httpAddress, String version) {
         this(id, incarnation, grpcAddress, httpAddress, version, "");
     }

@@ -4,19 +4,16 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 
 /**
- * How a migration ended.
+ * The result of a migration.
  *
- * @param operation on whose behalf it was tried
- * @param attempt which try of the operation; from 1
- * @param source where the guest was
- * @param target where it should have gone
- * @param outcome how it ended
- * @param reason why it did not succeed; empty if it did
- * @param remedy what can be done about it; empty if it succeeded
+ * @param operation the operation it belongs to
+ * @param attempt the operation's attempt number, from 1
+ * @param reason why it did not succeed; empty on success
+ * @param remedy what can be done about it; empty on success
  * @param retryable false if the same target would refuse again
- * @param blackout time in which the guest did not run, as the source saw it: an upper bound
+ * @param blackout an upper bound on the guest's downtime, as seen by the source
  * @param duration from the offer to the commit
- * @param hypervisorTime the hypervisor's own figure for the copy
+ * @param hypervisorTime the copy time reported by the hypervisor
  * @param bytes bytes sent
  */
 @RecordBuilder
@@ -43,20 +40,20 @@ public record MigrationResult(
         /** The guest runs on the source, as asked. */
         CANCELLED,
         /**
-         * The guest may have run on a target that has lost it since: no other copy of it may go on, for its disks may
-         * have changed. It starts anew, from its disks.
+         * The guest may have run on a target that has since lost it. No other copy may resume, because the disks may
+         * have changed. The guest restarts from its disks.
          */
         LOST
     }
 
-    /** The same once the VM is started anew from its disks: the copy that stayed behind is of no use any more. */
+    /** Returns this result after a restart from disk, which makes the copy left behind useless. */
     public MigrationResult outlived() {
         return outcome == Outcome.SUCCEEDED
                 ? this
                 : MigrationResultBuilder.builder(this).outcome(Outcome.LOST).build();
     }
 
-    /** A try that did not move the guest. */
+    /** Creates the result of an attempt that did not move the guest. */
     public static MigrationResult notMoved(
             Phase.Migrating migration, Outcome outcome, String reason, String remedy, boolean retryable) {
         return new MigrationResult(

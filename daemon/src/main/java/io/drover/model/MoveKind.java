@@ -2,12 +2,12 @@ package io.drover.model;
 
 /** How a VM gets from one node to another. */
 public enum MoveKind {
-    /** It keeps running; a blackout of milliseconds. */
+    /** The VM keeps running, with a blackout of milliseconds. */
     LIVE,
 
-    /** Stopped here, started there. */
+    /** Stopped on the source and started on the target. */
     RESTART,
 
-    /** Meant to be saved here and restored there; stopped and started while no hypervisor can. */
+    /** Saved on the source and restored on the target; restarted if saved guests cannot leave their host. */
     QUICK
 }

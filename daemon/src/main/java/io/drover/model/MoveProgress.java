@@ -1,14 +1,14 @@
 package io.drover.model;
 
 /**
- * How far a move has come.
+ * The progress of a move.
  *
  * @param percent 0 to 100
  * @param bytesSent bytes sent so far
- * @param bytesLeft bytes still to be sent, as the hypervisor sees it now
+ * @param bytesLeft the hypervisor's current estimate of the bytes remaining
  * @param passes passes over the memory so far
- * @param dirtyRate bytes a second that the guest dirties
- * @param rate bytes a second that are sent
+ * @param dirtyRate bytes dirtied by the guest per second
+ * @param rate bytes sent per second
  */
 public record MoveProgress(int percent, long bytesSent, long bytesLeft, int passes, long dirtyRate, long rate) {
     /** Nothing sent yet. */

@@ -1,13 +1,13 @@
 package io.drover.model;
 
-/** What an operator wants of a node. */
+/** The mode an operator has requested for a node. */
 public enum NodeMode {
-    /** Takes part. */
+    /** In service. */
     ACTIVE,
 
-    /** Is given nothing new, until it is resumed. */
+    /** Gets no new VMs until resumed. */
     PAUSED,
 
-    /** Its host shuts down: it is given nothing new, and takes part again once it has joined anew. */
+    /** Its host is shutting down. It gets no new VMs and returns to service when it rejoins. */
     LEAVING
 }

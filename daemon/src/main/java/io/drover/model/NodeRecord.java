@@ -8,27 +8,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is stored about a node.
+ * The stored state of a node.
  *
- * @param id its name
- * @param incarnation grows by one each time the node joins anew; 0 before it first joins
- * @param fencing whether this incarnation may still execute VMs
- * @param fencingProof by what the node counts as fenced; while it is being fenced, who asked for that, if somebody did;
- *     empty otherwise
- * @param mode what an operator wants of it
- * @param drainStatus how far its last drain has come
- * @param drainOperation the operation that drains or last drained it
- * @param voter counts for leases and quorum
- * @param faultDomain rack, chassis or site that it fails with; empty if unknown
- * @param reason why it is in this mode, in the words of whoever asked for it; empty if not given
- * @param actor who asked for it; empty if nobody did
- * @param departures when it was lost lately, oldest first; at most {@link #DEPARTURES_KEPT}
- * @param quarantinedUntil until when it may own no VMs since it came and went too often
- * @param witness it votes and runs no VMs
- * @param strangers what it executes that is no node's by the records
- * @param home which agent the name stands for
- * @param expectedBack by when the next agent is expected, since this one is being stopped in order, or has been; empty if
- *     nobody has said so
+ * @param incarnation incremented each time the node joins; 0 before the first join
+ * @param fencing whether this incarnation may still run VMs
+ * @param fencingProof the evidence that it is fenced; during fencing, the requester, if any; otherwise empty
+ * @param mode the mode an operator requested
+ * @param drainStatus the progress of its last drain
+ * @param drainOperation the current or last drain
+ * @param voter whether it counts for leases and quorum
+ * @param faultDomain its rack, chassis or site; empty if unknown
+ * @param reason the requester's reason for the mode; empty if not given
+ * @param actor who requested the mode; empty if no one did
+ * @param departures when it was recently lost, oldest first; at most {@link #DEPARTURES_KEPT}
+ * @param quarantinedUntil until when it may own no VMs because it was flapping
+ * @param witness whether it only votes and runs no VMs
+ * @param strangers the guests it runs that have no owner in the records
+ * @param home identifies the agent behind the name
+ * @param expectedBack when the next agent is due, during or after a clean stop; empty if not announced
  */
 @RecordBuilder
 public record NodeRecord(
@@ -50,7 +47,7 @@ public record NodeRecord(
         NodeHome home,
         Optional<Instant> expectedBack) {
 
-    /** Nobody announces a longer absence: whoever seems to has a clock that is off. */
+    /** No agent announces a longer absence, so a longer one indicates a wrong clock. */
     private static final Duration LONGEST_ABSENCE = Duration.ofMinutes(5);
 
     /** Departures that a record keeps. */
@@ -90,8 +87,8 @@ public record NodeRecord(
     }
 
     /**
-     * The same node after it has joined anew. One whose host was shut down takes part again; its drain stays on record
-     * until the coordinator has brought back what left it then.
+     * Returns the record after the node rejoins. A node whose host was shut down returns to service; its drain stays on
+     * record until the coordinator has moved the drained VMs back.
      */
     public NodeRecord joined() {
         return NodeRecordBuilder.builder(this)
@@ -103,7 +100,7 @@ public record NodeRecord(
                 .build();
     }
 
-    /** The same node in another mode, as someone asked. */
+    /** Returns a copy in the requested mode. */
     public NodeRecord withMode(
             NodeMode mode, DrainStatus drainStatus, Optional<OperationId> drainOperation, String reason, String actor) {
         return NodeRecordBuilder.builder(this)
@@ -115,12 +112,11 @@ public record NodeRecord(
                 .build();
     }
 
-    /** The same node with its drain further on. */
     public NodeRecord withDrainStatus(DrainStatus drainStatus) {
         return NodeRecordBuilder.builder(this).drainStatus(drainStatus).build();
     }
 
-    /** The same node on its way to a proof that it executes nothing, or there. */
+    /** Returns a copy with the given fencing state and proof. */
     public NodeRecord withFencing(FencingState fencing, String proof) {
         return NodeRecordBuilder.builder(this)
                 .fencing(fencing)
@@ -128,28 +124,28 @@ public record NodeRecord(
                 .build();
     }
 
-    /** Whether the node's agent was stopped in order, or is about to be, and the next one still has time to come. */
+    /** Returns whether the agent is stopping or has stopped cleanly and its successor is not yet overdue. */
     public boolean isExpectedBack(Instant now) {
         return expectedBack
                 .filter(until -> now.isBefore(until) && until.isBefore(now.plus(LONGEST_ABSENCE)))
                 .isPresent();
     }
 
-    /** The same node while its agent is replaced by the next one. */
+    /** Returns a copy for the time while the agent is being replaced. */
     public NodeRecord stopping(Instant expectedBack) {
         return NodeRecordBuilder.builder(this)
                 .expectedBack(Optional.of(expectedBack))
                 .build();
     }
 
-    /** The same node with one more departure. */
+    /** Returns a copy with one more departure. */
     public NodeRecord departed(Instant at) {
         List<Instant> more = new ArrayList<>(departures);
         more.add(at);
         return withQuarantine(more, quarantinedUntil);
     }
 
-    /** The same node with other departures on record and in quarantine until a moment, or not. */
+    /** Returns a copy with the given departures and quarantine end, if any. */
     public NodeRecord withQuarantine(List<Instant> departures, Optional<Instant> until) {
         return NodeRecordBuilder.builder(this)
                 .departures(departures)
@@ -157,12 +153,12 @@ public record NodeRecord(
                 .build();
     }
 
-    /** The same node with what it executes that is nobody's. */
+    /** Returns a copy with the given unmanaged guests. */
     public NodeRecord withStrangers(UnmanagedGuests strangers) {
         return NodeRecordBuilder.builder(this).strangers(strangers).build();
     }
 
-    /** The same node with its wish to vote. */
+    /** Returns a copy that records whether the node wants to vote. */
     public NodeRecord withVoter(boolean voter) {
         return NodeRecordBuilder.builder(this).voter(voter).build();
     }

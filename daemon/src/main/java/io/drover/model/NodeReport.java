@@ -6,36 +6,33 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What an agent says of its node. Never stored.
+ * An agent's report on its node. Never stored.
  *
- * @param node its name
- * @param incarnation the incarnation that it joined with
- * @param sequence grows by one with each report of one incarnation
- * @param guests every guest that the hypervisor knows and the cluster owns
- * @param memoryTotal bytes
- * @param memoryAvailable bytes that VMs may take now, the reserve and promises taken off
+ * @param incarnation the incarnation it joined with
+ * @param sequence incremented with each report of an incarnation
+ * @param guests every clustered guest that the hypervisor knows
+ * @param memoryTotal in bytes
+ * @param memoryAvailable bytes available to VMs, excluding the reserve and memory already promised
  * @param cpus logical processors
  * @param cpuLoad 0 to 1
- * @param probes every probe's verdict
+ * @param probes all probe results
  * @param networks names of the virtual switches
- * @param version version of the agent
+ * @param version the agent's version
  * @param grpcAddress host:port of its gRPC services
  * @param httpAddress host:port of its HTTP pages
- * @param lease how it stands to its lease
- * @param votersVersion version of the set of voters that it knows; 0 if it knows none
- * @param renewals the last renewal of each node that it has seen as a voter
- * @param isLeaving its host shuts down
- * @param closedFor why it should be given no VMs now; each text goes after its name, as "has no guard", and has no figures
- *     that change from one report to the next
- * @param terms by which its lease goes; empty: its agent is too old to say
- * @param mayStart VMs that do not execute here and that the agent may start at any moment, by the records that it has read
- * @param clockAhead by how much its clock is ahead of the time of most voters; negative: behind it; zero: it is right, or
- *     that is not known
- * @param highestEpoch the highest that the records have ever had, as far as it has seen; 0 if it does not say
- * @param remembersOtherRecords the present records are not the ones that it went by first: those were lost
- * @param queuesStarts whatever it is given, it starts no more VMs at a time than {@code failover.startsPerNode} says; older
- *     agents start all of them at once
- * @param readsStepPages as a coordinator it would read {@link StepPage}s; older agents do not
+ * @param votersVersion the version of the voter set it knows; 0 if none
+ * @param renewals the last renewal it has seen from each node as a voter
+ * @param isLeaving whether its host is shutting down
+ * @param closedFor why it should get no VMs now; each text follows the node's name, like "has no guard", and contains
+ *     no numbers that change between reports
+ * @param terms the lease terms it uses; empty if the agent is too old to report them
+ * @param mayStart VMs not running here that the agent may start at any moment, given the records it has read
+ * @param clockAhead how far its clock is ahead of most voters'; negative if behind, zero if correct or unknown
+ * @param highestEpoch the highest epoch it has ever seen in the records; 0 if not reported
+ * @param remembersOtherRecords whether the records it first used were lost and the current ones are different
+ * @param queuesStarts whether it limits concurrent starts to {@code failover.startsPerNode}; older agents start all
+ *     assigned VMs at once
+ * @param readsStepPages whether it would read {@link StepPage}s as the coordinator; older agents do not
  */
 @RecordBuilder
 public record NodeReport(
@@ -65,7 +62,6 @@ public record NodeReport(
         boolean queuesStarts,
         boolean readsStepPages) {
 
-    /** Copies the lists. */
     public NodeReport {
         guests = List.copyOf(guests);
         probes = List.copyOf(probes);
@@ -75,12 +71,12 @@ public record NodeReport(
         mayStart = List.copyOf(mayStart);
     }
 
-    /** The same with other renewals. */
+    /** Returns a copy with the given renewals. */
     public NodeReport with(List<RenewalSeen> seen) {
         return NodeReportBuilder.builder(this).renewals(seen).build();
     }
 
-    /** The worst of its probes. */
+    /** Returns the worst probe result. */
     public HealthLevel health() {
         HealthLevel worst = HealthLevel.HEALTHY;
         for (ProbeStatus probe : probes) {

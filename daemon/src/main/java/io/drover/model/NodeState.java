@@ -1,6 +1,6 @@
 package io.drover.model;
 
-/** What the coordinator takes a node for. */
+/** The coordinator's view of a node. */
 public enum NodeState {
     /** Has a session but has not reported yet. */
     JOINING,
@@ -8,15 +8,15 @@ public enum NodeState {
     /** Works and may be given VMs. */
     UP,
 
-    /** Works, is given nothing new. */
+    /** Works but gets no new VMs. */
     PAUSED,
 
     /** Out of contact; its VMs are left alone and count as unmonitored. */
     ISOLATED,
 
-    /** Came and went too often; may not own VMs for a while. */
+    /** Was flapping; may not own VMs for a while. */
     QUARANTINED,
 
-    /** Proved to execute nothing. */
+    /** Proven to run no VMs. */
     DOWN
 }

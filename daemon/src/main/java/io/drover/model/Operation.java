@@ -8,26 +8,21 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * What a user asked for, or the cluster for itself, with its steps and their outcome.
+ * An operation requested by a user or by the cluster itself, with its steps and their outcomes.
  *
- * @param id its name
- * @param kind what was asked for
- * @param node the node that it is about
- * @param vm the VM that it is about
- * @param state where it stands
- * @param actor who asked for it; {@link #SELF} when the cluster acts by itself
- * @param reason why, in the words of whoever asked for it; empty if not given
+ * @param node the node it applies to
+ * @param vm the VM it applies to
+ * @param actor the requester; {@link #SELF} for automatic operations
+ * @param reason the requester's reason; empty if not given
  * @param createdAt when it was accepted
- * @param deadline when it ends with whatever is left
- * @param finishedAt when it ended
- * @param force stop and restart what cannot move live
- * @param target the wanted target
- * @param failback what a resume returns
- * @param cancelRequested a cancel has been asked for
- * @param steps one for each VM, in the order in which they are tried
- * @param message how it ended, in one sentence; empty while it runs
- * @param requestId repeats of one request carry the same; empty if the request named none
- * @param stepPages of a stored record: how many {@link StepPage}s hold its steps; 0 once they have been joined with it
+ * @param deadline when it ends even if work remains
+ * @param force whether to stop and restart VMs that cannot move live
+ * @param target the requested target
+ * @param failback which VMs a resume brings back
+ * @param steps one per VM, in the order they are attempted
+ * @param message the outcome in one sentence; empty while running
+ * @param requestId shared by retries of a request; empty if the request had none
+ * @param stepPages how many {@link StepPage}s hold a stored record's steps; 0 once they are merged into it
  */
 @RecordBuilder
 public record Operation(
@@ -50,15 +45,14 @@ public record Operation(
         String requestId,
         int stepPages) {
 
-    /** The actor of what the cluster does by itself. */
+    /** The actor for the cluster's automatic actions. */
     public static final String SELF = "drover";
 
-    /** Copies the steps. */
     public Operation {
         steps = List.copyOf(steps);
     }
 
-    /** One that begins: the cluster's own, and about nothing yet. */
+    /** Returns a builder for a new operation, with the cluster as its actor and no subject yet. */
     public static OperationBuilder begun(OperationId id, OperationKind kind, Instant at) {
         return OperationBuilder.builder()
                 .id(id)
@@ -73,12 +67,11 @@ public record Operation(
                 .requestId("");
     }
 
-    /** The step of a VM. */
     public Optional<OperationStep> step(VmId vm) {
         return steps.stream().filter(step -> step.vm().equals(vm)).findFirst();
     }
 
-    /** With a step put in the place of the one of the same VM, or added. */
+    /** Returns a copy with the step added, or replacing the same VM's step. */
     public Operation withStep(OperationStep step) {
         List<OperationStep> next = new ArrayList<>(steps);
         for (int i = 0; i < next.size(); i++) {
@@ -91,19 +84,18 @@ public record Operation(
         return withSteps(next);
     }
 
-    /** With each step replaced, in order, by what a function makes of it. */
+    /** Returns a copy with the function applied to each step in order. */
     public Operation mapSteps(UnaryOperator<OperationStep> change) {
         List<OperationStep> next = new ArrayList<>(steps);
         next.replaceAll(change);
         return withSteps(next);
     }
 
-    /** With other steps. */
     public Operation withSteps(List<OperationStep> steps) {
         return OperationBuilder.builder(this).steps(steps).build();
     }
 
-    /** Ended. */
+    /** Returns a finished copy. */
     public Operation ended(OperationState state, Instant at, String message) {
         return OperationBuilder.builder(this)
                 .state(state)
@@ -112,7 +104,7 @@ public record Operation(
                 .build();
     }
 
-    /** With a cancel asked for. */
+    /** Returns a copy with cancellation requested. */
     public Operation cancelling() {
         return OperationBuilder.builder(this).cancelRequested(true).build();
     }

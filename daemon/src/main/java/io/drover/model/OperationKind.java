@@ -1,11 +1,11 @@
 package io.drover.model;
 
-/** What an operator asked for, or the cluster for itself. */
+/** The kinds of operation that an operator or the cluster can request. */
 public enum OperationKind {
     /** Pause a node and empty it. */
     DRAIN,
 
-    /** Take a node back and return VMs to it. */
+    /** Return a node to service and move VMs back to it. */
     RESUME,
 
     /** Empty a node as far as the others can hold its VMs, without pausing it. */

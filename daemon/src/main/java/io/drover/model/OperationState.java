@@ -1,6 +1,6 @@
 package io.drover.model;
 
-/** Where an operation stands. */
+/** The state of an operation. */
 public enum OperationState {
     /** Under way. */
     RUNNING,
@@ -8,13 +8,13 @@ public enum OperationState {
     /** Everything asked for is done. */
     COMPLETED,
 
-    /** Ended with something left. */
+    /** Ended with work remaining. */
     FAILED,
 
-    /** Ended because someone asked for that. */
+    /** Cancelled on request. */
     CANCELLED;
 
-    /** Whether nothing further happens. */
+    /** Returns whether the operation has ended. */
     public boolean isFinal() {
         return this != RUNNING;
     }

@@ -9,22 +9,19 @@ import java.util.Optional;
 /**
  * One VM's part of an operation.
  *
- * @param vm its name
- * @param kind how it moves
- * @param source where it is when the operation begins; empty if it runs nowhere
- * @param target where it goes, once that is chosen
- * @param state where the step stands
- * @param attempts tries so far
- * @param refusedBy targets that refused for good
- * @param notBefore not tried again before
- * @param startedAt when the last try began
- * @param finishedAt when it reached a final state
- * @param message what it waits for, why the last try failed, or that the running one should have ended; empty when there is
- *     nothing to say
- * @param remedy what can be done about it; empty when there is nothing to do
- * @param result figures of the migration that ended it
- * @param cancelRequested someone asked that the running try be cancelled
- * @param storage where its files go with it, or without it
+ * @param kind how the VM moves
+ * @param source its node when the operation starts; empty if it is not running
+ * @param target its destination, once chosen
+ * @param attempts attempts so far
+ * @param refusedBy targets that refused permanently
+ * @param notBefore the earliest time for the next attempt
+ * @param startedAt when the last attempt started
+ * @param finishedAt when the step reached a final state
+ * @param message what it is waiting for, why the last attempt failed, or that the current one is overdue; may be empty
+ * @param remedy what can be done about it; empty if nothing
+ * @param result statistics of the migration that ended the step
+ * @param cancelRequested whether cancellation of the current attempt was requested
+ * @param storage where the files move, with or without the VM
  */
 @RecordBuilder
 public record OperationStep(
@@ -44,7 +41,6 @@ public record OperationStep(
         boolean cancelRequested,
         StoragePlan storage) {
 
-    /** Copies the list. */
     public OperationStep {
         refusedBy = List.copyOf(refusedBy);
     }
@@ -63,12 +59,12 @@ public record OperationStep(
                 .build();
     }
 
-    /** With other places for its files. */
+    /** Returns a copy with the given storage plan. */
     public OperationStep with(StoragePlan storage) {
         return OperationStepBuilder.builder(this).storage(storage).build();
     }
 
-    /** Waiting, with the reason. */
+    /** Returns a waiting copy with the given reason. */
     public OperationStep waitingFor(String message, String remedy) {
         return OperationStepBuilder.builder(this)
                 .state(StepState.WAITING)
@@ -77,7 +73,7 @@ public record OperationStep(
                 .build();
     }
 
-    /** As it is, with something to be said of it. */
+    /** Returns a copy with a new message and remedy. */
     public OperationStep saying(String message, String remedy) {
         return OperationStepBuilder.builder(this)
                 .message(message)
@@ -85,12 +81,12 @@ public record OperationStep(
                 .build();
     }
 
-    /** Not to begin before a moment. */
+    /** Returns a copy that must not start before the given time. */
     public OperationStep from(Instant moment) {
         return OperationStepBuilder.builder(this).notBefore(moment).build();
     }
 
-    /** A try begins. */
+    /** Returns a copy with a new attempt started. */
     public OperationStep begun(NodeId target, Instant at) {
         return OperationStepBuilder.builder(this)
                 .target(target)
@@ -106,12 +102,12 @@ public record OperationStep(
                 .build();
     }
 
-    /** By another kind of move. */
+    /** Returns a copy with another kind of move. */
     public OperationStep by(MoveKind kind) {
         return OperationStepBuilder.builder(this).kind(kind).build();
     }
 
-    /** A try failed; another follows. */
+    /** Returns a copy waiting to retry after a failed attempt. */
     public OperationStep retry(Optional<NodeId> refusing, Instant notBefore, String message, String remedy) {
         List<NodeId> refused = new ArrayList<>(refusedBy);
         refusing.filter(node -> !refused.contains(node)).ifPresent(refused::add);
@@ -128,7 +124,7 @@ public record OperationStep(
                 .build();
     }
 
-    /** In a final state. */
+    /** Returns a copy in a final state. */
     public OperationStep ended(
             StepState state, Instant at, String message, String remedy, Optional<MigrationFigures> result) {
         return OperationStepBuilder.builder(this)
@@ -141,12 +137,12 @@ public record OperationStep(
                 .build();
     }
 
-    /** With figures that became known after the end. */
+    /** Returns a copy with statistics that arrived after the step ended. */
     public OperationStep withResult(MigrationFigures figures) {
         return OperationStepBuilder.builder(this).result(figures).build();
     }
 
-    /** With a cancel of the running try asked for. */
+    /** Returns a copy with cancellation of the current attempt requested. */
     public OperationStep cancelling() {
         return OperationStepBuilder.builder(this).cancelRequested(true).build();
     }

@@ -4,25 +4,25 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Who may execute a VM now. The transitions, and who makes them:
+ * Which node may run a VM now. The transitions are:
  *
  * <ul>
- *   <li>{@link Assigned} to {@link Placed}: the owner, before it touches its hypervisor (the claim); to another
- *       {@code Assigned}: the coordinator.
- *   <li>{@link Placed} to {@link Migrating}: the coordinator; to {@link Stopped}: the owner, once the guest is off; to
- *       {@code Assigned} of another: the coordinator, once the owner is proved gone.
- *   <li>{@link Migrating} to {@code Placed}: the side whose hypervisor has the guest.
- *   <li>{@link Stopped} to {@code Assigned}: the coordinator.
+ *   <li>{@link Assigned} to {@link Placed}: by the owner, before it touches its hypervisor (the claim). To another
+ *       {@code Assigned}: by the coordinator.
+ *   <li>{@link Placed} to {@link Migrating}: by the coordinator. To {@link Stopped}: by the owner, once the guest is
+ *       off. To {@code Assigned} elsewhere: by the coordinator, once the owner is proven gone.
+ *   <li>{@link Migrating} to {@code Placed}: by the side whose hypervisor has the guest.
+ *   <li>{@link Stopped} to {@code Assigned}: by the coordinator.
  * </ul>
  */
 public sealed interface Phase {
-    /** The nodes that may execute the VM, or are to. */
+    /** Returns the nodes that may run the VM or are due to. */
     Set<NodeId> nodes();
 
     /** The node that an operator would call the VM's node: the owner, or the source. */
     Optional<NodeId> node();
 
-    /** Nobody may execute it yet; the owner may claim it. */
+    /** No node may run the VM yet; the owner may claim it. */
     record Assigned(NodeId owner) implements Phase {
         @Override
         public Set<NodeId> nodes() {
@@ -36,10 +36,9 @@ public sealed interface Phase {
     }
 
     /**
-     * The owner may execute it.
+     * Only the owner may run the VM.
      *
-     * @param owner the one node that may
-     * @param incarnation that of the owner when it claimed
+     * @param incarnation the owner's incarnation at the claim
      */
     record Placed(NodeId owner, long incarnation) implements Phase {
         @Override
@@ -54,14 +53,12 @@ public sealed interface Phase {
     }
 
     /**
-     * Whichever of the two has it may execute it; nobody else before both are proved gone.
+     * The source or target, whichever has the VM, may run it. No other node may until both are proven gone.
      *
-     * @param source the node that it leaves
-     * @param sourceIncarnation that of the source when the move began
-     * @param target the node that it goes to
-     * @param operation on whose behalf
-     * @param attempt distinguishes the tries of one operation; from 1
-     * @param storage where its files go with it
+     * @param sourceIncarnation the source's incarnation when the move started
+     * @param operation the operation it belongs to
+     * @param attempt the operation's attempt number, from 1
+     * @param storage where the VM's files move
      */
     record Migrating(
             NodeId source,
@@ -71,7 +68,7 @@ public sealed interface Phase {
             int attempt,
             StoragePlan storage)
             implements Phase {
-        /** Its files stay where they are. */
+        /** Creates a migration that leaves the files in place. */
         public Migrating(NodeId source, long sourceIncarnation, NodeId target, OperationId operation, int attempt) {
             this(source, sourceIncarnation, target, operation, attempt, StoragePlan.NONE);
         }
@@ -88,7 +85,7 @@ public sealed interface Phase {
     }
 
     /**
-     * Nobody executes it.
+     * No node runs the VM.
      *
      * @param lastOwner the node that had it last
      */

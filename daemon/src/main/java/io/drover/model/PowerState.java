@@ -2,10 +2,10 @@ package io.drover.model;
 
 /** What a fencing device reports about a node's power. */
 public enum PowerState {
-    /** There is power, or it is just being switched: no proof of anything. */
+    /** Power is on or being switched. This proves nothing. */
     ON,
-    /** The device says itself that there is none: a proof. */
+    /** The device itself reports that power is off. This counts as proof. */
     OFF,
-    /** It does not answer, or not in words that mean anything: no proof of anything. */
+    /** The device gave no usable response. This proves nothing. */
     UNKNOWN
 }

@@ -3,11 +3,10 @@ package io.drover.model;
 import java.time.Instant;
 
 /**
- * One probe's verdict.
+ * A probe's result.
  *
- * @param name the probe's name
- * @param level the verdict, after the probe's n of m and its hold-off
- * @param evidence in words
- * @param since when it came to this level, by the clock of its node
+ * @param level the level after the probe's n-of-m filter and hold-off
+ * @param evidence a readable explanation
+ * @param since when it reached this level, by its node's clock
  */
 public record ProbeStatus(String name, HealthLevel level, String evidence, Instant since) {}

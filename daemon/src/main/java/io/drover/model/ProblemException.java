@@ -1,6 +1,6 @@
 package io.drover.model;
 
-/** Carries a {@link Problem} to whoever asked. */
+/** Carries a {@link Problem} to the caller. */
 public final class ProblemException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -1,20 +1,20 @@
 package io.drover.model;
 
-/** The class of a problem; a command's exit code follows from it. */
+/** The category of a problem, which determines a command's exit code. */
 public enum ProblemKind {
-    /** It was tried and failed. */
+    /** The request was attempted and failed. */
     FAILED,
 
-    /** The request makes no sense, or names something unknown. */
+    /** The request is invalid or names something unknown. */
     USAGE,
 
-    /** The request makes sense and may not be carried out now. */
+    /** The request is valid but not allowed now. */
     REFUSED,
 
     /** No quorum or no coordinator. */
     NO_COORDINATOR,
 
-    /** The deadline passed and something is left. */
+    /** The deadline passed with work remaining. */
     DEADLINE,
 
     /** No agent could be reached. */

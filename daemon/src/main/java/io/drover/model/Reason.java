@@ -3,14 +3,12 @@ package io.drover.model;
 import java.util.Optional;
 
 /**
- * Why something was decided or came about. One reason feeds the log, the events and the answers to operators.
+ * Explains a decision or change. The same reason feeds the log, events and responses to operators.
  *
- * @param severity how bad it is
- * @param topic what it is about
- * @param subject name of the node, VM or operation that it is about
- * @param text what changed and why, one sentence without a full stop
- * @param operation the operation that it belongs to
- * @param actor who asked for it; empty if the cluster acted by itself
+ * @param subject the name of the node, VM or operation concerned
+ * @param text what changed and why, as one sentence without a full stop
+ * @param operation the operation it belongs to
+ * @param actor the requester; empty for automatic actions
  */
 public record Reason(
         Severity severity,
@@ -22,17 +20,17 @@ public record Reason(
     /** The subject of a reason that concerns the whole cluster. */
     public static final String CLUSTER = "cluster";
 
-    /** A reason of no operation. */
+    /** Creates a reason without an operation. */
     public static Reason of(Severity severity, Topic topic, Object subject, String text) {
         return new Reason(severity, topic, subject.toString(), text, Optional.empty(), Optional.empty());
     }
 
-    /** The same reason as part of an operation. */
+    /** Returns a copy that belongs to an operation. */
     public Reason in(OperationId operation) {
         return new Reason(severity, topic, subject, text, Optional.of(operation), actor);
     }
 
-    /** The same reason with whoever asked for it. */
+    /** Returns a copy attributed to an actor. */
     public Reason by(String actor) {
         return new Reason(severity, topic, subject, text, operation, Optional.of(actor));
     }

@@ -2,12 +2,12 @@ package io.drover.model;
 
 /** How a voter answered a request to renew a lease. */
 public enum RenewalOutcome {
-    /** It promises. */
+    /** The voter gave its promise. */
     GRANTED,
-    /** It promises this incarnation nothing more. */
+    /** The voter gives this incarnation no more promises. */
     REVOKED,
-    /** It knows of another set of voters, or does not vote. */
+    /** The voter knows a different voter set, or does not vote. */
     REFUSED,
-    /** It did not answer in time, or nobody knows where it is. */
+    /** The voter timed out, or its address is unknown. */
     SILENT
 }

@@ -4,19 +4,18 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The last renewal of a node's lease that a voter has seen, granted or not: a sign of life.
+ * The last renewal request a voter saw from a node. Granted or not, it is a sign of life.
  *
- * @param node whose lease
- * @param incarnation in which it asked
- * @param age time since the voter received it, when the voter's report was made
+ * @param incarnation the requesting incarnation
+ * @param age the time from its receipt to the voter's report
  */
 public record RenewalSeen(NodeId node, long incarnation, Duration age) {
-    /** Whether a renewal is missing, since less than a lease: the node may just have died. */
+    /** Returns whether a renewal was missed but the last is under a lease old: the node may have just died. */
     private boolean isMissed(LeaseTerms terms) {
         return age.compareTo(terms.missedAfter()) >= 0 && age.compareTo(terms.duration()) < 0;
     }
 
-    /** Whether a voter misses a renewal of any node. */
+    /** Returns whether any node has recently missed a renewal. */
     public static boolean isAnyMissed(List<RenewalSeen> renewals, LeaseTerms terms) {
         return renewals.stream().anyMatch(seen -> seen.isMissed(terms));
     }

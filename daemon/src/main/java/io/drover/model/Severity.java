@@ -2,7 +2,7 @@ package io.drover.model;
 
 /** How bad an event is. Later constants are worse. */
 public enum Severity {
-    /** A change as it should be. */
+    /** An expected change. */
     INFO,
 
     /** Something that an operator should look at. */

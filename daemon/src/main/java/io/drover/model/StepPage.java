@@ -4,7 +4,6 @@ import java.util.List;
 
 /** Consecutive steps of a large operation, stored as one record. */
 public record StepPage(List<OperationStep> steps) {
-    /** Copies the list. */
     public StepPage {
         steps = List.copyOf(steps);
     }

@@ -1,8 +1,8 @@
 package io.drover.model;
 
-/** Where one VM's part of an operation stands. */
+/** The state of one VM's part of an operation. */
 public enum StepState {
-    /** Not begun, or to be tried again; the message says for what it waits. */
+    /** Not started, or awaiting a retry; the message says what it is waiting for. */
     WAITING,
 
     /** Under way. */
@@ -14,10 +14,10 @@ public enum StepState {
     /** Given up. */
     FAILED,
 
-    /** Not to be done any more. */
+    /** No longer to be done. */
     CANCELLED;
 
-    /** Whether nothing further happens. */
+    /** Returns whether the step has ended. */
     public boolean isFinal() {
         return this == DONE || this == FAILED || this == CANCELLED;
     }

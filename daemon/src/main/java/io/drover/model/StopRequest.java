@@ -1,31 +1,29 @@
 package io.drover.model;
 
 /**
- * A request to the owner: end the guest's execution as asked and write {@link Phase.Stopped}.
+ * Asks the owner to stop the guest and write {@link Phase.Stopped}.
  *
- * @param operation on whose behalf
- * @param way how it ends
+ * @param operation the operation it belongs to
  */
 public record StopRequest(OperationId operation, Way way) {
-    /** How a guest ends. */
+    /** How a guest is stopped. */
     public enum Way {
         /** Asked to shut down, and turned off if it does not in time. */
         SHUT_DOWN,
-        /** At once, without asking the guest. */
+        /** Turned off immediately, without asking the guest. */
         TURN_OFF,
         /**
-         * Its memory saved, for the next owner to go on from; shut down where a saved guest cannot leave its host. A guest
-         * that cannot be saved runs on, and the request is withdrawn.
+         * Saved for the next owner to restore, or shut down if saved guests cannot leave their host. If saving fails,
+         * the guest keeps running and the request is withdrawn.
          */
         SAVE
     }
 
-    /** Shut down, or turned off at once. */
+    /** Creates a request to shut down or turn off. */
     public static StopRequest of(OperationId operation, boolean turnOff) {
         return new StopRequest(operation, turnOff ? Way.TURN_OFF : Way.SHUT_DOWN);
     }
 
-    /** At once, without asking the guest. */
     public boolean turnOff() {
         return way == Way.TURN_OFF;
     }

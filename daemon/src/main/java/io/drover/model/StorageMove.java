@@ -3,19 +3,19 @@ package io.drover.model;
 import java.time.Duration;
 
 /**
- * A request to the owner of a VM: move its files while it stays where it is. It stands in the record until the owner has
- * written how it ended, so that an agent that starts anew goes on with it.
+ * Asks a VM's owner to move its files while the VM stays in place. The request remains in the record until the owner
+ * writes the result, so that a restarted agent continues it.
  *
- * @param operation on whose behalf
- * @param attempt which try of the operation; from 1
+ * @param operation the operation it belongs to
+ * @param attempt the operation's attempt number, from 1
  * @param plan where the files go
  */
 public record StorageMove(OperationId operation, int attempt, StoragePlan plan) {
     /**
-     * How it ended.
+     * Creates the result of this move.
      *
      * @param node the owner
-     * @param reason why it did not succeed; empty if it did
+     * @param reason why it did not succeed; empty on success
      */
     public MigrationResult result(
             NodeId node, MigrationResult.Outcome outcome, String reason, String remedy, Duration duration) {

@@ -7,17 +7,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Where a VM's files go when it moves. A disk that is named goes to the path that is named with it; all others, and the
- * configuration, go into the folder, if one is given, and stay where they are otherwise.
+ * Where a VM's files go in a move. Each listed disk goes to its own path. Other disks and the configuration go to the
+ * folder if one is given, and otherwise stay in place.
  *
- * @param folder as the hosts see it, without a separator at its end; empty: none
- * @param disks new paths by disks, which are named by their path or by the name of their file, in any case of letters
+ * @param folder a host path without a trailing separator; empty for none
+ * @param disks new paths, keyed by each disk's path or file name, ignoring case
  */
 public record StoragePlan(String folder, SortedMap<String, String> disks) {
     /** Everything stays where it is. */
     public static final StoragePlan NONE = new StoragePlan("", new TreeMap<>());
 
-    /** Disks that a plan may name. */
+    /** The maximum number of disks in a plan. */
     public static final int DISKS_MAX = 64;
 
     private static final int PATH_MAX = 1024;
@@ -69,7 +69,7 @@ public record StoragePlan(String folder, SortedMap<String, String> disks) {
         return folder.isEmpty() && disks.isEmpty();
     }
 
-    /** The path that is named for a disk; empty if it is not named. */
+    /** Returns the path listed for a disk, if any. */
     public Optional<String> named(String path) {
         return Optional.ofNullable(disks.get(path.toLowerCase(Locale.ROOT)))
                 .or(() -> Optional.ofNullable(disks.get(fileOf(path).toLowerCase(Locale.ROOT))));
@@ -89,7 +89,7 @@ public record StoragePlan(String folder, SortedMap<String, String> disks) {
         return path.substring(Math.max(path.lastIndexOf('\\'), path.lastIndexOf('/')) + 1);
     }
 
-    /** In words. */
+    /** Describes the plan for messages. */
     public String text() {
         if (isEmpty()) {
             return "its files stay where they are";

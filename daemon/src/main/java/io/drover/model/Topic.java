@@ -14,10 +14,10 @@ public enum Topic {
     /** A move. */
     MIGRATION,
 
-    /** A node that is emptied because it is ill. */
+    /** The evacuation of an unhealthy node. */
     EVACUATION,
 
-    /** Who coordinates. */
+    /** Which node is the coordinator. */
     LEADERSHIP,
 
     /** Something an operator asked for. */
@@ -26,7 +26,7 @@ public enum Topic {
     /** A probe. */
     HEALTH,
 
-    /** The proof that a node executes nothing. */
+    /** The proof that a node runs no VMs. */
     FENCING,
 
     /** Voters and leases. */

@@ -5,30 +5,26 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The guests that a node executes, holds paused or may start, although no record gives them to any node: they were never in
- * the cluster, or were taken out of it, or somebody started them by hand. Nobody else may start them while the node cannot be
- * asked: that its lease has ended proves nothing about them. A host has at most some thousand guests.
+ * Guests that a node runs, has paused or may start, although no record gives them an owner: they were never clustered,
+ * were removed from the cluster or were started manually. No other node may start them while this one is unreachable,
+ * because its lease expiring proves nothing about them. A host has at most a few thousand guests.
  *
- * @param incarnation in which the node said so last; 0: it never has
- * @param vms their names
+ * @param incarnation the incarnation that last reported them; 0 if never reported
  */
 public record UnmanagedGuests(long incarnation, SortedSet<VmId> vms) {
-    /** Of a node that has never said anything. */
+    /** Used for a node that has never reported. */
     public static final UnmanagedGuests UNKNOWN = new UnmanagedGuests(0, new TreeSet<>());
 
-    /** Copies the set. */
     public UnmanagedGuests {
         vms = Collections.unmodifiableSortedSet(new TreeSet<>(vms));
     }
 
-    /** With one more. */
     public UnmanagedGuests with(VmId vm) {
         TreeSet<VmId> more = new TreeSet<>(vms);
         more.add(vm);
         return new UnmanagedGuests(incarnation, more);
     }
 
-    /** Without one of them. */
     public UnmanagedGuests without(VmId vm) {
         TreeSet<VmId> fewer = new TreeSet<>(vms);
         fewer.remove(vm);

@@ -6,18 +6,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The single truth about a VM: what it is, what it should do and who may execute it.
+ * The authoritative record of a VM: its specification, its desired state and which node may run it.
  *
- * @param spec what it is made of
- * @param desired what it should be doing
- * @param generation grows each time the owner changes, or may have
- * @param revision grows with each write of this record
- * @param phase who may execute it
+ * @param generation increases whenever the owner changes or may have changed
+ * @param revision increases with each write of this record
+ * @param phase which node may run the VM
  * @param stopRequest present while the owner is asked to stop the guest
  * @param lastMigration present after the first migration
  * @param failures newest last, at most {@link #FAILURES_KEPT}
- * @param failed given up: only an operator's start or stop ends this
- * @param drainedFrom the node that a drain took it from, to which it may return
+ * @param failed whether the cluster has given up; only an operator's start or stop clears this
+ * @param drainedFrom the node it was drained from and may return to
  * @param storageMove present while the owner is asked to move its files
  */
 @RecordBuilder
@@ -43,7 +41,7 @@ public record VmRecord(
         failures = List.copyOf(failures.subList(surplus, failures.size()));
     }
 
-    /** Its files are not asked to move. */
+    /** Creates a record without a storage move. */
     public VmRecord(
             VmSpec spec,
             DesiredState desired,
@@ -80,40 +78,39 @@ public record VmRecord(
     }
 
     /**
-     * Whether a node's assignments, which change with each write of a record, tell of this one. If not, the record has been
-     * written since it was read, or even made anew, so that its versions may say nothing of that.
+     * Returns whether a node's assignments, which change with every record write, match this record. If not, the record
+     * has been written since it was read, or even recreated, which its versions may not reveal.
      */
     public boolean fits(Assignments assignments) {
         Assignment known = assignments.byVm().get(id());
         return !phase.nodes().contains(assignments.node()) || (known != null && known.generation() == generation);
     }
 
-    /** Its name. */
     public VmId id() {
         return spec.id();
     }
 
-    /** Assigned to a node that does not own it yet, to start from its disks. */
+    /** Returns the record assigned to a node that does not own the VM yet and will start it from disk. */
     public VmRecord assignedTo(NodeId owner) {
         return next(new Phase.Assigned(owner))
                 .generation(generation + 1)
                 .stopRequest(Optional.empty())
-                // What a move that failed has left anywhere must not go on any more: its disks are about to change.
+                // No copy left by a failed move may resume, because the disks are about to change.
                 .lastMigration(lastMigration.map(MigrationResult::outlived))
                 .build();
     }
 
-    /** Claimed by its owner, or adopted by a later incarnation of it. */
+    /** Returns the record claimed by its owner, or adopted by a later incarnation of the owner. */
     public VmRecord claimedBy(NodeId owner, long incarnation) {
         return next(new Phase.Placed(owner, incarnation)).build();
     }
 
-    /** On its way. */
+    /** Returns the record in the migrating phase. */
     public VmRecord migrating(Phase.Migrating migration) {
         return next(migration).build();
     }
 
-    /** Arrived: the target owns it, with its disks where the move has put them. */
+    /** Returns the record after arrival: owned by the target, with the disks at their new paths. */
     public VmRecord arrivedAt(NodeId target, long incarnation, MigrationResult result) {
         StoragePlan storage = phase instanceof Phase.Migrating migrating ? migrating.storage() : StoragePlan.NONE;
         VmRecordBuilder arrived = next(new Phase.Placed(target, incarnation))
@@ -126,12 +123,12 @@ public record VmRecord(
                         .build();
     }
 
-    /** Its owner is asked to move its files. */
+    /** Returns the record with a request for the owner to move the files. */
     public VmRecord movingStorage(StorageMove move) {
         return next(phase).storageMove(move).build();
     }
 
-    /** Its files have been moved as asked, or could not be. */
+    /** Returns the record after a storage move, successful or not. */
     public VmRecord storageMoved(MigrationResult result) {
         VmRecordBuilder told = next(phase).lastMigration(result).storageMove(Optional.empty());
         if (result.outcome() == MigrationResult.Outcome.SUCCEEDED) {
@@ -140,12 +137,12 @@ public record VmRecord(
         return told.build();
     }
 
-    /** Taken back by its source. */
+    /** Returns the record after the source has taken the VM back. */
     public VmRecord takenBackBy(NodeId source, long incarnation, MigrationResult result) {
         return next(new Phase.Placed(source, incarnation)).lastMigration(result).build();
     }
 
-    /** Off, on nobody. */
+    /** Returns the record stopped, with no owner. */
     public VmRecord stopped(NodeId lastOwner) {
         return next(new Phase.Stopped(Optional.of(lastOwner)))
                 .stopRequest(Optional.empty())
@@ -153,8 +150,8 @@ public record VmRecord(
     }
 
     /**
-     * Off, on nobody, out of the middle of a migration: it may have executed at the target as the next generation already,
-     * without the record's ever saying so. That number is used up.
+     * Returns the record stopped mid-migration, with no owner. The VM may already have run on the target as the next
+     * generation without that being recorded, so that number is used up.
      */
     public VmRecord lostOnItsWay(NodeId lastOwner) {
         return next(new Phase.Stopped(Optional.of(lastOwner)))
@@ -163,59 +160,54 @@ public record VmRecord(
                 .build();
     }
 
-    /** With a request to stop. */
     public VmRecord withStopRequest(StopRequest request) {
         return next(phase).stopRequest(request).build();
     }
 
-    /** Nobody asks its owner to stop it any more. */
     public VmRecord withoutStopRequest() {
         return next(phase).stopRequest(Optional.empty()).build();
     }
 
-    /** With one more failure. */
+    /** Returns the record with one more failure. */
     public VmRecord withFailure(VmFailure failure) {
         List<VmFailure> more = new ArrayList<>(failures);
         more.add(failure);
         return next(phase).failures(more).build();
     }
 
-    /** With figures of the last migration that only became known after the commit. */
+    /** Returns the record with migration statistics that arrived after the commit. */
     public VmRecord withLastMigration(MigrationResult result) {
         return next(phase).lastMigration(result).build();
     }
 
-    /** With another wish; ends a failed state. */
+    /** Returns the record with a new desired state and the failed flag cleared. */
     public VmRecord withDesired(DesiredState desired) {
         return next().desired(desired).failed(false).build();
     }
 
-    /** Treated otherwise from now on. */
     public VmRecord withSpec(VmSpec spec) {
         return next().spec(spec).build();
     }
 
-    /** With its failures forgotten: they count against no limit any more. */
+    /** Returns the record with its failures cleared, so they no longer count against any limit. */
     public VmRecord forgiven() {
         return next(phase).failures(List.of()).build();
     }
 
-    /** Given up, or not any more. */
     public VmRecord withFailed(boolean failed) {
         return next().failed(failed).build();
     }
 
-    /** With the node to which it may return, or none. */
     public VmRecord withDrainedFrom(Optional<NodeId> drainedFrom) {
         return next().drainedFrom(drainedFrom).build();
     }
 
-    /** The next revision. */
+    /** Starts the next revision. */
     private VmRecordBuilder next() {
         return VmRecordBuilder.builder(this).revision(revision + 1);
     }
 
-    /** The next revision, in a phase: only an owner that stays is still asked to move its files. */
+    /** Starts the next revision in a phase. A storage move is kept only if the VM stays placed on its node. */
     private VmRecordBuilder next(Phase phase) {
         boolean stays = phase instanceof Phase.Placed && phase.node().equals(this.phase.node());
         return next().phase(phase).storageMove(stays ? storageMove : Optional.empty());

@@ -5,25 +5,23 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What a VM is made of and how it wants to be treated.
+ * A VM's hardware and policies.
  *
- * @param id its name
- * @param memory bytes; at least 1 MiB
+ * @param memory in bytes; at least 1 MiB
  * @param cpus virtual processors; at least 1
- * @param disks in the order of attachment
- * @param networks names of the virtual switches that it is attached to
- * @param priority order of starting and moving
+ * @param disks in attachment order
+ * @param networks names of its virtual switches
+ * @param priority the order of starting and moving
  * @param preferredOwners best first
- * @param possibleOwners empty: any node
+ * @param possibleOwners empty means any node
  * @param liveMigratable whether it can move without stopping
- * @param failback how it returns to a node that is taken back
+ * @param failback how it returns to a node that is back in service
  * @param maxRestarts restarts in place within an hour before it counts as failed; at least 0
  * @param maxRelocates restarts on another node within an hour after those in place have failed; at least 0
- * @param bootImage floppy image that a QEMU guest boots from; empty: from its first disk
- * @param hypervisorId identifier in the hypervisor where that is not the name; empty otherwise
- * @param definition file by which a hypervisor that has lost it, with its host, can be given it again, as hosts see it;
- *     empty if nobody has said so or none is needed
- * @param restartAfterShutdown whether it is started again after somebody has shut it down from inside; else it stays off
+ * @param bootImage the floppy image a QEMU guest boots from; if empty, it boots from its first disk
+ * @param hypervisorId its identifier in the hypervisor; empty if that is its name
+ * @param definition the host path of the file to import it from after its host is lost; empty if unknown or not needed
+ * @param restartAfterShutdown whether it is restarted after a shutdown from inside, rather than left off
  */
 @RecordBuilder
 public record VmSpec(
@@ -44,12 +42,12 @@ public record VmSpec(
         String definition,
         boolean restartAfterShutdown) {
 
-    /** Which goes first where not all can go at once: by priority, the largest first, then by name. */
+    /** Orders VMs by priority, then largest memory first, then by name. */
     public static final Comparator<VmSpec> MOST_IMPORTANT_FIRST = Comparator.comparing(VmSpec::priority)
             .thenComparing(VmSpec::memory, Comparator.reverseOrder())
             .thenComparing(VmSpec::id);
 
-    /** Restarts on other nodes that a VM gets unless it says otherwise. */
+    /** The default limit for restarts on other nodes. */
     public static final int DEFAULT_RELOCATES = 3;
 
     private static final long LEAST_MEMORY = 1L << 20;
@@ -81,7 +79,7 @@ public record VmSpec(
         possibleOwners = List.copyOf(possibleOwners);
     }
 
-    /** One whose definition nobody has seen yet. */
+    /** Creates a specification whose definition file is not known yet. */
     public VmSpec(
             VmId id,
             long memory,
@@ -135,12 +133,10 @@ public record VmSpec(
                 "");
     }
 
-    /** With another priority. */
     public VmSpec withPriority(Priority priority) {
         return VmSpecBuilder.builder(this).priority(priority).build();
     }
 
-    /** With other owners. */
     public VmSpec withOwners(List<NodeId> preferredOwners, List<NodeId> possibleOwners) {
         return VmSpecBuilder.builder(this)
                 .preferredOwners(preferredOwners)
@@ -148,17 +144,15 @@ public record VmSpec(
                 .build();
     }
 
-    /** With or without the ability to move live. */
     public VmSpec withLiveMigratable(boolean liveMigratable) {
         return VmSpecBuilder.builder(this).liveMigratable(liveMigratable).build();
     }
 
-    /** With another way to return to a node. */
     public VmSpec withFailback(FailbackMode failback) {
         return VmSpecBuilder.builder(this).failback(failback).build();
     }
 
-    /** With other limits of restarts. */
+    /** Returns a copy with the given restart limits. */
     public VmSpec withLimits(int maxRestarts, int maxRelocates) {
         return VmSpecBuilder.builder(this)
                 .maxRestarts(maxRestarts)
@@ -166,14 +160,13 @@ public record VmSpec(
                 .build();
     }
 
-    /** Started again after somebody has shut it down from inside, or not. */
     public VmSpec withRestartAfterShutdown(boolean restartAfterShutdown) {
         return VmSpecBuilder.builder(this)
                 .restartAfterShutdown(restartAfterShutdown)
                 .build();
     }
 
-    /** With its disks where a plan puts them. */
+    /** Returns a copy with the plan's disk paths. */
     public VmSpec movedTo(StoragePlan plan) {
         return VmSpecBuilder.builder(this)
                 .disks(disks.stream()
@@ -182,7 +175,7 @@ public record VmSpec(
                 .build();
     }
 
-    /** As its hypervisor knows it; an identifier that somebody has given stays. */
+    /** Returns a copy with the hypervisor's identifier and definition. An existing identifier is kept. */
     public VmSpec knownAs(String hypervisorId, String definition) {
         return VmSpecBuilder.builder(this)
                 .hypervisorId(this.hypervisorId.isEmpty() ? hypervisorId : this.hypervisorId)
@@ -196,9 +189,9 @@ public record VmSpec(
     }
 
     /**
-     * Whether a virtual machine of its name may be this one.
+     * Returns whether a VM with the same name may be this one.
      *
-     * @param hypervisorId by which a hypervisor knows that; empty if names are all that it has
+     * @param hypervisorId that VM's identifier; empty if the hypervisor uses only names
      */
     public boolean mayBe(String hypervisorId) {
         return hypervisorId.isEmpty()

@@ -1,17 +1,17 @@
 package io.drover.model;
 
-/** What a VM is doing, as a person would say it. */
+/** A VM's state as shown to users. */
 public enum VmState {
-    /** It executes. */
+    /** Running. */
     RUNNING,
 
-    /** It does not execute, as wanted or because it waits for something. */
+    /** Not running, either as desired or because it is waiting for something. */
     OFF,
 
     /** Its memory is on disk. */
     SAVED,
 
-    /** It is held, its memory in place. */
+    /** Paused, keeping its memory. */
     PAUSED,
 
     /** Its owner is starting it. */
@@ -26,6 +26,6 @@ public enum VmState {
     /** Given up; an operator must act. */
     FAILED,
 
-    /** Its node is out of contact: it may run, nobody can say. */
+    /** Its node is out of contact, so whether it is running is unknown. */
     UNMONITORED
 }

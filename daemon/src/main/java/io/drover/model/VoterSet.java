@@ -5,14 +5,15 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The nodes whose promises count for leases. It changes by one member at a time, so that a majority of one version and a
- * majority of the next always share a member. The next change may come only once this version is {@code known}, and one
- * lease later: then no promise that was counted by the version before it is still alive.
+ * The nodes whose promises count for leases. The set changes by one member at a time, so majorities of consecutive
+ * versions always overlap. The next change must wait until one lease after this version is {@code known}; by then every
+ * promise counted under the previous version has expired.
  *
- * @param version grows by one with each change; 0: there is none yet
- * @param members who counts
- * @param previous who counted in the version before
- * @param known a majority of {@code previous} has this version on disk, and refuses requests that count by an older one
+ * @param version incremented with each change; 0 if there is no set yet
+ * @param members the current voters
+ * @param previous the previous version's voters
+ * @param known whether a majority of {@code previous} has this version on disk and refuses requests that use an older
+ *     one
  */
 public record VoterSet(long version, SortedSet<NodeId> members, SortedSet<NodeId> previous, boolean known) {
     /** Before the first node has joined. */
@@ -36,26 +37,26 @@ public record VoterSet(long version, SortedSet<NodeId> members, SortedSet<NodeId
         }
     }
 
-    /** How many members are a majority. */
+    /** Returns the size of a majority. */
     public int majority() {
         return members.size() / 2 + 1;
     }
 
-    /** With one more member; not known yet. */
+    /** Returns the next version, not yet known, with a member added. */
     public VoterSet with(NodeId node) {
         SortedSet<NodeId> next = new TreeSet<>(members);
         next.add(node);
         return new VoterSet(version + 1, next, members, false);
     }
 
-    /** With one member less; not known yet. */
+    /** Returns the next version, not yet known, with a member removed. */
     public VoterSet without(NodeId node) {
         SortedSet<NodeId> next = new TreeSet<>(members);
         next.remove(node);
         return new VoterSet(version + 1, next, members, false);
     }
 
-    /** Known by a majority of those who counted before. */
+    /** Returns this version marked as known to a majority of the previous voters. */
     public VoterSet nowKnown() {
         return new VoterSet(version, members, previous, true);
     }

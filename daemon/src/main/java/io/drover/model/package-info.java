@@ -1,7 +1,7 @@
 /**
- * The vocabulary: immutable records and enums that every room shares. It knows no other room.
+ * Records and enums shared by all packages. This package depends on no other.
  *
- * <p>All types are immutable and may be used by any thread. Durations, instants and byte counts are never negative.
+ * <p>All types are immutable and thread-safe. Durations, instants and byte counts are never negative.
  */
 @NullMarked
 package io.drover.model;

@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Has another node coordinate when the one that does is silent, instead of waiting for the end of its session: it answers no
- * reports, and this node has not seen it renew its lease as a voter. On the node's loop.
+ * Replaces a silent coordinator without waiting for its session to expire. Silent means that it answers no reports and
+ * this node, as a voter, has not seen it renew its lease. Runs on the node's loop.
  */
 final class CoordinatorWatch {
     private static final Duration LOOK_EVERY = Duration.ofMillis(250);
 
-    /** Whoever takes its place needs a moment before this is tried again. */
+    /** Gives the successor time before the next attempt. */
     private static final Duration AGAIN = Duration.ofSeconds(1);
 
     private final NodeId self;
@@ -28,13 +28,13 @@ final class CoordinatorWatch {
     private final Supplier<Duration> patience;
     private Optional<NodeId> watched = Optional.empty();
 
-    /** Empty before it has answered at all: it may not be reached yet, nor this node be known to it. */
+    /** Empty until the coordinator first answers; it may not be reachable or know this node yet. */
     private Optional<Instant> answeredAt = Optional.empty();
 
     /**
-     * Of a node that may coordinate itself.
+     * Creates the watch for a node that can be the coordinator.
      *
-     * @param patience for how long the coordinator may be silent
+     * @param patience how long the coordinator may be silent
      */
     CoordinatorWatch(
             NodeId self,
@@ -55,7 +55,7 @@ final class CoordinatorWatch {
         loop.every(LOOK_EVERY, this::look);
     }
 
-    /** The coordinator has answered a report. */
+    /** Records that the coordinator answered a report. */
     void answered() {
         answeredAt = Optional.of(loop.instant());
     }
@@ -70,7 +70,7 @@ final class CoordinatorWatch {
         boolean isSilent = answeredAt
                 .filter(at -> at.plus(patience.get()).isBefore(loop.instant()))
                 .isPresent();
-        // Whoever has no lease is more likely to be the one that is cut off.
+        // A node without a lease is more likely to be the one that is cut off.
         if (isSilent && lease.keeper().state() == LeaseState.HELD) {
             coordinator.filter(this::renewsNoMore).ifPresent(silent -> {
                 answeredAt = Optional.of(loop.instant().plus(AGAIN));
@@ -79,7 +79,7 @@ final class CoordinatorWatch {
         }
     }
 
-    /** Only a voter can tell, and only if it has seen it before. */
+    /** Only a voter that has seen an earlier renewal can tell. */
     private boolean renewsNoMore(NodeId node) {
         return lease.desk().voters().members().contains(self)
                 && lease.desk().renewals().stream()

@@ -23,17 +23,17 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /**
- * How an agent that is stopped in order leaves the cluster, so that nobody takes it for dead. It puts on record when the next
- * one is expected, and stays until the others can do without its vote. If nothing is left on its host by then, that is put on
- * record too. On the node's loop.
+ * Takes a cleanly stopping agent out of the cluster so that it is not presumed dead. The agent records when its
+ * successor is due and stays until its vote is no longer needed. If its host is empty by then, it records that too.
+ * Runs on the node's loop.
  */
 final class Departure {
-    /** Two changes of the voters, and the lease that has to pass between them. */
+    /** Allows for two voter changes and the lease that must pass between them. */
     private static final Duration VOTE_LIMIT = Duration.ofSeconds(20);
 
     private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
 
-    /** A record that has not been written by then is not. */
+    /** How long to wait for a write before giving up. */
     private static final Duration WRITE_LIMIT = Duration.ofSeconds(1);
 
     /** The coordinator may write the record at the same time. */
@@ -46,10 +46,10 @@ final class Departure {
     private final BooleanSupplier isVoteNeeded;
 
     /**
-     * Of a node that takes part.
+     * Creates the departure for a member node.
      *
-     * @param time that of most voters: others go by what is written
-     * @param isVoteNeeded whether the voters that live would be no majority without this one
+     * @param time the time of most voters, because other nodes use the recorded value
+     * @param isVoteNeeded whether the live voters would lose their majority without this one
      */
     Departure(NodeId self, Loop loop, RecordStore store, InstantSource time, BooleanSupplier isVoteNeeded) {
         this.time = time;
@@ -60,15 +60,15 @@ final class Departure {
     }
 
     /**
-     * Says that the agent is stopped, and that another one will come. Ends once that is on record, or cannot be.
+     * Announces that the agent is stopping and another will follow. Completes when the write succeeds or fails.
      *
-     * @param incarnation as which it leaves
+     * @param incarnation the departing incarnation
      */
     CompletionStage<Boolean> announce(long incarnation) {
         return write(incarnation, node -> node.stopping(time.instant().plus(PlannedAbsence.ABSENCE)));
     }
 
-    /** Ends once the others can do without this node's vote, or have had the time to see to that. */
+    /** Completes once this node's vote is no longer needed or the time limit has passed. */
     CompletionStage<Void> awaitOthers() {
         CompletableFuture<Void> ready = new CompletableFuture<>();
         awaitOthers(loop.instant().plus(VOTE_LIMIT), ready);
@@ -83,7 +83,7 @@ final class Departure {
         }
     }
 
-    /** Whether other nodes take part that are not leaving as well; not if nobody can say. */
+    /** Returns whether any other member is staying; false if unknown. */
     CompletionStage<Boolean> othersStay() {
         CompletableFuture<Boolean> known = new CompletableFuture<>();
         loop.when(
@@ -103,10 +103,10 @@ final class Departure {
     }
 
     /**
-     * Writes down that the node has left, if it is being fenced by nobody and the cluster counts on it for no VM.
+     * Records that the node has left, unless it is being fenced or has VMs assigned.
      *
-     * @param incarnation as which it leaves
-     * @return whether that is on record
+     * @param incarnation the departing incarnation
+     * @return whether this was recorded
      */
     CompletionStage<Boolean> leave(long incarnation) {
         CompletableFuture<Boolean> written = new CompletableFuture<>();
@@ -114,7 +114,7 @@ final class Departure {
             boolean owesNothing = failure == null
                     && vms.filter(found -> !found.value().byVm().isEmpty()).isEmpty();
             if (owesNothing) {
-                // A VM that is given to the node meanwhile has not begun here: the coordinator gives it to another one.
+                // A VM assigned in the meantime has not started here; the coordinator reassigns it.
                 write(incarnation, node -> node.withFencing(FencingState.LEFT, ""))
                         .thenAccept(written::complete);
             } else {

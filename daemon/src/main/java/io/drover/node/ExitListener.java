@@ -3,10 +3,10 @@ package io.drover.node;
 import io.drover.model.Problem;
 import java.util.function.Consumer;
 
-/** Told why the process has to end. */
+/** Receives the reason why the process must exit. */
 @FunctionalInterface
 public interface ExitListener extends Consumer<String> {
-    /** Nothing changes by starting it again before somebody has done what the problem says. */
+    /** Reports a problem that a restart will not fix until its remedy has been applied. */
     default void refused(Problem problem) {
         accept(problem.what() + ": " + problem.why());
     }

@@ -7,15 +7,15 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What a data folder and its host say of the agent that has them.
+ * An agent's identity as given by its data folder and host.
  *
- * @param id identity of the folder, made at random when it is first used; empty: it has none
- * @param cards hardware addresses of the host's network cards; empty: not known
- * @param isSameRun whether an agent with this folder has joined before in this run of the host
- * @param lastIncarnation with which an agent with this folder has joined last; 0: none has
- * @param replaces identity of an earlier folder whose place this one takes; the empty one for a folder older than identities
- * @param file where the identity stands, for people
- * @param configured the name in the configuration, if the folder belongs to a node or a cluster of another name; for people
+ * @param id the folder's ID, generated randomly on first use; empty if it has none
+ * @param cards the host's MAC addresses; empty if unknown
+ * @param isSameRun whether an agent with this folder has joined since the host booted
+ * @param lastIncarnation the last incarnation that joined with this folder; 0 if none
+ * @param replaces the ID of the folder this one replaces; the empty string for a folder that predates IDs
+ * @param file where the ID is stored, for messages
+ * @param configured the configured name if the folder belongs to a differently named node or cluster, for messages
  */
 public record Folder(
         String id,
@@ -25,16 +25,15 @@ public record Folder(
         Optional<String> replaces,
         String file,
         Optional<String> configured) {
-    /** Of an agent that goes by its node's name alone. */
+    /** Used for an agent identified only by its node's name. */
     public static final Folder NONE =
             new Folder("", Collections.emptySortedSet(), true, 0, Optional.empty(), "", Optional.empty());
 
-    /** Copies the set. */
     public Folder {
         cards = Collections.unmodifiableSortedSet(new TreeSet<>(cards));
     }
 
-    /** With what its lease remembers of the agents before. */
+    /** Returns a copy with what the lease remembers about earlier agents. */
     public Folder with(LeaseKeeper lease) {
         return new Folder(id, cards, lease.incarnation() > 0, lease.lastIncarnation(), replaces, file, configured);
     }

@@ -17,11 +17,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Whether this host shuts down, as it says itself. The node's reports carry it to the coordinator, which empties the node.
- * Forgotten with the process: a host that has started again does not shut down. On the node's loop.
+ * Tracks whether this host has announced a shutdown. Node reports pass this to the coordinator, which empties the node.
+ * It is not persisted, because a rebooted host is no longer shutting down. Runs on the node's loop.
  */
 public final class HostLeave {
-    /** The caller asks again soon: an answer that says less is better than none. */
+    /** A partial answer is better than none, and the caller soon asks again. */
     private static final Duration READ_LIMIT = Duration.ofSeconds(2);
 
     private final NodeId self;
@@ -33,10 +33,10 @@ public final class HostLeave {
     private boolean isLeaving;
 
     /**
-     * Of a host that does not shut down.
+     * Creates the tracker with no shutdown announced.
      *
-     * @param guests what is in its memory now
-     * @param changed told when the next report says something else
+     * @param guests the VMs currently in the host's memory
+     * @param changed called when the next report will differ
      */
     HostLeave(NodeId self, Loop loop, RecordStore store, Log log, Supplier<List<VmId>> guests, Runnable changed) {
         this.self = self;
@@ -47,12 +47,12 @@ public final class HostLeave {
         this.changed = changed;
     }
 
-    /** Whether it shuts down. */
+    /** Returns whether the host is shutting down. */
     boolean isLeaving() {
         return isLeaving;
     }
 
-    /** It shuts down, or does not after all. */
+    /** Announces or withdraws a shutdown. */
     CompletionStage<Left> leave(boolean leaves) {
         if (leaves != isLeaving) {
             isLeaving = leaves;
@@ -73,13 +73,12 @@ public final class HostLeave {
     }
 
     /**
-     * What is left on a host that shuts down.
+     * What remains on a host that is shutting down.
      *
-     * @param vms VMs that are in its memory
-     * @param isNoted whether it is on record that the node is given none any more
+     * @param vms the VMs in its memory
+     * @param isNoted whether the records say that the node gets no new VMs
      */
     public record Left(List<VmId> vms, boolean isNoted) {
-        /** Copies the list. */
         public Left {
             vms = List.copyOf(vms);
         }

@@ -8,16 +8,15 @@ import io.drover.model.NodeRecord;
 import io.drover.model.NodeRecordBuilder;
 
 /**
- * What a node says of itself when it joins.
+ * What a node announces when it joins.
  *
- * @param id its name
- * @param isWitness whether it votes only, and runs no VMs
- * @param isVoter whether it votes from its first joining on
+ * @param isWitness whether it only votes and runs no VMs
+ * @param isVoter whether it votes from its first join
  * @param grpcAddress host:port where other agents reach it
  * @param httpAddress host:port of its pages
- * @param version of the agent
+ * @param version the agent's version
  * @param memoryReserve bytes that are never given to VMs
- * @param folder which agent of that name it is
+ * @param folder distinguishes agents with the same name
  */
 public record Identity(
         NodeId id,
@@ -29,7 +28,7 @@ public record Identity(
         long memoryReserve,
         Folder folder) {
 
-    /** Of a node that is known by its name alone. */
+    /** Creates the identity of a node known only by name. */
     public Identity(
             NodeId id,
             boolean isWitness,
@@ -46,9 +45,9 @@ public record Identity(
     }
 
     /**
-     * The node as it wants to join.
+     * Returns the node as a candidate for joining.
      *
-     * @param joinedAs with which incarnation this process has joined last; 0: it has not
+     * @param joinedAs the incarnation this process last joined with; 0 if none
      */
     Candidate candidate(long joinedAs) {
         NodeRecord unseen = isWitness ? NodeRecord.unseenWitness(id) : NodeRecord.unseen(id, isVoter);

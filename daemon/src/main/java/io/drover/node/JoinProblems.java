@@ -5,7 +5,7 @@ import io.drover.model.Limits;
 import io.drover.model.Problem;
 import io.drover.model.ProblemKind;
 
-/** Says why a node does not join, and what to do about it. */
+/** Explains why a node cannot join and what to do about it. */
 final class JoinProblems {
     private JoinProblems() {}
 
@@ -48,7 +48,7 @@ final class JoinProblems {
         };
     }
 
-    /** The same for a log, which has one line for it. */
+    /** Formats the problem as one log line. */
     static String line(Problem problem) {
         return "does not join: " + problem.why() + "; to do: " + String.join("; or: ", problem.remedies());
     }

@@ -17,26 +17,24 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Joins the cluster, and does so anew when the node has been fenced. On the node's loop. */
+/** Joins the cluster, and rejoins after the node has been fenced. Runs on the node's loop. */
 final class Joining {
     private static final Duration AGAIN = Duration.ofSeconds(1);
 
-    /** Calls of the hypervisor that are under way when the node joins anew are waited for this long. */
+    /** How long to wait for pending hypervisor calls before rejoining. */
     private static final Duration IDLE_PATIENCE = Duration.ofSeconds(10);
 
-    /**
-     * The announcement of an agent that has ended goes with its session: one that stays for longer is that of a living one.
-     */
+    /** A dead agent's announcement expires with its session; one that outlasts this belongs to a live agent. */
     private static final Duration OTHER_ENDS_WITHIN = Duration.ofSeconds(30);
 
     private static final Duration LOOK_IDLE = Duration.ofMillis(50);
 
-    /** The first pause of a node that has to join anew again and again; each one is twice as long as that before it. */
+    /** The initial delay for a node that keeps rejoining. It doubles each time. */
     private static final Duration PAUSE_LEAST = Duration.ofMillis(500);
 
     private static final Duration PAUSE_MOST = Duration.ofSeconds(30);
 
-    /** A node that has not joined anew for this long does so at once. */
+    /** A node that has not rejoined for this long rejoins without delay. */
     private static final Duration CALM = Duration.ofMinutes(1);
 
     private final Identity self;
@@ -54,12 +52,12 @@ final class Joining {
     private Duration pause = Duration.ZERO;
 
     /**
-     * Of a node that has not joined yet.
+     * Creates an instance for a node that has not joined yet.
      *
-     * @param joined told the node's record after each time
-     * @param fenced told when others may have given up this incarnation
-     * @param keptOut told when another host has the node's name: this one takes no part in the cluster before it has joined
-     * @param ending told why the node can never join
+     * @param joined receives the node's record after each join
+     * @param fenced called when other nodes may have given up on this incarnation
+     * @param keptOut called when another host has the node's name; this host stays out of the cluster until it joins
+     * @param ending receives the reason if the node can never join
      */
     Joining(
             Identity self,
@@ -79,7 +77,7 @@ final class Joining {
         this.ending = ending;
     }
 
-    /** A record says for good what its node is: one that VMs are placed on must not turn out to be a witness. */
+    /** Starts joining. A node's recorded role is permanent: a node given VMs must not turn out to be a witness. */
     void start() {
         records.read(RecordKey.of(self.id()), stored -> {
             Optional<NodeRecord> other = stored.filter(node -> node.witness() != self.isWitness());
@@ -112,7 +110,7 @@ final class Joining {
                 });
     }
 
-    /** Nobody is pushed out. The guests of this host, if it has any, go on as long as their lease is renewed. */
+    /** Never evicts the other agent. Any guests on this host keep running while their lease is renewed. */
     private void refused(Candidate.Entry.Refused found) {
         Problem problem = JoinProblems.of(self, found);
         if (!refusal.equals(Optional.of(found.why()))) {
@@ -121,7 +119,7 @@ final class Joining {
             ports.log().tell(Reason.of(Severity.WARNING, Topic.NODE, self.id(), JoinProblems.line(problem)));
             keptOut.run();
         }
-        // With the same folder it may be this very node, before its host was started anew: a session can be long.
+        // With the same folder it may be this node before a reboot, since a session can last a long time.
         boolean isAlive = found.why() == Candidate.Refusal.OTHER_IS_ALIVE
                 && !found.folder().equals(self.folder().id())
                 && !loop.instant().isBefore(refusedSince.plus(OTHER_ENDS_WITHIN));
@@ -133,8 +131,8 @@ final class Joining {
     }
 
     /**
-     * The incarnation has been given up. A call that is still under way would overlap with what the next one does; but it is
-     * not waited for long. Each time is a write to the records: a node that loses one incarnation after the other pauses.
+     * Rejoins after the incarnation was given up. Waits briefly for pending calls, which would overlap with the next
+     * incarnation's. Each join writes to the records, so a node that keeps losing incarnations backs off.
      */
     void again(BooleanSupplier isIdle) {
         Instant now = loop.instant();

@@ -11,16 +11,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether the host reaches a virtual disk, by the host's own word: paths on shares and drives mean what they mean to it,
- * and nothing to the system of whoever asks. Only that a file or a folder is not there counts as out of reach. A disk that
- * somebody has open is there, and that the caller may not look at it says nothing of the host's own rights; the check
- * before a move and the start itself look with those.
+ * Asks the host whether it can reach a virtual disk, since share and drive paths are meaningful only on the host. Only
+ * a missing file or folder counts as unreachable. A disk that is in use exists, and access denied to the caller says
+ * nothing about the host's own rights; the pre-move check and the start itself use those rights.
  */
 final class DiskReach {
     private static final Logger LOG = LoggerFactory.getLogger(DiskReach.class);
     private static final Duration LOOK = Duration.ofSeconds(10);
 
-    /** As the service of images returns it; an import calls a file that is in use so. */
+    /** The image service's meaning of this code; an import returns it for a file in use. */
     private static final long FILE_NOT_FOUND = 32779;
 
     private static final Set<String> VIRTUAL_DISKS = Set.of("vhd", "vhdx", "avhd", "avhdx", "vhds");
@@ -31,7 +30,7 @@ final class DiskReach {
         this.calls = calls;
     }
 
-    /** Whether a path leads to a virtual disk; true for whatever is none, and where nobody can say. */
+    /** Returns whether a virtual disk is reachable; true for other file types and when unknown. */
     boolean reaches(String path) {
         String ending = path.substring(path.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
         if (!VIRTUAL_DISKS.contains(ending)) {

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Where a VM is sent to, as the target's agent writes it: {@code hyperv:NAME/ADDRESS,ADDRESS}.
+ * A migration destination as written by the target's agent: {@code hyperv:NAME/ADDRESS,ADDRESS}.
  *
- * @param host full name of the target, which Kerberos needs
- * @param addresses of its migration networks; empty: the source chooses
+ * @param host the target's full name, which Kerberos needs
+ * @param addresses its migration network addresses; if empty, the source chooses
  */
 record Endpoint(String host, List<String> addresses) {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.-]{0,252}");
@@ -22,10 +22,7 @@ record Endpoint(String host, List<String> addresses) {
         addresses = List.copyOf(addresses);
     }
 
-    /**
-     * The one of a host. Of its addresses those that another host can use are taken, sixteen at the most: none that means
-     * something on one link only.
-     */
+    /** Creates an endpoint with at most 16 addresses that other hosts can use, omitting link-scoped ones. */
     static Endpoint of(String host, List<String> addresses) {
         return new Endpoint(
                 host,
@@ -36,9 +33,9 @@ record Endpoint(String host, List<String> addresses) {
     }
 
     /**
-     * Reads one.
+     * Parses an endpoint.
      *
-     * @throws HypervisorException with {@link Kind#REFUSED} if it is none
+     * @throws HypervisorException with {@link Kind#REFUSED} if it is malformed
      */
     static Endpoint parse(VmId vm, String text) {
         int slash = text.indexOf('/');

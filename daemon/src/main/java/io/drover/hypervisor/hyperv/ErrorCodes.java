@@ -20,9 +20,9 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds the problem behind a number: HRESULT, MessageID, return value, or what the protocol says. */
+/** Maps an HRESULT, MessageID, return value or protocol error to a problem. */
 final class ErrorCodes {
-    /** Hosts write the HRESULT as digits into their messages, whatever the language. */
+    /** Host messages contain the numeric HRESULT in every language. */
     private static final Pattern HRESULT = Pattern.compile("0x([89A-Fa-f][0-9A-Fa-f]{7})(?![0-9A-Fa-f])");
 
     private static final int HEX = 16;
@@ -63,7 +63,7 @@ final class ErrorCodes {
             "10698", HypervProblem.INCOMPATIBLE_VERSION,
             "16430", HypervProblem.ALREADY_THERE);
 
-    /** Events that come with every failed move. Most causes have an HRESULT or a number of their own; these have none. */
+    /** Events that accompany every failed move. Most causes have their own HRESULT or ID; these do not. */
     private static final Map<String, HypervProblem> BY_EVENT_OF_MOVE =
             Map.of("21501", HypervProblem.BUSY_RETRY, "21502", HypervProblem.INCOMPATIBLE_CPU);
 
@@ -86,7 +86,7 @@ final class ErrorCodes {
             entry(32779L, HypervProblem.STORAGE_LOCKED),
             entry(32784L, HypervProblem.INCOMPATIBLE_CPU));
 
-    /** Of a call that fails so, nothing has been done. */
+    /** Failures that guarantee the call had no effect. */
     private static final Set<CimException.Kind> REFUSALS = EnumSet.of(
             CimException.Kind.NOT_FOUND,
             CimException.Kind.ACCESS_DENIED,
@@ -97,13 +97,13 @@ final class ErrorCodes {
     private ErrorCodes() {}
 
     /**
-     * One Msvm_Error of a host.
+     * An Msvm_Error from a host.
      *
-     * @param messageId number of the message or event; empty if the host gave none
-     * @param text in the host's language, for people only
+     * @param messageId the message or event ID; empty if the host gave none
+     * @param text in the host's language, for display only
      */
     record HostError(String messageId, String text) {
-        /** Reads what GetErrorEx returned. Texts that make no sense are kept as evidence. */
+        /** Parses the result of GetErrorEx. Unparsable texts are kept as evidence. */
         static List<HostError> parse(List<String> instances) {
             List<HostError> all = new ArrayList<>();
             for (String each : instances) {
@@ -130,7 +130,7 @@ final class ErrorCodes {
             return Optional.empty();
         }
 
-        /** An event of a move with a code that is not known says nothing about its cause. */
+        /** A migration event with an unknown HRESULT says nothing about the cause. */
         private Optional<HypervProblem> byEventOfMove() {
             return HRESULT.matcher(text).find()
                     ? Optional.empty()
@@ -138,7 +138,7 @@ final class ErrorCodes {
         }
     }
 
-    /** The problem behind errors: the most particular number that is known, and a warning only if there is nothing else. */
+    /** Returns the problem for the most specific known code, using a warning only as a last resort. */
     static HypervProblem of(List<HostError> errors) {
         return first(errors, HostError::byHresult)
                 .or(() -> first(errors, each -> byMessage(each).filter(known -> known != HypervProblem.LONG_BLACKOUT)))
@@ -153,7 +153,7 @@ final class ErrorCodes {
         return errors.stream().flatMap(each -> how.apply(each).stream()).findFirst();
     }
 
-    /** The ErrorCode of a job may be what a method would have returned; small ones would be taken for other numbers. */
+    /** A job's ErrorCode may be a method return value. Small values are ambiguous and are ignored. */
     private static Optional<HypervProblem> byCodeOfJob(HostError error) {
         return BY_RETURN.entrySet().stream()
                 .filter(each -> each.getKey() >= LEAST_CODE
@@ -167,20 +167,20 @@ final class ErrorCodes {
     }
 
     /**
-     * Whether the host may have done, or may yet do, what failed: no answer came, or what was begun has not ended. Then
-     * only a look tells.
+     * Returns whether the failed action may have taken effect or still may: there was no response, or it has not
+     * finished. Only checking the host can tell.
      */
     static boolean isUndecided(HypervisorException failure) {
         boolean isLost = failure.getCause() instanceof CimException call && !REFUSALS.contains(call.kind());
         return isLost || failure.getCause() instanceof TimeoutException;
     }
 
-    /** The problem behind a method's return value. */
+    /** Maps a method's return value to a problem. */
     static HypervProblem ofReturn(long value) {
         return BY_RETURN.getOrDefault(value, HypervProblem.UNKNOWN);
     }
 
-    /** The problem behind a call that brought no answer. */
+    /** Maps a call that produced no result to a problem. */
     static HypervProblem of(CimException failure) {
         if (failure.wmiCode().isPresent()) {
             HypervProblem known = BY_HRESULT.get(failure.wmiCode().getAsLong());
@@ -221,13 +221,13 @@ final class ErrorCodes {
         return problem.cause() + (shown.isBlank() ? "" : "; the host says: " + shown.strip());
     }
 
-    /** A problem that a move would have, as a host says. */
+    /** Creates an objection to a move from a problem that a host reported. */
     static Objection objection(HypervProblem problem, String evidence) {
         return new Objection(problem.name(), text(problem, evidence), problem.remedy(), severity(problem));
     }
 
     /**
-     * A problem that a move would have, as was found out without the host's word.
+     * Creates an objection to a move from a problem that Drover found itself.
      *
      * @param figures may be empty
      */
@@ -236,12 +236,12 @@ final class ErrorCodes {
         return new Objection(problem.name(), text, problem.remedy(), severity(problem));
     }
 
-    /** A host that only has too much to do now is no reason not to try. */
+    /** A temporarily busy host is no reason not to try. */
     private static Severity severity(HypervProblem problem) {
         return problem == HypervProblem.BUSY_RETRY ? Severity.WARNING : Severity.ERROR;
     }
 
-    /** What a host has to say of a move that it would make. */
+    /** Creates a warning from a host's message about a move it would accept. */
     static Objection remark(HostError error) {
         HypervProblem problem = of(List.of(error));
         return new Objection(problem.name(), text(problem, error.text()), problem.remedy(), Severity.WARNING);
@@ -252,7 +252,7 @@ final class ErrorCodes {
         return exception(what, of(errors), evidence);
     }
 
-    /** Of a call whose return value means that it was not done. */
+    /** Creates the exception for a call whose return value indicates failure. */
     static HypervisorException exception(String what, CimResult result) {
         return exception(what, ofReturn(result.returnValue()), "return value " + result.returnValue());
     }

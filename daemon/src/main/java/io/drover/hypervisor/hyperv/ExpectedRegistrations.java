@@ -12,23 +12,23 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Registrations that other hosts are about to hand over to this one. On its way such a VM is a planned one here, and an
- * import destroys planned VMs before it begins and when it fails; a host that is asked for that while the VM becomes real
- * may destroy the real one, with its definition. Therefore neither begins while the other is under way. For any thread.
+ * Tracks registrations that other hosts are about to hand over to this one. In transit, such a VM is a planned VM here.
+ * An import destroys planned VMs before it starts and when it fails; if that happens while the VM is being realized,
+ * the host may destroy the real VM and its definition. Imports and handovers therefore exclude each other. Thread-safe.
  */
 final class ExpectedRegistrations {
-    /** So soon after it was told of, a registration begins to come, or it does not come. */
+    /** An announced registration starts to arrive within this time or not at all. */
     static final Duration BEGINNING = Duration.ofSeconds(30);
 
-    /** A planned VM that is here then is taken for one that is coming, for so long. */
+    /** How long after the announcement a planned VM here is assumed to be the incoming one. */
     private static final Duration COMING = Duration.ofMinutes(3);
 
-    /** For so long an import that is under way is waited for: less than the source waits for an answer. */
+    /** How long to wait for a running import; shorter than the source's response timeout. */
     private static final Duration PATIENCE = Duration.ofSeconds(4);
 
     private final LongSupplier nanoTime;
 
-    /** When each was told of. */
+    /** When each registration was announced. */
     private final Map<VmId, Long> told = new ConcurrentHashMap<>();
 
     private final Map<VmId, ReentrantLock> imports = new ConcurrentHashMap<>();
@@ -38,9 +38,10 @@ final class ExpectedRegistrations {
     }
 
     /**
-     * One is about to come. Waits for an import of the same VM.
+     * Announces a registration, after waiting for any import of the same VM.
      *
-     * @throws HypervisorException with {@link Kind#STORAGE_LOCKED} if that does not end: nothing may come yet
+     * @throws HypervisorException with {@link Kind#STORAGE_LOCKED} if the import does not finish; the handover must not
+     *     start yet
      */
     void expect(VmId vm) {
         ReentrantLock lock = lock(vm);
@@ -60,21 +61,20 @@ final class ExpectedRegistrations {
         }
     }
 
-    /** Whether one was told of, and has not been seen to be here or to stay away. */
+    /** Returns whether a registration was announced and has neither arrived nor been given up on. */
     boolean isExpected(VmId vm) {
         return told.containsKey(vm);
     }
 
-    /** It has come. */
     void arrived(VmId vm) {
         told.remove(vm);
     }
 
     /**
-     * Imports a VM, unless its registration is coming.
+     * Imports a VM unless its registration is in transit.
      *
-     * @param isPlanned whether a planned VM is here that may be the one that is coming
-     * @throws HypervisorException with {@link Kind#STORAGE_LOCKED} if it is coming
+     * @param isPlanned whether a planned VM exists here that may be the incoming one
+     * @throws HypervisorException with {@link Kind#STORAGE_LOCKED} if it is in transit
      */
     void orElseImport(VmId vm, BooleanSupplier isPlanned, Runnable imported) {
         ReentrantLock lock = lock(vm);

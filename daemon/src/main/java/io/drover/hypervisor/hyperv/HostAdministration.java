@@ -17,12 +17,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Sets a host up for live migration without Windows clustering, and looks at what stands in the way: the steps of
- * Microsoft's "Set up hosts for live migration without Failover Clustering" that an administrator of the host may do.
- * For one thread at a time.
+ * Configures a host for live migration without Windows clustering and checks for obstacles. Covers the steps of
+ * Microsoft's "Set up hosts for live migration without Failover Clustering" that a host administrator may perform. Not
+ * thread-safe.
  */
 public final class HostAdministration implements AutoCloseable {
-    /** Where migrations arrive (Microsoft's troubleshooting guide of live migration). */
+    /** The port for incoming migrations, per Microsoft's live migration troubleshooting guide. */
     public static final int MIGRATION_PORT = 6600;
 
     private final HypervisorConfig.Hyperv config;
@@ -40,7 +40,7 @@ public final class HostAdministration implements AutoCloseable {
     }
 
     /**
-     * The host that a configuration names. Nothing is sent yet.
+     * Creates a client for the configured host without contacting it.
      *
      * @throws HypervisorException if the configuration's files cannot be read
      */
@@ -49,31 +49,31 @@ public final class HostAdministration implements AutoCloseable {
     }
 
     /**
-     * How the host takes part in migrations.
+     * Returns the host's migration settings.
      *
-     * @throws HypervisorException if it does not tell
+     * @throws HypervisorException if they cannot be read
      */
     public MigrationSettings settings() {
         return settings.read();
     }
 
-    /** Its name with its domain, in lower case. */
+    /** Returns the host's fully qualified name in lower case. */
     public String fullName() {
         return new Capacity(calls).fullName().toLowerCase(Locale.ROOT);
     }
 
     /**
-     * Asks for the settings that are wanted; what is so already is not touched. A host may accept one and not keep it:
-     * {@link #settings} tells.
+     * Applies the desired settings, skipping those that already match. A host may accept a setting and not keep it;
+     * verify with {@link #settings}.
      *
-     * @throws HypervisorException if the host refuses; a part may have been done
+     * @throws HypervisorException if the host refuses; some settings may have been applied
      */
     public void apply(WantedSettings wanted) {
         settings.write(wanted);
     }
 
     /**
-     * Of clustered VMs, those that are here and that this host would start by itself.
+     * Returns the clustered VMs that this host would start automatically.
      *
      * @param clustered names of the cluster's VMs
      */
@@ -91,11 +91,11 @@ public final class HostAdministration implements AutoCloseable {
     }
 
     /**
-     * Keeps clustered VMs of this host from being started by the host itself: all that let themselves be set, whatever
-     * becomes of others. A host that does not answer any more is not asked for the rest.
+     * Disables automatic start for this host's clustered VMs. Continues after a failure unless the host has become
+     * unreachable.
      *
      * @param clustered names of the cluster's VMs
-     * @return why VMs were not set, one for each
+     * @return one error for each VM that failed
      */
     public List<HypervisorException> neverByThemselves(Set<String> clustered) {
         List<HypervisorException> failures = new ArrayList<>();
@@ -112,7 +112,7 @@ public final class HostAdministration implements AutoCloseable {
         return failures;
     }
 
-    /** Whether the host can be asked for more. */
+    /** Returns false if the host has become unreachable. */
     private boolean neverByItself(SystemFacts vm, List<HypervisorException> failures) {
         try {
             power.neverByItself(new VmId(vm.name()), vm);
@@ -124,11 +124,11 @@ public final class HostAdministration implements AutoCloseable {
     }
 
     /**
-     * What there is to know about moves from and to this host.
+     * Collects the facts relevant to migrations from and to this host.
      *
-     * @param clock whose time the host's is compared with
-     * @param isReachable whether an address is reached at {@link #MIGRATION_PORT} from here
-     * @throws HypervisorException if the host does not tell
+     * @param clock the reference for the host's time
+     * @param isReachable tests whether an address is reachable from here on {@link #MIGRATION_PORT}
+     * @throws HypervisorException if the host cannot be queried
      */
     public HostView view(WantedSettings wanted, Set<String> clustered, Clock clock, Predicate<String> isReachable) {
         MigrationSettings now = settings.read();
@@ -137,13 +137,13 @@ public final class HostAdministration implements AutoCloseable {
     }
 
     /**
-     * Asks this host whether one of its VMs could move to another host; if a VM has something of its own against it, asks
-     * for another one. Nothing is moved.
+     * Asks this host whether one of its VMs could move to another host, trying another VM if the objection is specific
+     * to one. Nothing is moved.
      *
-     * @param source what was found of this host
-     * @param target what was found of the other one
-     * @return at the end what holds for the two hosts, before that what was against single VMs
-     * @throws HypervisorException if this host cannot be asked
+     * @param source the view of this host
+     * @param target the view of the other host
+     * @return the objections to individual VMs, followed by the result for the pair of hosts
+     * @throws HypervisorException if this host cannot be queried
      */
     public List<MoveTrial> trials(HostView source, HostView target) {
         return new MoveTrials(calls, inventory, source, target).run();

@@ -22,18 +22,18 @@ import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Calls to one host: reads are repeated once after a broken answer, methods never are. */
+/** Makes calls to one host. Reads are retried once after a broken response; methods never are. */
 final class HostCalls {
     private static final Logger LOG = LoggerFactory.getLogger(HostCalls.class);
     static final Duration CALL = Duration.ofSeconds(20);
 
-    /** How long a host may be silent about a job before nobody waits for it any more. */
+    /** How long a host may fail to report on a job before the wait is abandoned. */
     static final Duration SILENCE = Duration.ofSeconds(30);
 
     static final long DONE = 0;
     static final long JOB_STARTED = 4096;
 
-    /** Keys that tell one object of a class from the others. */
+    /** Keys that identify an instance within its class. */
     private static final List<String> IDENTIFIERS = List.of("Name", "InstanceID");
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -64,7 +64,7 @@ final class HostCalls {
         return system(guid);
     }
 
-    /** A VM by its identifier, or the host by its name. */
+    /** Returns a reference to a VM by identifier, or to the host by name. */
     static CimReference system(String name) {
         return system("Msvm_ComputerSystem", name);
     }
@@ -87,7 +87,7 @@ final class HostCalls {
         }
     }
 
-    /** As {@link #list}, for those who judge what a failure means. */
+    /** Like {@link #list}, for callers that interpret failures themselves. */
     List<CimInstance> listOrThrow(CimQuery query) {
         try {
             return session.enumerate(query, CALL);
@@ -102,7 +102,7 @@ final class HostCalls {
         }
     }
 
-    /** Settings of a kind that a VM has, planned or not. */
+    /** Returns the settings of the given type for a real or planned VM. */
     List<CimInstance> settings(String type, String guid) {
         return list(
                 "the settings of a VM",
@@ -122,7 +122,7 @@ final class HostCalls {
         }
     }
 
-    /** The object itself: an answer about another one, such as a VM of the same name, is none. */
+    /** Reads an object, rejecting a response about a different one, such as a VM of the same name. */
     private CimInstance read(CimReference target) {
         CimInstance found = session.get(target, CALL);
         for (String key : IDENTIFIERS) {
@@ -143,24 +143,24 @@ final class HostCalls {
 
     // ---- calling
 
-    /** A method that answers at once, whatever it returns. */
+    /** Invokes a method that responds immediately, accepting any return value. */
     CimResult call(String what, CimInvocation invocation) {
         try {
             CimResult result = session.invoke(invocation, CALL);
-            long unused = result.returnValue(); // An answer without one says nothing.
+            long unused = result.returnValue(); // A response must have a return value.
             return result;
         } catch (CimException e) {
             throw ErrorCodes.exception(what, e);
         }
     }
 
-    /** As {@link #call}, for those who judge what a lost answer means. */
+    /** Like {@link #call}, for callers that handle a lost response themselves. */
     CimResult callOrThrow(CimInvocation invocation) {
         return session.invoke(invocation, CALL);
     }
 
     /**
-     * A method and the job that it starts; returns when that has ended well.
+     * Invokes a method and waits for its job to succeed.
      *
      * @throws HypervisorException if the method or the job fails; with {@link Kind#TIMEOUT} if the job takes too long
      */
@@ -168,7 +168,7 @@ final class HostCalls {
         return end(what, call(what, invocation), within);
     }
 
-    /** As {@link #run}, of a method that has answered already. */
+    /** Like {@link #run}, for a method that has already returned. */
     JobEnd end(String what, CimResult result, Duration within) {
         if (result.returnValue() == DONE) {
             return new JobEnd(true, List.of());
@@ -184,10 +184,10 @@ final class HostCalls {
     }
 
     /**
-     * How a job has ended well.
+     * The result of a job that did not fail.
      *
-     * @param isKnown false if the host has forgotten it: look at the VM
-     * @param warnings what it says although it succeeded
+     * @param isKnown false if the host has forgotten the job; check the VM instead
+     * @param warnings messages reported despite success
      */
     record JobEnd(boolean isKnown, List<HostError> warnings) {}
 
@@ -225,7 +225,7 @@ final class HostCalls {
 
     // ---- jobs
 
-    /** How far a job is. A broken answer is tried again until the host has been silent for too long. */
+    /** Polls a job. Broken responses are retried until the host has been silent for too long. */
     JobView look(CimReference job) {
         long end = System.nanoTime() + SILENCE.toNanos();
         while (true) {
@@ -254,9 +254,9 @@ final class HostCalls {
     }
 
     /**
-     * Asks a job for an end: 4 in an orderly way, 5 at once. A job that has gone needs none.
+     * Asks a job to stop: 4 cleanly, 5 immediately. A job that no longer exists counts as stopped.
      *
-     * @return false if the host does not take the question now: whoever waits for the end asks again
+     * @return false if the host rejects the request for now; a waiting caller should retry
      */
     boolean endJob(CimReference job, int requestedState) {
         try {

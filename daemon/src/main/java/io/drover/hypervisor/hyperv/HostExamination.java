@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Reads of a host what has to do with moves from and to it. */
+/** Reads the facts about a host that affect migrations from and to it. */
 final class HostExamination {
     private static final Duration STEP = Duration.ofMinutes(2);
     private static final CimNamespace DEVICE_GUARD = new CimNamespace("root/Microsoft/Windows/DeviceGuard");
@@ -46,9 +46,9 @@ final class HostExamination {
     }
 
     /**
-     * All of it.
+     * Builds the complete view.
      *
-     * @throws HypervisorException if the host does not tell
+     * @throws HypervisorException if the host cannot be queried
      */
     HostView view(
             MigrationSettings settings,
@@ -101,7 +101,7 @@ final class HostExamination {
         return versions;
     }
 
-    /** Names of the switches that VMs are connected to; neither checkpoints, nor planned VMs, nor cards without a switch. */
+    /** Returns the names of the switches in use, ignoring checkpoints, planned VMs and disconnected NICs. */
     private static Set<String> usedSwitches(Connections connections, List<CimInstance> vms) {
         Set<String> used = new HashSet<>(connections.ofAll(vms.stream()
                 .map(each -> Inventory.guidOf(each.text("InstanceID").orElse("")))
@@ -110,7 +110,7 @@ final class HostExamination {
         return used;
     }
 
-    /** The host's clock against the middle of the question. */
+    /** Returns the host's clock offset from the midpoint of the request. */
     private Duration clockAhead(Clock clock) {
         Instant asked = clock.instant();
         Optional<Instant> told = one("Win32_OperatingSystem").instant("LocalDateTime");
@@ -125,14 +125,14 @@ final class HostExamination {
                     .findFirst()
                     .map(each -> each.uint16s("SecurityServicesRunning").contains(CREDENTIAL_GUARD));
         } catch (CimException e) {
-            return Optional.empty(); // Older hosts have no such namespace, and nothing to say about it.
+            return Optional.empty(); // Older hosts lack this namespace, so the answer is unknown.
         }
     }
 
     /**
-     * Whether the host reaches a folder, asked for by having it import a definition that is not there: its own service
-     * looks, as it will for a failover, and which number it gives tells whether it came as far as the file. Nothing is
-     * registered by it.
+     * Tests whether the host can reach a folder by having it import a nonexistent definition. The host's own service
+     * accesses the folder, as it would in a failover, and the error code shows whether it got as far as the file.
+     * Nothing is registered.
      */
     private Optional<String> trouble(String folder) {
         HostVerdict verdict;

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What is not as it should be at a host whose VMs are the cluster's. The number of calls does not grow with the VMs. */
+/** Finds problems on a host with clustered VMs. The number of calls does not grow with the VM count. */
 final class HostInspection {
     private static final Logger LOG = LoggerFactory.getLogger(HostInspection.class);
 
@@ -24,9 +24,9 @@ final class HostInspection {
     private final Optional<WantedSettings> wanted;
 
     /**
-     * Of one host.
+     * Creates an inspection of one host.
      *
-     * @param wanted how it is to take part in migrations; empty: nobody says
+     * @param wanted the desired migration settings; empty if unspecified
      */
     HostInspection(HostCalls calls, Inventory inventory, VmPower power, Optional<WantedSettings> wanted) {
         this.calls = calls;
@@ -35,7 +35,7 @@ final class HostInspection {
         this.wanted = wanted;
     }
 
-    /** What differs from the wanted settings, and which clustered VMs the host would start by itself. */
+    /** Reports deviations from the desired settings and clustered VMs that would start automatically. */
     List<HostFinding> settings(Predicate<SystemFacts> clustered) {
         List<HostFinding> findings = new ArrayList<>();
         if (wanted.isPresent()) {
@@ -48,9 +48,9 @@ final class HostInspection {
     }
 
     /**
-     * A VM that the host starts by itself may then run twice, and it may be a registration that is left of one that runs
-     * elsewhere by now: so all that are here are looked at, and put right at once or told. One that is being moved or changed is
-     * left for the next look.
+     * A VM that starts automatically could run twice, since its registration may be left over from a VM now running
+     * elsewhere. All VMs here are therefore checked and either fixed immediately or reported. A VM that is being moved
+     * or changed waits for the next check.
      */
     private List<HostFinding> startActions(Predicate<SystemFacts> clustered) {
         Map<String, Integer> actions = power.startActions();
@@ -88,7 +88,7 @@ final class HostInspection {
         };
     }
 
-    /** Which clustered VMs are ill, by the last listing of all: asks nobody. */
+    /** Reports unhealthy clustered VMs from the last listing, without calling the host. */
     List<HostFinding> guests(List<SystemFacts> listed, Predicate<SystemFacts> clustered) {
         return listed.stream()
                 .filter(each -> !each.illness().isEmpty() && clustered.test(each))

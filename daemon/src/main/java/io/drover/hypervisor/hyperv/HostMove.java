@@ -17,14 +17,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A move that the host makes: checked, begun, followed to the end of its job, ended early where that is asked for. What has
- * become of the VM, its kinds find out by looking.
+ * A move performed by the host. This class checks it, starts it, follows its job to the end and cancels it on request.
+ * Subclasses determine the outcome by inspecting the VM.
  */
 abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permits HypervSending, StorageMoving {
     static final int TERMINATE = 4;
     static final int KILL = 5;
 
-    /** After this time an orderly end is not waited for any more. */
+    /** How long to wait for a job to stop cleanly. */
     static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private static final Logger LOG = LoggerFactory.getLogger(HostMove.class);
@@ -46,7 +46,7 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
     private boolean isEndAsked;
     private long endAskedAt;
 
-    /** What a move needs of its host. */
+    /** The host services that a move needs. */
     record Source(
             HypervHypervisor host,
             HostCalls calls,
@@ -63,33 +63,33 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
         thread.setDaemon(true);
     }
 
-    /** The move succeeded, as its job says. */
+    /** Handles a move whose job reports success. */
     abstract Runnable succeeded();
 
-    /** The move has not succeeded as far as is known: where the VM and its files are decides. */
+    /** Handles a move not known to have succeeded. The location of the VM and its files decides. */
     abstract Runnable judge(String reason, String remedy);
 
-    /** Nobody can say what has become of it. */
+    /** Handles a move whose outcome is unknown. */
     abstract Runnable unclear(String reason);
 
     abstract void tell(MoveProgress progress);
 
-    /** Whether a job of the host is this move, whoever began it. */
+    /** Returns whether a host job is this move, regardless of who started it. */
     abstract boolean isOurs(CimInstance job);
 
-    /** Whether the VM is not here any more. */
+    /** Returns whether the VM has left this host. */
     boolean hasLeft() {
         return false;
     }
 
-    /** Has the target fit what has been prepared there; nothing has, where nothing goes to another host. */
+    /** Has the target adjust its planned VM. Does nothing for a move within one host. */
     void fit() {}
 
     private Duration left() {
         return timeout.minus(took());
     }
 
-    /** Reads what is needed and makes the move's words. */
+    /** Reads the necessary data and builds the request. */
     abstract MoveRequest request();
 
     final void begin() {
@@ -114,7 +114,7 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
         LockSupport.unpark(thread);
     }
 
-    /** The agent ends; the move goes on. */
+    /** Stops following the move when the agent shuts down. The move continues. */
     final void letGo() {
         isLetGo = true;
         thread.interrupt();
@@ -128,11 +128,11 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
         } catch (HypervisorException e) {
             outcome = unclear(isLetGo ? LET_GO : text(e));
         } catch (RuntimeException e) {
-            // Whatever it is, somebody waits for an outcome, and where the VM is can be seen.
+            // A caller is still waiting for an outcome, and the VM's location can be checked.
             LOG.error("vm {}: following its move broke", vm, e);
             outcome = unclear("following it broke: " + e);
         }
-        isOver = true; // Whoever is told the outcome finds it in the guest's status too.
+        isOver = true; // Set first, so listeners see the outcome in the guest's status too.
         outcome.run();
     }
 
@@ -164,7 +164,7 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
         return migrate(checked);
     }
 
-    /** Whether everything is as the request wants it already. */
+    /** Returns whether the request is already satisfied. */
     boolean isDone(MoveRequest request) {
         return false;
     }
@@ -179,7 +179,7 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
         return job.isEmpty() ? followWithoutJob() : follow(job.get());
     }
 
-    /** Begins; empty if it may have begun and nobody knows its job. */
+    /** Starts the move. Returns empty if it may have started but its job is unknown. */
     private Optional<CimReference> start(MoveRequest request) {
         String what = "cannot move VM '" + vm + "' " + request.where();
         CimResult result;
@@ -197,7 +197,7 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
         return result.reference("Job");
     }
 
-    /** The answer to the beginning was lost. The host may still be about to begin, so that its job is waited for. */
+    /** Waits for the job to appear after a lost response, since the host may still start the move. */
     private Runnable followWithoutJob() {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (System.nanoTime() < end && !hasLeft()) {
@@ -252,7 +252,7 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
         }
     }
 
-    /** Waits for the next look; true if the agent ends. */
+    /** Sleeps until the next poll. Returns true if the agent is shutting down. */
     private static boolean isNapDisturbed() {
         LockSupport.parkNanos(POLL_NANOS);
         return Thread.currentThread().isInterrupted();
@@ -282,7 +282,7 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
 
     // ---- words
 
-    /** Ended for being too slow, whatever the host says. */
+    /** Returns the failure reason if the move timed out, whatever the host reports. */
     final Optional<String> tooSlow() {
         return isTooLate ? Optional.of("not converged within " + timeout.toSeconds() + " s") : Optional.empty();
     }
@@ -291,7 +291,7 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
         return judge(ErrorCodes.exception("VM '" + vm + "' could not be moved", errors));
     }
 
-    /** The event of a limit is also that of a service that is switched off: only the setting tells them apart. */
+    /** A reached limit and a disabled service raise the same event; only the setting tells them apart. */
     private Runnable judge(HypervisorException failure) {
         boolean isLimit = failure.remedy().equals(HypervProblem.BUSY_RETRY.remedy());
         HypervisorException known = isLimit && !source.migration().isOn()

@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What a host says to something that it may well refuse, with its own words whole: the text of a failure is cut for people,
- * and tells of the first error only, while the number that decides may stand behind that.
+ * A host's response to a request it may refuse, with its messages in full. An exception message is truncated and covers
+ * only the first error, so it may omit the deciding code.
  *
- * @param failure why it was refused; empty if it was not
- * @param errors all that the host said to that; none if it gave only a number, or has forgotten its job
+ * @param failure why the request was refused; empty if it was not
+ * @param errors all the host's messages; empty if it gave only a code or has forgotten the job
  */
 record HostVerdict(Optional<HypervisorException> failure, List<HostError> errors) {
     HostVerdict {
@@ -22,9 +22,9 @@ record HostVerdict(Optional<HypervisorException> failure, List<HostError> errors
     }
 
     /**
-     * Asks for it.
+     * Sends the request.
      *
-     * @throws HypervisorException if the host cannot be asked
+     * @throws HypervisorException if the host cannot be queried
      */
     static HostVerdict of(HostCalls calls, String what, CimInvocation call, Duration within) {
         CimResult result = calls.call(what, call);
@@ -37,14 +37,14 @@ record HostVerdict(Optional<HypervisorException> failure, List<HostError> errors
         }
     }
 
-    /** All that was said, for a look at its numbers. */
+    /** Returns all messages, to be searched for error codes. */
     String words() {
         return errors.isEmpty()
                 ? failure.map(each -> String.valueOf(each.getMessage())).orElse("")
                 : errors.stream().map(HostError::text).collect(Collectors.joining("\n"));
     }
 
-    /** The problem behind the refusal, where the host said more than a number. */
+    /** Returns the problem behind the refusal if the host gave more than a code. */
     Optional<HypervProblem> problem() {
         return errors.isEmpty() ? Optional.empty() : Optional.of(ErrorCodes.of(errors));
     }

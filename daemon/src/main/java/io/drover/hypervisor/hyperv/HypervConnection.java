@@ -34,7 +34,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Makes the session that a configuration describes. Secrets are read when they are needed and never told. */
+/** Creates a session from the configuration. Secrets are read on demand and never disclosed. */
 final class HypervConnection {
     private static final int SECRET_MAX = 4096;
     private static final int TRUST_MAX = 1 << 20;
@@ -48,7 +48,7 @@ final class HypervConnection {
         return open(config, exchange -> {});
     }
 
-    /** A session of which everything that goes over the wire is shown to a listener. */
+    /** Opens a session that passes all wire traffic to a listener. */
     static CimSession open(HypervisorConfig.Hyperv config, Consumer<? super WsmanExchange> listener) {
         try {
             boolean isPlain = config.address().getScheme().equals("http");
@@ -79,7 +79,7 @@ final class HypervConnection {
         return WsmanAuthentication.Kerberos.with(WsmanAuthentication.Ticket.ofProcess(isWindows));
     }
 
-    /** Read for each request, so that it can change; and so the file can be gone while the agent runs. */
+    /** The password is read per request so that it can change. The file may therefore be missing at run time. */
     private static char[] password(Path file) {
         try {
             return secret(file);
@@ -112,7 +112,7 @@ final class HypervConnection {
         }
     }
 
-    /** Names the file once, which Java's own message may or may not do, and never what is in it. */
+    /** Names the file exactly once (Java's own message may omit it) and never includes its contents. */
     private static IOException unreadable(String what, Path file, Exception cause) {
         return new IOException(what + " " + file + " cannot be read", cause);
     }
@@ -152,7 +152,7 @@ final class HypervConnection {
         return keys.getKeyManagers();
     }
 
-    /** The system's own authorities unless a file names others. */
+    /** Trusts the system's CAs unless a file supplies others. */
     private static TrustManager[] trust(Optional<Path> file) throws IOException, GeneralSecurityException {
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         if (file.isEmpty()) {
@@ -167,7 +167,7 @@ final class HypervConnection {
         return trust.getTrustManagers();
     }
 
-    /** Certificates as they are exported, in PEM or in binary, or a PKCS12 that needs no password. */
+    /** Loads PEM or binary certificates, or a PKCS12 store without a password. */
     private static KeyStore authorities(byte[] file) throws IOException, GeneralSecurityException {
         KeyStore store = KeyStore.getInstance(PKCS12);
         try {

@@ -31,9 +31,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The Hyper-V of one host. A VM is found by its name there, ElementName, which has to be its name in the cluster until it has
- * run; from then on it is known by its identifier, whatever people call it. VMs whose names cannot be those of clustered ones
- * are not told of. A registration is never destroyed here: that would delete files which another host may have in use.
+ * Hyper-V on one host. Until a VM has run, it is looked up by its ElementName, which must match its cluster name; after
+ * that it is tracked by identifier, even if renamed. VMs whose names are not valid cluster names are not reported.
+ * Registrations are never destroyed here, because that would delete files another host may be using.
  */
 public final class HypervHypervisor implements Hypervisor {
     private static final double PERCENT = 100;
@@ -53,7 +53,7 @@ public final class HypervHypervisor implements Hypervisor {
     private final Set<String> learned = ConcurrentHashMap.newKeySet();
     private final Definitions definitions;
     private final ExpectedRegistrations expected = new ExpectedRegistrations(System::nanoTime);
-    /** Identifiers of VMs that ran here since this process was started, and that it has not stopped. */
+    /** Identifiers of VMs that have run here since this process started and that it has not stopped. */
     private final Set<String> ran = ConcurrentHashMap.newKeySet();
 
     private final Set<VmId> forgotten = ConcurrentHashMap.newKeySet();
@@ -61,7 +61,7 @@ public final class HypervHypervisor implements Hypervisor {
     private volatile List<SystemFacts> last = List.of();
 
     /**
-     * The host that a configuration names. Nothing is sent yet.
+     * Creates an adapter for the configured host without contacting it.
      *
      * @throws HypervisorException if the configuration's files cannot be read
      */
@@ -75,13 +75,13 @@ public final class HypervHypervisor implements Hypervisor {
     }
 
     /**
-     * A host by a session.
+     * Creates an adapter over a session.
      *
-     * @param session is closed with it
-     * @param folders where VMs are looked for that are not registered here, as the host sees them
-     * @param switches local names of switches by those that do not exist here
-     * @param migrationHost name by which other hosts reach this one; empty: its own full name
-     * @param wanted how the host is to take part in migrations, for {@link #inspect}; empty: nobody says
+     * @param session closed with the adapter
+     * @param folders host paths to search for VMs that are not registered here
+     * @param switches maps switch names that do not exist here to local ones
+     * @param migrationHost the name other hosts use to reach this one; if empty, its full name
+     * @param wanted the desired migration settings, for {@link #inspect}; empty if unspecified
      */
     public HypervHypervisor(
             CimSession session,
@@ -161,7 +161,7 @@ public final class HypervHypervisor implements Hypervisor {
         };
     }
 
-    /** What VMs used when {@link #guests} was asked last, in the order in which the host has them; asks nobody. */
+    /** Returns VM usage cached by the last call to {@link #guests}, in the host's order. */
     public List<VmUse> uses() {
         return last.stream()
                 .map(each -> new VmUse(
@@ -169,7 +169,7 @@ public final class HypervHypervisor implements Hypervisor {
                 .toList();
     }
 
-    /** What was forgotten is told of again once it is more than a registration. */
+    /** A forgotten VM is reported again once it is more than a registration. */
     private boolean isTold(VmId vm, SystemFacts system) {
         if (system.hasMemory()) {
             forgotten.remove(vm);
@@ -177,7 +177,7 @@ public final class HypervHypervisor implements Hypervisor {
         return !forgotten.contains(vm);
     }
 
-    /** Its name in the cluster; empty if it can have none. */
+    /** Returns the VM's cluster name, or empty if its name is not a valid one. */
     static Optional<VmId> nameOf(SystemFacts system) {
         try {
             return Optional.of(new VmId(system.name()));
@@ -186,7 +186,7 @@ public final class HypervHypervisor implements Hypervisor {
         }
     }
 
-    /** Those of the cluster that run here to stay. */
+    /** Returns the clustered VMs that run here and are not being moved. */
     private List<SystemFacts> settled(List<SystemFacts> systems) {
         return systems.stream()
                 .filter(each -> learned.contains(each.name()) && each.hasMemory())
@@ -207,7 +207,7 @@ public final class HypervHypervisor implements Hypervisor {
                 isShutDown(system));
     }
 
-    /** Hyper-V itself starts a VM again whose worker has failed: one that is off was switched off by somebody. */
+    /** Hyper-V restarts a VM whose worker fails, so a VM that is off was turned off deliberately. */
     private boolean isShutDown(SystemFacts system) {
         if (system.state() == GuestState.RUNNING) {
             ran.add(system.guid());
@@ -215,23 +215,23 @@ public final class HypervHypervisor implements Hypervisor {
         return system.state() == GuestState.OFF && ran.contains(system.guid());
     }
 
-    /** The VM here, by the identifier that is known or by its name. */
+    /** Finds a local VM by its identifier if known, otherwise by name. */
     Optional<SystemFacts> find(VmId vm) {
         return Inventory.find(inventory.systems(), vm, guids.getOrDefault(vm, ""));
     }
 
-    /** A VM that has been seen here, whatever others bear its name. */
+    /** Finds a VM previously seen here, ignoring others with the same name. */
     Optional<SystemFacts> find(VmId vm, String guid) {
         return Inventory.find(inventory.systems(), vm, guid);
     }
 
-    /** Whether it is known to be another one than the cluster's VM of its name. */
+    /** Returns whether the system is known not to be the clustered VM of the same name. */
     private boolean isNamesake(VmId vm, SystemFacts system) {
         String guid = guids.getOrDefault(vm, "");
         return !guid.isEmpty() && !guid.equals(system.guid());
     }
 
-    /** All that may be meant: one if its identifier is known, else whatever bears its name. */
+    /** Returns the VM with the known identifier or, if none is known, all VMs with the name. */
     private List<SystemFacts> bearing(VmId vm) {
         String guid = guids.getOrDefault(vm, "");
         return guid.isEmpty()
@@ -252,13 +252,13 @@ public final class HypervHypervisor implements Hypervisor {
             if (vm.definition().isEmpty()) {
                 inventory.mayBeCalled(guid, vm.id().value());
             } else {
-                // It has run in the cluster: somebody has found that the identifier is that of this VM.
+                // The VM has run in the cluster, so its identifier has been verified.
                 inventory.isKnownAs(guid, vm.id().value());
             }
         }
     }
 
-    /** The VM of a specification; both its name and its identifier have to fit. */
+    /** Finds the VM for a specification. Both name and identifier must match. */
     Optional<SystemFacts> find(VmSpec vm) {
         String guid = vm.hypervisorId().toUpperCase(Locale.ROOT);
         Optional<SystemFacts> found = Inventory.find(inventory.systems(), vm.id(), guid);
@@ -282,7 +282,7 @@ public final class HypervHypervisor implements Hypervisor {
             return;
         }
         if (state == GuestState.SAVED && expected.isExpected(vm.id())) {
-            // It has come between the look and the start: no failure of the VM, which is restored after the next look.
+            // The VM arrived between the poll and the start. It has not failed and is restored after the next poll.
             throw ExpectedRegistrations.locked(
                     "cannot start VM '" + vm.id() + "' yet: its registration has just come, and it is saved");
         }
@@ -303,7 +303,7 @@ public final class HypervHypervisor implements Hypervisor {
         expected.arrived(vm.id());
     }
 
-    /** Its registration is about to come from another host, as {@link LiveMigration#expect}. */
+    /** Announces a registration from another host; see {@link LiveMigration#expect}. */
     void expect(VmSpec vm) {
         know(vm);
         expected.expect(vm.id());
@@ -330,7 +330,7 @@ public final class HypervHypervisor implements Hypervisor {
         }
     }
 
-    /** Whoever does not know which of several is the cluster's, as a guard, must not leave that one running. */
+    /** Pauses all candidates: a caller such as the guard may not know which is the clustered VM. */
     private void pauseAll(VmId vm) {
         List<SystemFacts> here =
                 bearing(vm).stream().filter(SystemFacts::hasMemory).toList();
@@ -361,14 +361,14 @@ public final class HypervHypervisor implements Hypervisor {
         registration.destroyPlanned(vm, guid);
         if (now.filter(found -> found.state() == GuestState.SAVED && !found.isStorageLost())
                 .isPresent()) {
-            // Its registration is still to be told of: whoever is to start the VM from its disks waits for it.
+            // Keep reporting the registration: the node that will start the VM from its disks waits for it.
             power.change(vm, guid, VmPower.TURN_OFF, GuestState.OFF);
         } else if (now.isPresent()) {
             forgotten.add(vm);
         }
     }
 
-    /** The identifier of a VM that is awaited. */
+    /** Records the identifier of an incoming VM. */
     void know(VmSpec vm) {
         learn(vm);
         forgotten.remove(vm.id());

@@ -22,21 +22,21 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Live migration by the hosts' own service. The target's adapter only makes sure that the move can succeed; the switch-over
- * is the hosts'. What has become of a move is decided by looking at the VM, never by its job alone.
+ * Live migration through the hosts' own service. The target's adapter only ensures that the move can succeed; the hosts
+ * perform the switchover. The outcome is determined by inspecting the VM, never from the job alone.
  */
 final class HypervMigration implements LiveMigration {
-    /** JobType of a move of a VM, and of its files alone. */
+    /** The JobType values for a VM move and a storage-only move. */
     static final int MOVE_OF_VM = 305;
 
     static final int MOVE_OF_FILES = 307;
 
-    /** JobType of the making of a planned VM at the target. */
+    /** The JobType for creating a planned VM on the target. */
     static final int PREPARATION = 300;
 
     private static final Duration ENDING = Duration.ofSeconds(60);
 
-    /** JobType of those that only look whether a VM or its files could be moved. */
+    /** The JobType values that only check whether a VM or its files could be moved. */
     private static final Set<Integer> CHECKS = Set.of(301, 302, 303, 304);
 
     /** OperationalStatus of a VM whose files are being moved, first and second phase. */
@@ -83,7 +83,7 @@ final class HypervMigration implements LiveMigration {
                 .isPresent();
     }
 
-    /** Whether this process moves a VM, or its files. */
+    /** Returns whether this process is moving the VM or its files. */
     boolean isUnderWay(VmId vm) {
         return Optional.ofNullable(sendings.get(vm))
                 .filter(HostMove::isUnderWay)
@@ -108,7 +108,7 @@ final class HypervMigration implements LiveMigration {
         return receive(vm);
     }
 
-    /** Refuses if as many moves of files are under way here as may be. */
+    /** Throws if this host has reached its limit of concurrent storage moves. */
     private void checkStorageSlot(VmId vm) {
         service.state().storageObstacle().ifPresent(each -> {
             throw ErrorCodes.exception("cannot move the files of VM '" + vm + "'", each.problem(), each.evidence());
@@ -150,7 +150,7 @@ final class HypervMigration implements LiveMigration {
         }
     }
 
-    /** Addresses that migrations come in at; refuses if none may come. */
+    /** Returns the addresses for incoming migrations, or throws if the host cannot accept any. */
     private List<String> listeners(VmId vm) {
         MigrationService.State state = service.state();
         state.obstacle().ifPresent(each -> {
@@ -159,12 +159,12 @@ final class HypervMigration implements LiveMigration {
         return state.addresses();
     }
 
-    /** Whether live migration is on here. */
+    /** Returns whether live migration is enabled here. */
     boolean isOn() {
         return service.isOn();
     }
 
-    /** By which name other hosts reach this one. */
+    /** Returns the name other hosts use to reach this one. */
     private String name() {
         return migrationHost.orElseGet(capacity::fullName);
     }
@@ -283,22 +283,22 @@ final class HypervMigration implements LiveMigration {
         }
     }
 
-    /** Whether the files of a VM are being moved, whoever began it. */
+    /** Returns whether a VM's files are being moved, regardless of who started the move. */
     boolean isMovingFiles(VmId vm, SystemFacts now) {
         return isMovingFiles(now) || (isUnderWay(vm) && !isSending(vm));
     }
 
-    /** Whether its host moves files of a VM, with or without the VM itself. */
+    /** Returns whether the host is moving a VM's files, with or without the VM. */
     static boolean isMovingFiles(SystemFacts now) {
         return now.status().stream().anyMatch(STORAGE_MOVING::contains);
     }
 
-    /** The jobs that move a VM now, whoever began them. */
+    /** Returns the running jobs that move a VM, regardless of who started them. */
     List<CimReference> jobs(String guid) {
         return moves(guid).stream().map(HypervMigration::reference).toList();
     }
 
-    /** As {@link #jobs}; what only looks whether a VM could move is none of them. */
+    /** Like {@link #jobs}. Jobs that only check whether a VM could move are excluded. */
     List<CimInstance> moves(String guid) {
         return calls.list("the moves of the host", CimQuery.all(HostCalls.type("Msvm_MigrationJob"))).stream()
                 .filter(job -> job.text("VirtualSystemName")

@@ -2,7 +2,7 @@ package io.drover.hypervisor.hyperv;
 
 import io.drover.hypervisor.HypervisorException.Kind;
 
-/** What can go wrong with Hyper-V: a cause and what an administrator does about it. */
+/** Hyper-V failures, each with its cause and a remedy for the administrator. */
 public enum HypervProblem {
     /** 0x8009030E, 0x8009030D: the source may not act for its caller at the target. */
     AUTH_DELEGATION(
@@ -10,7 +10,7 @@ public enum HypervProblem {
             "the hosts may not act for one another: there are no credentials for the migration",
             "set constrained delegation with any protocol for 'Microsoft Virtual System Migration Service' and 'cifs'"
                     + " between the two computer objects, and Kerberos as authentication of migrations"),
-    /** 0x80090322: the name that was called is not the one that the host has. */
+    /** 0x80090322: the name used does not match the host's name. */
     AUTH_SPN(
             Kind.FAILED,
             "the target's principal name is not right",
@@ -40,7 +40,7 @@ public enum HypervProblem {
             "the host has reached its limit of simultaneous migrations",
             "try again when another migration has ended, or raise the limit with: Set-VMHost"
                     + " -MaximumVirtualMachineMigrations"),
-    /** Live migration is off on a side. */
+    /** Live migration is disabled on the source or the target. */
     MIGRATION_DISABLED(
             Kind.REFUSED,
             "live migration is switched off, or has no network",
@@ -60,17 +60,17 @@ public enum HypervProblem {
             Kind.REFUSED,
             "the saved state cannot be used on this host",
             "start the VM where it was saved, or discard its saved state"),
-    /** 0xC03A0014: an ISO for instance. */
+    /** 0xC03A0014: an attachment, such as an ISO, cannot be opened. */
     ATTACHMENT(
             Kind.STORAGE_UNREACHABLE,
             "an attachment of the virtual machine cannot be opened there",
             "eject its ISO, or put it where both hosts reach it"),
-    /** MessageID 20413 and 40010, 0x80048054, 0x80070002, 0x80070003: files that are out of reach. */
+    /** MessageID 20413 and 40010, 0x80048054, 0x80070002, 0x80070003: unreachable files. */
     STORAGE(
             Kind.STORAGE_UNREACHABLE,
             "files of the virtual machine cannot be reached",
             "check the path, the share, and the rights of the hosts' computer accounts on it"),
-    /** ReturnValue 32779 of an import, 0x80070020: another host has them open. */
+    /** ReturnValue 32779 from an import, 0x80070020: another host has the files open. */
     STORAGE_LOCKED(
             Kind.STORAGE_LOCKED,
             "files of the virtual machine are open elsewhere",
@@ -85,28 +85,28 @@ public enum HypervProblem {
             Kind.REFUSED,
             "the host does not support this for this virtual machine",
             "look for shared disks, pass-through devices, and differences between the hosts"),
-    /** 0x80070050, MessageID 16430: a registration stands in the way. */
+    /** 0x80070050, MessageID 16430: a conflicting registration exists. */
     ALREADY_THERE(
             Kind.REFUSED,
             "the host has a registration of this virtual machine already",
             "look at it with: Get-VM -Id; never remove it while the VM runs elsewhere, because that deletes files"),
-    /** ReturnValue 32775, 5: not in this state. */
+    /** ReturnValue 32775, 5: not allowed in the current state. */
     INVALID_STATE(
             Kind.REFUSED,
             "the virtual machine is in a state in which this cannot be done",
             "wait for its current operation to finish, and check its state"),
-    /** 0x8004100E: no namespace of Hyper-V. */
+    /** 0x8004100E: the Hyper-V namespace is missing. */
     NOT_HYPERV(Kind.FAILED, "the host has no Hyper-V", "install the role Hyper-V, or correct hypervisor.address"),
-    /** 0x800706BA, and whatever keeps a call from being answered. */
+    /** 0x800706BA, and any other failure to get a response. */
     UNREACHABLE(
             Kind.UNREACHABLE,
             "the host does not answer",
             "check that the services vmms and WinRM run, and the network between the hosts"),
-    /** 0x80041002: it is not there (any more). */
+    /** 0x80041002: the object does not exist, or no longer does. */
     NOT_FOUND(Kind.NO_SUCH_GUEST, "there is no such virtual machine here", "look for it on the other hosts"),
     /** A call or job that took too long. */
     TIMEOUT(Kind.TIMEOUT, "it timed out", "see what the host is busy with, and try again"),
-    /** ReturnValue 32773, a schema fault: a defect of ours, or a Windows that is not known yet. */
+    /** ReturnValue 32773, a schema fault: a Drover bug or an unknown Windows version. */
     INVALID_CALL(
             Kind.FAILED,
             "the host did not accept the call",
@@ -116,12 +116,12 @@ public enum HypervProblem {
             Kind.FAILED,
             "the host accepted a setting and did not keep it",
             "set it by hand, and look for a policy that sets it back"),
-    /** MessageID 20417: a warning. It is told of as the cause of a failure only if the host names no other. */
+    /** MessageID 20417: a warning, reported as a failure's cause only if the host gives no other. */
     LONG_BLACKOUT(
             Kind.TIMEOUT,
             "the blackout was unexpectedly long",
             "give migrations a faster network, or move the virtual machine when it is less busy"),
-    /** No number that is known. */
+    /** No known error code. */
     UNKNOWN(
             Kind.FAILED,
             "the host reports a failure that Drover does not know",
@@ -137,17 +137,15 @@ public enum HypervProblem {
         this.remedy = remedy;
     }
 
-    /** Its class in the port. */
+    /** Returns the matching error kind of the hypervisor interface. */
     public Kind kind() {
         return kind;
     }
 
-    /** What is wrong, in words. */
     public String cause() {
         return cause;
     }
 
-    /** What can be done about it. */
     public String remedy() {
         return remedy;
     }

@@ -9,11 +9,11 @@ import io.drover.model.VmSpec;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A VM that is to arrive here. The hosts let it go on by themselves; here is only looked. */
+/** An incoming VM. The hosts resume it themselves; this class only observes. */
 final class HypervReceiving implements LiveMigration.Incoming {
     private static final Duration ARRIVAL = Duration.ofSeconds(60);
 
-    /** For so long a VM that is about to arrive may not be seen at all: its source checks the move first. */
+    /** How long an incoming VM may be absent, since its source checks the move first. */
     private static final Duration ABSENCE = Duration.ofSeconds(15);
 
     private final HypervHypervisor host;
@@ -23,9 +23,9 @@ final class HypervReceiving implements LiveMigration.Incoming {
     private final Runnable onOver;
 
     /**
-     * Before anything has come.
+     * Starts waiting for a VM.
      *
-     * @param onOver told when the VM is not awaited any more
+     * @param onOver called when the VM is no longer expected
      */
     HypervReceiving(HypervHypervisor host, Registration registration, VmSpec vm, String endpoint, Runnable onOver) {
         this.host = host;

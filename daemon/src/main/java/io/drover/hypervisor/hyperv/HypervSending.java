@@ -9,11 +9,11 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
-/** A VM on its way to another host, judged by where it is in the end. */
+/** A migration to another host. The VM's final location determines the outcome. */
 final class HypervSending extends HostMove {
     private static final int PERCENT = 100;
 
-    /** What moves no VM, although it may be meant for one that moves. */
+    /** Job types that do not move a VM, though they may belong to one that is moving. */
     private static final Set<Integer> OTHERS = Set.of(HypervMigration.PREPARATION, HypervMigration.MOVE_OF_FILES);
 
     private final Endpoint target;
@@ -34,7 +34,7 @@ final class HypervSending extends HostMove {
                 && job.text("DestinationHost").map(this::isTarget).orElse(true);
     }
 
-    /** Hosts may tell a name with or without its domain. */
+    /** Hosts may report a name with or without its domain. */
     private boolean isTarget(String name) {
         return label(name).equalsIgnoreCase(label(target.host()));
     }
@@ -71,8 +71,8 @@ final class HypervSending extends HostMove {
             Duration time = took();
             return () -> {
                 listener.progress(progress(PERCENT));
-                // Hyper-V does not say when it holds the guest; from here on it is certainly not here. Whether it has
-                // arrived only the target can see, and says: a host's success has been seen without either.
+                // Hyper-V does not report when it pauses the guest, but the guest has certainly left by now. Only the
+                // target can confirm arrival: hosts have been seen to report success without either.
                 listener.paused();
                 listener.departed(time, before.memory());
             };
@@ -103,7 +103,7 @@ final class HypervSending extends HostMove {
         return () -> listener.stayed(false, text);
     }
 
-    /** A move may fail because its guest ends; until it has ended, it counts as running. */
+    /** Waits for the state to settle: a guest that is stopping can fail a move yet still count as running. */
     private Optional<SystemFacts> settled() {
         long end = System.nanoTime() + PATIENCE.toNanos();
         Optional<SystemFacts> here = source.host().find(vm, before.guid());

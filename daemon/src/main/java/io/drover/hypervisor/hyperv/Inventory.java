@@ -23,10 +23,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * All VMs of the host by one look. GetSummaryInformation says all of it in one answer; where that answer is larger than the
- * host lets one be (some eighty VMs with WinRM's defaults), a query for the same objects takes its place, of which the
- * answers come in parts and hold nothing but what was asked for. A host that has no such objects is asked for its systems,
- * which know neither heartbeat, nor load, nor dynamic memory.
+ * Lists all VMs on the host in one poll. GetSummaryInformation returns everything in one response. If that exceeds the
+ * host's size limit (about 80 VMs with WinRM's defaults), the same objects are queried instead, in batches and with
+ * only the requested properties. A host without those objects is queried for its computer systems, which lack
+ * heartbeat, load and dynamic memory.
  */
 final class Inventory {
     private static final Pattern GUID = Pattern.compile("[0-9A-Fa-f]{8}(?:-[0-9A-Fa-f]{4}){3}-[0-9A-Fa-f]{12}");
@@ -38,7 +38,7 @@ final class Inventory {
                     CimNamespace.VIRTUALIZATION,
                     "SELECT Name,ElementName,NumberOfProcessors,EnabledState,OtherEnabledState,ProcessorLoad,MemoryUsage,"
                             + "MemoryAvailable,Heartbeat,HealthState,OperationalStatus FROM Msvm_SummaryInformation")
-            .withBatch(200); // Some 450 bytes each: with long names too they stay below the smallest limit, 150 KB.
+            .withBatch(200); // About 450 bytes each, so even long names stay below the smallest limit, 150 KB.
 
     private static final CimQuery COMPUTERS = CimQuery.of(
                     CimNamespace.VIRTUALIZATION,
@@ -50,8 +50,8 @@ final class Inventory {
             CimException.Kind.NOT_FOUND, CimException.Kind.INVALID_NAMESPACE, CimException.Kind.SCHEMA_VALIDATION);
 
     /**
-     * What else hosts may say of an answer that is too large: not documented. It may mean something else the next time. So may
-     * that there is no service to call.
+     * Other errors that hosts may return for an oversized response (undocumented). These, like a missing service, may
+     * have a different cause next time.
      */
     private static final Set<CimException.Kind> MAY_ANSWER_A_QUERY =
             EnumSet.of(CimException.Kind.QUOTA_LIMIT, CimException.Kind.INTERNAL_ERROR, CimException.Kind.NOT_FOUND);
@@ -62,16 +62,16 @@ final class Inventory {
     private final HostCalls calls;
     private final Map<String, Long> memoryByGuid = new ConcurrentHashMap<>();
 
-    /** By identifier: names in the cluster of VMs that people may call otherwise. */
+    /** Cluster names by identifier, for VMs that may have been renamed on the host. */
     private final Map<String, String> names = new ConcurrentHashMap<>();
 
-    /** Identifiers of the VMs that were here at the last look. */
+    /** Identifiers of the VMs present at the last poll. */
     private final Set<String> seen = ConcurrentHashMap.newKeySet();
 
     private volatile Way way = Way.CALL;
     private volatile boolean isQueryProven;
 
-    /** How the host is asked; once one has turned out not to work there, the next one is kept to. */
+    /** How the host is queried. Once a method proves unusable, the next is used from then on. */
     private enum Way {
         CALL,
         SUMMARIES,
@@ -82,22 +82,24 @@ final class Inventory {
         this.calls = calls;
     }
 
-    /** A VM is told of by this name from now on, whatever people call it on its host. */
+    /** Reports the VM under this name from now on, whatever its name on the host. */
     void isKnownAs(String guid, String name) {
         names.put(guid, name);
     }
 
-    /** A VM is told of by the name that it has on its host, unless that other one is what it is known as. */
+    /** Reports the VM under its name on the host, unless it is already known by the given name. */
     void mayBeCalled(String guid, String name) {
         names.computeIfPresent(guid, (unused, known) -> known.equals(name) ? known : null);
     }
 
-    /** Whether a text is the identifier of a VM; the host's own name is none. */
+    /** Returns whether the text is a VM identifier. The host's own name is not. */
     static boolean isGuid(String text) {
         return GUID.matcher(text).matches();
     }
 
-    /** The identifier of a VM, in capitals, in that of its settings, Microsoft:VM, or of a resource of it, Microsoft:VM\DEVICE. */
+    /**
+     * Extracts the upper-case VM identifier from a settings ID (Microsoft:VM) or a resource ID (Microsoft:VM\DEVICE).
+     */
     static String guidOf(String instanceId) {
         String rest = instanceId.substring(instanceId.indexOf(':') + 1);
         int end = rest.indexOf('\\');
@@ -105,9 +107,10 @@ final class Inventory {
     }
 
     /**
-     * All VMs. One that was seen before is missing only if the host's systems leave it out too, and the host is among them.
+     * Returns all VMs. A VM seen earlier is dropped only if the list of computer systems also omits it and includes the
+     * host.
      *
-     * @throws HypervisorException if nobody can say which VMs are here
+     * @throws HypervisorException if the set of VMs cannot be determined
      */
     List<SystemFacts> systems() {
         if (way == Way.COMPUTERS) {
@@ -135,7 +138,7 @@ final class Inventory {
         return byQuery();
     }
 
-    /** With what only the host's systems know of; what has gone is forgotten. */
+    /** Adds VMs listed only among the computer systems and forgets those that are gone. */
     private List<SystemFacts> completed(List<SystemFacts> listed, Set<String> ids) {
         List<SystemFacts> all = new ArrayList<>(listed);
         byComputers().stream().filter(each -> !ids.contains(each.guid())).forEach(all::add);
@@ -156,12 +159,12 @@ final class Inventory {
         List<CimInstance> rows = result.embedded("SummaryInformation");
         boolean isOther =
                 rows.stream().anyMatch(row -> row.uint16("EnabledState").orElse(0) == SystemState.OTHER);
-        // The word behind "other" is not in this answer.
+        // This response does not include OtherEnabledState.
         Map<String, String> words = isOther ? words() : Map.of();
         return summarised(rows, row -> words.getOrDefault(nameOf(row), ""));
     }
 
-    /** What summaries say; nothing if one does not say whose it is, for then the host's systems have to. */
+    /** Converts summaries. Returns nothing if any lacks a name, so that the computer systems are used. */
     private List<SystemFacts> summarised(List<CimInstance> rows, Function<CimInstance, String> word) {
         List<SystemFacts> all = new ArrayList<>();
         rows.forEach(row -> add(all, row, memoryUsed(row), word.apply(row)));
@@ -210,8 +213,8 @@ final class Inventory {
     }
 
     /**
-     * The host's systems, itself among them. Both come from its service vmms: when that has ended, VMs run on, and queries
-     * find neither.
+     * Lists the computer systems, including the host itself. The vmms service provides both; if it has stopped, VMs
+     * keep running but queries find neither.
      */
     private List<CimInstance> computers() {
         List<CimInstance> rows = calls.list("the VMs of the host", COMPUTERS);
@@ -231,7 +234,7 @@ final class Inventory {
         add(all, row, memory, row.text("OtherEnabledState").orElse(""));
     }
 
-    /** As much of each VM as its system knows, by identifier. */
+    /** Returns the facts available from each VM's computer system, by identifier. */
     Map<String, SystemFacts> byIdentifier() {
         List<SystemFacts> all = new ArrayList<>();
         computers().forEach(row -> addSystem(all, row));
@@ -239,11 +242,11 @@ final class Inventory {
     }
 
     /**
-     * One VM by its identifier, whatever else the host has: for those who wait for its state, all at once when a lease ends.
-     * As much of it as its system knows.
+     * Reads one VM's computer system by identifier, regardless of other VMs. Meant for callers waiting on a VM's state,
+     * which all do so at once when a lease expires.
      *
-     * @return empty if the host knows itself and not this VM
-     * @throws HypervisorException if nobody can say whether it is here
+     * @return empty if the host lists itself but not this VM
+     * @throws HypervisorException if the VM's presence cannot be determined
      */
     Optional<SystemFacts> one(String guid) {
         List<SystemFacts> found = new ArrayList<>();
@@ -252,7 +255,7 @@ final class Inventory {
         return found.stream().filter(each -> each.guid().equalsIgnoreCase(guid)).findFirst();
     }
 
-    /** What VMs are set to, once for each: it is what they hold unless their memory is dynamic. */
+    /** Reads each VM's configured memory once. This equals its usage unless memory is dynamic. */
     private void readMemory() {
         for (CimInstance row :
                 calls.list("the memory of VMs", CimQuery.all(HostCalls.type("Msvm_MemorySettingData")))) {
@@ -283,7 +286,7 @@ final class Inventory {
                 row.uint16("NumberOfProcessors").orElse(1)));
     }
 
-    /** The VM of a name, or of an identifier where one is given. */
+    /** Finds a VM by identifier if one is given, otherwise by name. */
     static Optional<SystemFacts> find(List<SystemFacts> all, VmId vm, String guid) {
         List<SystemFacts> found = all.stream()
                 .filter(each -> guid.isEmpty()

@@ -6,14 +6,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A job as it stands.
+ * A snapshot of a job.
  *
- * @param stage what has become of it
  * @param percent 0 to 100
- * @param isCancellable whether it takes an end now
- * @param hasWarnings it succeeded, and has something to say
+ * @param isCancellable whether it can be cancelled now
+ * @param hasWarnings whether it succeeded with warnings
  * @param errorCode ErrorCode; 0 if there is none
- * @param error ErrorDescription, for people
+ * @param error ErrorDescription, for display
  */
 record JobView(Stage stage, int percent, boolean isCancellable, boolean hasWarnings, int errorCode, String error) {
     static final JobView GONE = new JobView(Stage.GONE, 0, false, false, 0, "");
@@ -23,12 +22,12 @@ record JobView(Stage stage, int percent, boolean isCancellable, boolean hasWarni
     private static final Set<Integer> FAILED_STATES = Set.of(8, 9, 10);
     private static final int PERCENT = 100;
 
-    /** What has become of a job. */
+    /** The state of a job. */
     enum Stage {
         RUNNING,
         SUCCEEDED,
         FAILED,
-        /** The host does not know it (any more): that proves nothing. */
+        /** The host does not know the job, or no longer does. This proves nothing. */
         GONE
     }
 
@@ -44,7 +43,7 @@ record JobView(Stage stage, int percent, boolean isCancellable, boolean hasWarni
                 job.text("ErrorDescription").orElse(""));
     }
 
-    /** Success is a good state and no error code: hosts have been seen to give one without the other. */
+    /** Success needs both a completed state and no error code; hosts have been seen to give only one. */
     static Stage stage(int jobState, int errorCode) {
         if (jobState == COMPLETED || jobState == COMPLETED_WITH_WARNINGS) {
             return errorCode == 0 ? Stage.SUCCEEDED : Stage.FAILED;

@@ -5,7 +5,7 @@ import io.drover.wsman.CimQuery;
 import java.util.List;
 import java.util.Optional;
 
-/** The migration service of a host: how it is set, and what it is busy with. Each question is asked anew. */
+/** Reads the settings and activity of a host's migration service. Nothing is cached. */
 final class MigrationService {
     private final HostCalls calls;
 
@@ -13,7 +13,7 @@ final class MigrationService {
         this.calls = calls;
     }
 
-    /** Whether live migration is on. */
+    /** Returns whether live migration is enabled. */
     boolean isOn() {
         return isOn(settings());
     }
@@ -23,7 +23,7 @@ final class MigrationService {
                 .orElse(false);
     }
 
-    /** Addresses that migrations come in at. */
+    /** Returns the addresses for incoming migrations. */
     List<String> addresses() {
         return addresses(service());
     }
@@ -63,21 +63,21 @@ final class MigrationService {
     }
 
     /**
-     * The service as it stands.
+     * A snapshot of the service.
      *
-     * @param isOn whether live migration is on
-     * @param addresses that migrations come in at
-     * @param active VMs on their way, in and out
-     * @param most that may be
-     * @param activeStorage VMs whose files are on their way
-     * @param mostStorage that may be
+     * @param isOn whether live migration is enabled
+     * @param addresses the addresses for incoming migrations
+     * @param active running migrations, incoming and outgoing
+     * @param most the migration limit
+     * @param activeStorage running storage moves
+     * @param mostStorage the storage move limit
      */
     record State(boolean isOn, List<String> addresses, long active, long most, long activeStorage, long mostStorage) {
         State {
             addresses = List.copyOf(addresses);
         }
 
-        /** What keeps a VM from coming in now. */
+        /** Returns what currently blocks an incoming migration. */
         Optional<Obstacle> obstacle() {
             if (!isOn || addresses.isEmpty()) {
                 return Optional.of(new Obstacle(HypervProblem.MIGRATION_DISABLED, ""));
@@ -87,7 +87,7 @@ final class MigrationService {
                     : Optional.of(new Obstacle(HypervProblem.BUSY_RETRY, active + " of " + most + " are active"));
         }
 
-        /** What keeps files of a VM from being moved now. */
+        /** Returns what currently blocks a storage move. */
         Optional<Obstacle> storageObstacle() {
             return activeStorage < mostStorage
                     ? Optional.empty()
@@ -98,10 +98,9 @@ final class MigrationService {
     }
 
     /**
-     * Something that stands in the way.
+     * A problem that blocks a move.
      *
-     * @param problem what
-     * @param evidence the figures; may be empty
+     * @param evidence supporting figures; may be empty
      */
     record Obstacle(HypervProblem problem, String evidence) {}
 }

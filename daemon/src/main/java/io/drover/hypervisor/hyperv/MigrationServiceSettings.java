@@ -19,15 +19,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a host takes part in migrations: read, and written. Nothing is believed to have been written: hosts are known to say
- * that they have, and to have not, so that callers read again.
+ * Reads and writes a host's migration settings. Hosts are known to acknowledge writes without applying them, so callers
+ * read the settings back.
  */
 final class MigrationServiceSettings {
     private static final CimClass SETTINGS = HostCalls.type("Msvm_VirtualSystemMigrationServiceSettingData");
     private static final CimClass NETWORK = HostCalls.type("Msvm_VirtualSystemMigrationNetworkSettingData");
     private static final CimClass COMPONENT = HostCalls.type("Msvm_VirtualSystemMigrationServiceSettingDataComponent");
 
-    /** What hosts write at networks that administrators have set, rather than clusters. */
+    /** The tag for networks configured by administrators rather than clusters. */
     private static final String BY_USERS = "Microsoft:UserManaged";
 
     private static final String WHAT = "the settings of live migration";
@@ -40,9 +40,9 @@ final class MigrationServiceSettings {
     }
 
     /**
-     * The settings as they are.
+     * Returns the current settings.
      *
-     * @throws HypervisorException if the host does not tell them
+     * @throws HypervisorException if they cannot be read
      */
     MigrationSettings read() {
         CimInstance settings = instance();
@@ -66,7 +66,7 @@ final class MigrationServiceSettings {
                         "cannot read " + WHAT, HypervProblem.NOT_HYPERV, "there is no " + SETTINGS.name()));
     }
 
-    /** SMB makes the other of the two settings meaningless. */
+    /** SMB overrides the compression setting. */
     private static Performance performance(CimInstance settings) {
         if (settings.bool("EnableSmbTransport").orElse(false)) {
             return Performance.SMB;
@@ -85,7 +85,7 @@ final class MigrationServiceSettings {
         return new MigrationNetwork(canonical(subnet), network.uint32("Metric").orElse(0));
     }
 
-    /** A host may say what is no subnet, "any network" for one: it is shown as it is. */
+    /** A value that is not a subnet, such as "any network", is shown unchanged. */
     private static String canonical(String subnet) {
         try {
             return SubnetText.parse(subnet);
@@ -95,9 +95,9 @@ final class MigrationServiceSettings {
     }
 
     /**
-     * Asks for what is wanted; what is so already is not touched.
+     * Applies the desired settings, skipping those that already match.
      *
-     * @throws HypervisorException if the host refuses; then a part may have been done
+     * @throws HypervisorException if the host refuses; some settings may have been applied
      */
     void write(WantedSettings wanted) {
         CimInstance now = instance();
@@ -116,8 +116,7 @@ final class MigrationServiceSettings {
     }
 
     /**
-     * Asks for another limit of migrations, and for all else as it is now, also where that is nothing that anybody would ask
-     * for.
+     * Changes the migration limit and keeps all other settings, even undesirable ones.
      *
      * @throws HypervisorException if the host refuses
      */
@@ -165,7 +164,7 @@ final class MigrationServiceSettings {
                 .build();
     }
 
-    /** New ones are there before old ones go, so that the host can be reached all the while. */
+    /** Adds new networks before removing old ones, so that the host stays reachable. */
     private void writeNetworks(List<CimInstance> now, List<MigrationNetwork> wanted) {
         List<InstanceText> added = new ArrayList<>();
         List<InstanceText> changed = new ArrayList<>();

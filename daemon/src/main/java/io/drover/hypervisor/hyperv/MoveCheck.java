@@ -24,15 +24,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the hosts have against a move: the source's host is asked with the very arguments of the move
- * (CheckVirtualSystemIsMigratable), and asks the target's itself. Where it cannot, or does not come so far, the target's is
- * asked through the agents whether the VM's processor suits it; where that does not succeed either, the vectors of VM and
- * target are compared here. A check that takes too long is ended: nothing of it goes on.
+ * Collects the hosts' objections to a move. The source host is called with the move's exact arguments
+ * (CheckVirtualSystemIsMigratable) and consults the target itself. If it cannot, or does not get that far, the target
+ * host is asked through the agents whether the VM's processor is compatible. If that also fails, the VM's and the
+ * target's vectors are compared here. A check that times out is terminated.
  */
 final class MoveCheck {
     private static final Logger LOG = LoggerFactory.getLogger(MoveCheck.class);
 
-    /** After these a host has not looked at the other one's processors. */
+    /** Problems that occur before the source has examined the target's processors. */
     private static final Set<HypervProblem> NOT_CONNECTED = EnumSet.of(
             HypervProblem.AUTH_DELEGATION,
             HypervProblem.AUTH_SPN,
@@ -54,11 +54,11 @@ final class MoveCheck {
     private final long end;
 
     /**
-     * Of one move.
+     * Creates the check for one move.
      *
-     * @param target what the target said; empty: only the files move
-     * @param counterpart asks the target's host what this one cannot ask it
-     * @param end of the time for it, by {@link System#nanoTime}
+     * @param target the target's response; empty if only the files move
+     * @param counterpart queries the target host when this host cannot
+     * @param end the deadline, by {@link System#nanoTime}
      */
     MoveCheck(
             HostMove.Source source,
@@ -78,9 +78,9 @@ final class MoveCheck {
     }
 
     /**
-     * All of it.
+     * Returns all objections.
      *
-     * @throws HypervisorException if the host cannot be asked, or does not say it in time
+     * @throws HypervisorException if the host cannot be queried or times out
      */
     List<Objection> objections() {
         Optional<SystemFacts> now = source.host().find(vm.id());
@@ -104,7 +104,7 @@ final class MoveCheck {
         return isDone(request, guid) ? List.of() : withProcessors(withSwitches(ask(request), guid), guid);
     }
 
-    /** A plan that does not fit the VM; whatever else it is goes on to the caller. */
+    /** Converts a plan that does not fit the VM into an objection. Rethrows other failures. */
     private static Objection unfit(HypervisorException failure) {
         if (failure.kind() != Kind.REFUSED) {
             throw failure;
@@ -112,7 +112,7 @@ final class MoveCheck {
         return Objection.blocking(HypervProblem.STORAGE.name(), HostMove.text(failure), failure.remedy());
     }
 
-    /** Whether only files were to move, and are all where they are to be. */
+    /** Returns whether this is a storage-only move whose files are all in place already. */
     private boolean isDone(MoveRequest request, String guid) {
         return target.isEmpty()
                 && request.isDone(source.registration().disks(guid))
@@ -180,7 +180,7 @@ final class MoveCheck {
         }
     }
 
-    /** The event of a limit is also that of a service that is switched off, on either side. */
+    /** A reached limit and a disabled service on either side raise the same event. */
     private Objection objection(HostError error) {
         HypervProblem problem = ErrorCodes.of(List.of(error));
         boolean isOff = problem == HypervProblem.BUSY_RETRY
@@ -191,7 +191,7 @@ final class MoveCheck {
 
     // ---- switches
 
-    /** The source's host knows only names: a move would prepare the VM at the target, and connect it to another switch. */
+    /** The source host only compares names; a real move would connect a planned VM to a substitute switch. */
     private List<Objection> withSwitches(List<Objection> said, String guid) {
         Predicate<Objection> isSwitch = each -> each.problem().equals(HypervProblem.INCOMPATIBLE_SWITCH.name());
         if (said.stream().noneMatch(isSwitch)) {
@@ -249,7 +249,7 @@ final class MoveCheck {
                             "vector " + each.id() + " of the virtual machine is " + Long.toHexString(each.bits())
                                     + ", and the target's does not fit"));
         } catch (HypervisorException e) {
-            // The vectors only add to what was said already, and there it says that not all is known.
+            // The vectors only supplement the objections, which already say that the check is incomplete.
             LOG.debug("vm {}: its vectors cannot be read: {}", vm.id(), e.getMessage());
             return Optional.empty();
         }

@@ -7,9 +7,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The check before a move, and what can be done about a switch that the target does not have: the source's host makes a
- * planned VM there, the target's agent connects that to another switch, and the move goes into it. So does a sample of
- * Microsoft's for moves of VMs that run (VmMigrationDetailed).
+ * Runs the pre-move check and works around a switch that the target lacks: the source host creates a planned VM there,
+ * the target's agent connects it to another switch, and the move uses it. Microsoft's live migration sample
+ * (VmMigrationDetailed) does the same.
  */
 final class MovePreparation {
     private static final Logger LOG = LoggerFactory.getLogger(MovePreparation.class);
@@ -19,10 +19,10 @@ final class MovePreparation {
     private final Duration checkTime;
 
     /**
-     * Of one move.
+     * Creates the preparation for one move.
      *
-     * @param what the beginning of what is said if it fails
-     * @param checkTime for each check
+     * @param what the prefix for error messages
+     * @param checkTime the timeout for each check
      */
     MovePreparation(HostCalls calls, String what, Duration checkTime) {
         this.calls = calls;
@@ -31,12 +31,11 @@ final class MovePreparation {
     }
 
     /**
-     * The request to go on with, which the hosts have agreed to.
+     * Returns a request that the hosts have accepted.
      *
-     * @param left time for the making of a planned VM
-     * @param fitting has the target connect it
-     * @throws HypervisorException if they do not agree. What was prepared is for the target to remove, or to use the next
-     *     time
+     * @param left the time remaining to create a planned VM
+     * @param fitting has the target connect the planned VM
+     * @throws HypervisorException if the hosts refuse; the target removes any planned VM or reuses it next time
      */
     MoveRequest prepare(MoveRequest request, Supplier<Duration> left, Runnable fitting) {
         try {

@@ -10,28 +10,28 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What the source's host is asked to do: the same words for the check and for the move itself, because the check is of use
- * only with exactly the arguments of the move.
+ * A request to the source host. The check and the move share it, because the check is valid only with the move's exact
+ * arguments.
  *
- * @param guid of the VM
- * @param target empty: it stays on its host, and only its files move
- * @param system its settings as they are to be; empty: as they are
- * @param disks its disks as they are to be; none: as they are
- * @param stage whether the target is given a planned VM first, which can be changed before the move
+ * @param guid the VM's identifier
+ * @param target empty if only the files move
+ * @param system the new VM settings; empty if unchanged
+ * @param disks the new disk settings; empty if unchanged
+ * @param stage whether the target first gets a planned VM, which can be changed before the move
  */
 record MoveRequest(
         String guid, Optional<Endpoint> target, Optional<InstanceText> system, List<InstanceText> disks, Stage stage) {
-    /** What is done with a planned VM at the target. */
+    /** How the planned VM on the target is handled. */
     enum Stage {
-        /** The host makes one by itself, and uses it. */
+        /** The host creates and uses one automatically. */
         NONE,
-        /** One is made, and nothing is moved yet. */
+        /** One is created, but nothing moves yet. */
         MADE,
-        /** The one that was made is used. */
+        /** The one created earlier is used. */
         USED
     }
 
-    /** A move to another host, of the files too if the plan says so. */
+    /** Creates a move request that includes the files if the plan says so. */
     static MoveRequest of(Registration settings, VmId vm, String guid, Optional<Endpoint> target, StoragePlan plan) {
         if (plan.isEmpty()) {
             return plain(guid, target);
@@ -41,7 +41,7 @@ record MoveRequest(
         return new MoveRequest(guid, target, system, disks, Stage.NONE);
     }
 
-    /** A move of a VM whose files stay where they are. */
+    /** Creates a move request that leaves the files in place. */
     static MoveRequest plain(String guid, Optional<Endpoint> target) {
         return new MoveRequest(guid, target, Optional.empty(), List.of(), Stage.NONE);
     }
@@ -60,7 +60,7 @@ record MoveRequest(
         return system.isEmpty() && disks.isEmpty() ? MoveSettings.SHARED_STORAGE : MoveSettings.SHARED_NOTHING;
     }
 
-    /** The call of a method that takes a move's arguments. */
+    /** Builds a call to a method that takes a move's arguments. */
     CimInvocation call(String method) {
         CimInvocation.Builder call =
                 CimInvocation.of(HostCalls.migrations(), method).reference("ComputerSystem", HostCalls.vm(guid));
@@ -76,12 +76,12 @@ record MoveRequest(
         return call.build();
     }
 
-    /** Where it goes, for people. */
+    /** Describes the destination for messages. */
     String where() {
         return target.map(each -> "to " + each.host()).orElse("within its host");
     }
 
-    /** Whether disks of a VM are all where this request puts them. */
+    /** Returns whether all disks are already where this request puts them. */
     boolean isDone(List<CimInstance> now) {
         return now.stream()
                 .allMatch(each -> disks.stream()

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The instances that methods take as text. Those that only change something are partial: the key, and what changes. */
+/** Builds the instances that methods take as text. Updates contain only the key and the changes. */
 final class MoveSettings {
     /** The VM only: its files are on storage that both hosts see. */
     static final int SHARED_STORAGE = 32768;
@@ -20,7 +20,7 @@ final class MoveSettings {
     /** The files only. */
     static final int STORAGE_ONLY = 32769;
 
-    /** Nothing yet: the target only gets a planned VM, which can be changed before it is used. */
+    /** Moves nothing yet: the target gets a planned VM, which can be changed before use. */
     static final int STAGED = 32770;
 
     /** The VM and its files. */
@@ -32,9 +32,9 @@ final class MoveSettings {
     private MoveSettings() {}
 
     /**
-     * How to move; the host's own settings decide the transport.
+     * Builds the migration settings. The host's own settings determine the transport.
      *
-     * @param planned identifier of the planned VM at the target that is to be used; empty: one is made
+     * @param planned the identifier of the target's planned VM to use; empty to create one
      */
     static InstanceText move(int type, List<String> addresses, String planned) {
         InstanceText.Builder text =
@@ -55,7 +55,7 @@ final class MoveSettings {
                 .build();
     }
 
-    /** Has a planned VM use the files that are in a folder; without it, its host copies them to a folder of its own. */
+    /** Makes a planned VM use its files in place; otherwise the host copies them to its own folder. */
     static InstanceText inPlace(String guid, String folder) {
         return InstanceText.of("Msvm_VirtualSystemSettingData")
                 .string("ConfigurationDataRoot", folder)
@@ -65,7 +65,7 @@ final class MoveSettings {
                 .build();
     }
 
-    /** A VM's settings, whole, with its folders where a plan puts them; empty if they stay. */
+    /** Returns a VM's complete settings with the plan's folders, or empty if the folders do not change. */
     static Optional<InstanceText> folders(CimInstance settings, StoragePlan plan) {
         if (plan.folder().isEmpty()) {
             return Optional.empty();
@@ -77,7 +77,7 @@ final class MoveSettings {
                 .build());
     }
 
-    /** Those of a VM's storage allocations that are virtual hard disks with a file. */
+    /** Returns the storage allocations that are file-backed virtual hard disks. */
     static List<CimInstance> disks(List<CimInstance> allocations) {
         return allocations.stream()
                 .filter(each -> each.uint16("ResourceType").orElse(0) == RESOURCE_DISK)
@@ -92,9 +92,9 @@ final class MoveSettings {
     }
 
     /**
-     * A VM's virtual hard disks, whole, each with its file where a plan puts it.
+     * Returns the complete settings of a VM's virtual hard disks with the plan's paths.
      *
-     * @throws HypervisorException if the plan names a disk that the VM does not have, or puts two at one place
+     * @throws HypervisorException if the plan names an unknown disk or gives two disks the same path
      */
     static List<InstanceText> placed(VmId vm, List<CimInstance> disks, StoragePlan plan) {
         check(vm, disks.stream().map(MoveSettings::file).toList(), plan);
@@ -130,7 +130,7 @@ final class MoveSettings {
         }
     }
 
-    /** A network card's connection to another switch. */
+    /** Builds the settings that connect a NIC to another switch. */
     static InstanceText connection(String instanceId, String switchPath) {
         return InstanceText.of("Msvm_EthernetPortAllocationSettingData")
                 .strings("HostResource", List.of(switchPath))

@@ -15,16 +15,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Has a host check whether its VMs could move to another one, with the call that comes before a move: the other one is
- * connected to for it, with the credentials that a move would have. Nothing is moved.
+ * Runs the pre-move check to test whether a host's VMs could move to another host. The check connects to the target
+ * with the credentials a move would use. Nothing is moved.
  */
 final class MoveTrials {
-    /** How many VMs are tried if each has something of its own against it: a check takes seconds. */
+    /** The most VMs to try if each has its own obstacle. A check takes seconds. */
     private static final int VMS_MAX = 4;
 
     private static final Duration STEP = Duration.ofMinutes(2);
 
-    /** What may be so of one VM and not of the next one. */
+    /** Problems that may be specific to one VM. */
     private static final Set<HypervProblem> OF_ONE_VM = EnumSet.of(
             HypervProblem.ATTACHMENT,
             HypervProblem.STORAGE,
@@ -36,7 +36,7 @@ final class MoveTrials {
             HypervProblem.INCOMPATIBLE_SWITCH,
             HypervProblem.INCOMPATIBLE_VERSION);
 
-    /** No host says whether delegation is set: only Active Directory knows, and no agent may ask that. */
+    /** Hosts do not report whether delegation is set. Only Active Directory knows, and agents may not query it. */
     private static final String TICKETS =
             "; where that is so already, tickets are renewed within 15 minutes, or at the source by: klist purge -li 0x3e7";
 
@@ -53,10 +53,10 @@ final class MoveTrials {
     }
 
     /**
-     * Tries VMs until one could move, or what stands in the way is not of the VM alone. The last one tells of the pair of
-     * hosts; those before it, if any, of single VMs. Where every VM has something of its own, the first one counts.
+     * Tries VMs until one could move or the obstacle is not specific to the VM. The last result describes the pair of
+     * hosts; earlier ones describe individual VMs. If every VM has its own obstacle, the first VM's result counts.
      *
-     * @throws HypervisorException if the source cannot be asked
+     * @throws HypervisorException if the source cannot be queried
      */
     List<MoveTrial> run() {
         List<SystemFacts> all = inventory.systems();
@@ -109,7 +109,7 @@ final class MoveTrials {
                 isDelegation ? failure.remedy() + TICKETS : failure.remedy());
     }
 
-    /** Its agents connect such a VM to the switch that {@code hypervisor.switches} of the target names. */
+    /** The agents connect such a VM to the switch named in the target's {@code hypervisor.switches}. */
     private boolean isSwitchAlone(HostVerdict verdict, SystemFacts vm) {
         return !verdict.errors().isEmpty()
                 && verdict.errors().stream()

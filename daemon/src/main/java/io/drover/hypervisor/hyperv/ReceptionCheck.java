@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a target's host would say to a VM that came: all of it, where a reception ends at the first. Reads only. */
+/** Collects all of a target's objections to an incoming VM; a real reception stops at the first. Read-only. */
 final class ReceptionCheck {
     private static final Logger LOG = LoggerFactory.getLogger(ReceptionCheck.class);
     private static final int MEBI = 20;
@@ -41,10 +41,10 @@ final class ReceptionCheck {
     }
 
     /**
-     * What it would say.
+     * Returns the target's response.
      *
-     * @param name by which the source's host reaches this one
-     * @param isAwaited whether it is awaited here already
+     * @param name the name the source host uses to reach this one
+     * @param isAwaited whether the VM is already expected here
      */
     Reception reception(VmSpec vm, StoragePlan plan, String name, boolean isAwaited) {
         List<Objection> objections = new ArrayList<>();
@@ -61,7 +61,7 @@ final class ReceptionCheck {
             state.storageObstacle()
                     .ifPresent(each -> objections.add(ErrorCodes.finding(each.problem(), each.evidence())));
         }
-        // A host whose migrations are off has no addresses either: the source's host is asked all the same.
+        // A host with migration disabled has no addresses, but the source host is still asked.
         List<String> addresses = state.isOn() ? state.addresses() : List.of();
         return new Reception(Endpoint.of(name, addresses).text(), processors(), List.copyOf(networks), objections);
     }
@@ -86,7 +86,7 @@ final class ReceptionCheck {
 
     private Optional<Objection> present(VmSpec vm, boolean isAwaited) {
         if (isAwaited) {
-            // Not "already there": a source would take its own registration for stale.
+            // Not "already there", which would make the source treat its own registration as stale.
             return Optional.of(ErrorCodes.finding(HypervProblem.INVALID_STATE, "it is awaited already"));
         }
         try {
@@ -101,7 +101,7 @@ final class ReceptionCheck {
         }
     }
 
-    /** They are needed only where the source's host cannot compare: a host that does not tell them is no failure. */
+    /** The vectors are needed only if the source host cannot compare, so a failed read is not an error. */
     private String processors() {
         try {
             return CompatibilityVectors.text(CompatibilityVectors.ofHost(calls));

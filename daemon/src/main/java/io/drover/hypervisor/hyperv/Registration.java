@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings a VM here from its files: import, validate, mend, realise. Only ever a planned VM is destroyed: destroying a
- * realised one deletes its configuration, which another host may have in use.
+ * Registers a VM from its files: import, validate, repair, realize. Only planned VMs are ever destroyed, because
+ * destroying a realized VM deletes its configuration, which another host may be using.
  */
 final class Registration {
     private static final Logger LOG = LoggerFactory.getLogger(Registration.class);
@@ -33,10 +33,10 @@ final class Registration {
     private final Connections connections;
 
     /**
-     * For one host.
+     * Creates an instance for one host.
      *
-     * @param folders where VMs are looked for, as the host sees them
-     * @param connections of VMs that come from elsewhere
+     * @param folders host paths to search for VMs
+     * @param connections connects the NICs of incoming VMs
      */
     Registration(HostCalls calls, List<String> folders, Connections connections) {
         this.calls = calls;
@@ -44,7 +44,7 @@ final class Registration {
         this.connections = connections;
     }
 
-    /** Where the definition of a VM may be, most likely first. */
+    /** Returns the possible paths of a VM's definition, most likely first. */
     static List<String> places(VmSpec vm, List<String> folders) {
         String file = "\\Virtual Machines\\" + vm.hypervisorId().toUpperCase(Locale.ROOT) + ".vmcx";
         Set<String> places = new LinkedHashSet<>();
@@ -94,7 +94,7 @@ final class Registration {
         LOG.info("vm {}: registered from its files", vm.id());
     }
 
-    /** As Import-VM -Register does it. Otherwise the next host would find what this one has left behind. */
+    /** Works like Import-VM -Register. Otherwise the next host would find a stale definition. */
     private void keepInPlace(VmSpec vm, String place) {
         calls.run(
                 "cannot register VM '" + vm.id() + "' where its files are",
@@ -127,7 +127,7 @@ final class Registration {
                 clean(vm);
                 throw e;
             }
-            // What is about to be real must not be destroyed. A planned VM that stays is removed by the next try.
+            // A VM being realized must not be destroyed. The next attempt removes a leftover planned VM.
             if (!hasBecomeReal(vm)) {
                 throw e;
             }
@@ -137,7 +137,7 @@ final class Registration {
     private boolean hasBecomeReal(VmSpec vm) {
         long end = System.nanoTime() + HostCalls.SILENCE.toNanos();
         while (System.nanoTime() < end) {
-            // In this order: a VM that becomes real in between is seen.
+            // This order catches a VM that is realized between the two reads.
             boolean isPlanned = isPlanned(vm.hypervisorId());
             if (calls.get("a VM", HostCalls.vm(vm.hypervisorId())).isPresent()) {
                 return true;
@@ -158,7 +158,7 @@ final class Registration {
         }
     }
 
-    /** Imports from the first place where it is, and returns that. */
+    /** Imports the VM from the first path that has it and returns that path. */
     private String importFirst(VmSpec vm) {
         List<String> places = places(vm, folders);
         HypervisorException last = new HypervisorException(
@@ -186,7 +186,7 @@ final class Registration {
         throw last;
     }
 
-    /** Mends what can be mended, networks, and asks what else would keep the VM from being realised. */
+    /** Repairs the network connections, then checks for anything else that would prevent realizing the VM. */
     private void validate(VmId vm, String guid) {
         connections.mend(vm, guid);
         HostCalls.JobEnd end = calls.run(
@@ -198,23 +198,22 @@ final class Registration {
         }
     }
 
-    /** The present settings of a VM itself; empty if it is not here. */
+    /** Returns the VM's own current settings, or empty if it is not here. */
     Optional<CimInstance> systemSettings(String guid) {
         return calls.get(
                 "the settings of a VM",
                 CimReference.of(HostCalls.type("Msvm_VirtualSystemSettingData"), "InstanceID", "Microsoft:" + guid));
     }
 
-    /** The virtual hard disks of a VM; those that only its snapshots have are not among them. */
+    /** Returns a VM's virtual hard disks, excluding those that only its snapshots have. */
     List<CimInstance> disks(String guid) {
         return MoveSettings.disks(calls.settings("Msvm_StorageAllocationSettingData", guid));
     }
 
     /**
-     * Connects the network cards of a planned VM that another host has put here, as those of an imported one; does nothing if
-     * there is none.
+     * Connects the NICs of a planned VM created by another host, as for an import. Does nothing if there is no such VM.
      *
-     * @throws HypervisorException if no switch is known for one of them
+     * @throws HypervisorException if a NIC has no known switch
      */
     void connectPlanned(VmId vm, String guid) {
         List<String> found = planned(vm, guid);
@@ -223,7 +222,7 @@ final class Registration {
         }
     }
 
-    /** Whether a planned VM is here, one of the name where no identifier is known. */
+    /** Returns whether a planned VM exists here, matching by name if the identifier is unknown. */
     boolean hasPlanned(VmId vm, String guid) {
         return !planned(vm, guid).isEmpty();
     }
@@ -232,7 +231,7 @@ final class Registration {
         return calls.get("a planned VM", HostCalls.planned(guid)).isPresent();
     }
 
-    /** Identifiers of the planned VMs that may be meant: that of the VM, or where it is not known those of its name. */
+    /** Returns the IDs of the planned VMs that match by identifier or, if that is unknown, by name. */
     private List<String> planned(VmId vm, String guid) {
         if (!guid.isEmpty()) {
             return isPlanned(guid) ? List.of(guid) : List.of();
@@ -246,8 +245,8 @@ final class Registration {
     }
 
     /**
-     * Destroys a planned VM, of which nothing is on disk; does nothing if there is none. Of several that bear the name, none
-     * is: one may be somebody else's.
+     * Destroys a planned VM, if any; it has nothing on disk. If several share the name, all are kept, because one may
+     * belong to someone else.
      */
     void destroyPlanned(VmId vm, String guid) {
         List<String> found = planned(vm, guid);

@@ -11,14 +11,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The registration of a VM that is off or saved on its way to another host, by the call that moves running ones; its files
- * stay, and its saved memory goes along. That Hyper-V takes the call for such VMs follows from Move-VM, which does so; it has
- * not been seen. Judged by whether the VM is here.
+ * Moves the registration of an off or saved VM to another host, using the live migration call. The files stay in place
+ * and the saved memory goes with the VM. That Hyper-V accepts the call for such VMs is inferred from Move-VM, not
+ * observed. The outcome depends on whether the VM is still here.
  */
 final class RegistrationMove {
     private static final Logger LOG = LoggerFactory.getLogger(RegistrationMove.class);
 
-    /** Its beginning, and the check before it: the target does not keep its own import back for much longer. */
+    /** The time allowed to check and start the move. The target does not defer its own import much longer. */
     private static final Duration BEGINNING = ExpectedRegistrations.BEGINNING.minusSeconds(10);
 
     private final HostMove.Source source;
@@ -26,14 +26,14 @@ final class RegistrationMove {
     private final Supplier<Reception> target;
     private final long end;
 
-    /** By {@link System#nanoTime}. */
+    /** A {@link System#nanoTime} value. */
     private long awaitedUntil;
 
     /**
-     * Of one VM.
+     * Creates the move for one VM.
      *
-     * @param target tells it that the VM is about to come, and what it says then
-     * @param end of the time for it, by {@link System#nanoTime}
+     * @param target announces the VM to the target and returns the response
+     * @param end the deadline, by {@link System#nanoTime}
      */
     RegistrationMove(HostMove.Source source, VmSpec vm, Supplier<Reception> target, long end) {
         this.source = source;
@@ -42,7 +42,7 @@ final class RegistrationMove {
         this.end = end;
     }
 
-    /** Has the target await the VM, and says what it said. */
+    /** Announces the VM to the target and returns the response. */
     private Reception tell() {
         Reception reception = target.get();
         awaitedUntil = System.nanoTime() + BEGINNING.toNanos();
@@ -54,9 +54,9 @@ final class RegistrationMove {
     }
 
     /**
-     * Moves it, unless nothing is to be moved.
+     * Moves the registration if necessary.
      *
-     * @throws HypervisorException if it is here still
+     * @throws HypervisorException if it is still here
      */
     void run() {
         Optional<SystemFacts> here = source.host().find(vm);
@@ -128,7 +128,7 @@ final class RegistrationMove {
             }
         } catch (HypervisorException e) {
             if (ErrorCodes.isUndecided(e)) {
-                awaitEnd(guid); // It may have begun although nobody has said so.
+                awaitEnd(guid); // The move may have started without confirmation.
             }
             if (source.host().find(vm).isPresent()) {
                 throw e;

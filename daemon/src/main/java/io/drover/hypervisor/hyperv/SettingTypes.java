@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The types of the properties of settings that are sent back to a host whole. What is not listed, because only newer
- * versions of Windows have it, is left out: hosts refuse a wrong type, and take an absent property for unchanged.
+ * Property types for settings that are sent back to a host in full. Unlisted properties, which only newer Windows
+ * versions have, are omitted: hosts reject a wrong type but treat an absent property as unchanged.
  */
 final class SettingTypes {
     private static final Set<String> ARRAYS =
@@ -59,7 +59,7 @@ final class SettingTypes {
         }
     }
 
-    /** Begins with a VM's settings, or those of one of its disks, as the host described them. */
+    /** Starts a builder from VM or disk settings as the host reported them. */
     static InstanceText.Builder whole(CimInstance settings) {
         return InstanceText.of(settings, name -> Optional.ofNullable(TYPES.get(name)), ARRAYS::contains);
     }

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Looks at all VMs of a host for everybody who waits for one of them. However many wait, one look is under way: at the end of
- * a lease all VMs are waited for at the same time. Safe for any thread.
+ * Shares one poll of a host's VMs among all waiting callers. Only one poll runs at a time, which matters when a lease
+ * expires and all VMs are awaited at once. Thread-safe.
  */
 final class SharedLook {
     private final Supplier<Map<String, SystemFacts>> look;
@@ -18,18 +18,18 @@ final class SharedLook {
     private Optional<RuntimeException> failure = Optional.empty();
 
     /**
-     * Nobody has looked yet.
+     * Creates the poller.
      *
-     * @param look all VMs of the host by identifier
+     * @param look reads all the host's VMs by identifier
      */
     SharedLook(Supplier<Map<String, SystemFacts>> look) {
         this.look = look;
     }
 
     /**
-     * All VMs of the host by identifier, as they stood after this call began.
+     * Returns all the host's VMs by identifier, as read after this call began.
      *
-     * @throws HypervisorException if the look failed, or this thread was interrupted
+     * @throws HypervisorException if the poll failed or this thread was interrupted
      */
     Map<String, SystemFacts> now() {
         if (isMine()) {
@@ -43,7 +43,7 @@ final class SharedLook {
         }
     }
 
-    /** Whether the caller is to look; otherwise somebody has looked since, when this returns. */
+    /** Returns true if the caller must poll, or false once another thread has completed a fresh poll. */
     private synchronized boolean isMine() {
         long needed = begun + 1;
         while (ended < needed) {

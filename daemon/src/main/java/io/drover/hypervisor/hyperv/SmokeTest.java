@@ -19,27 +19,27 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Asks a host everything that this adapter asks hosts, in the very way in which it asks, so that a recording of it tells
- * whether a real host answers as the emulated ones do. The groups and their letters are those of {@code docs/windows.md}.
- * Only reads, except where it is told to change settings, which it puts back.
+ * Sends a host every query this adapter uses, in exactly the same form, so that a recording shows whether real hosts
+ * respond like the emulated ones. The groups and their letters follow {@code docs/windows.md}. Read-only unless asked
+ * to change settings, which it then restores.
  */
 public final class SmokeTest implements AutoCloseable {
-    /** Takes the result of each question. */
+    /** Receives the result of each query. */
     public interface Listener {
         /**
-         * A question is about to be asked.
+         * Called before a query.
          *
-         * @param test letter of its group
+         * @param test the letter of its group
          */
         void asks(String test);
 
         /**
-         * A question has been answered.
+         * Called after a query.
          *
-         * @param test letter of its group
-         * @param name what was asked
-         * @param isPassed whether the answer was of use
-         * @param text what was found, or what went wrong
+         * @param test the letter of its group
+         * @param name the query's name
+         * @param isPassed whether the response was usable
+         * @param text the finding or the error
          */
         void answered(String test, String name, boolean isPassed, String text, Duration took);
     }
@@ -70,12 +70,12 @@ public final class SmokeTest implements AutoCloseable {
     private final MigrationServiceSettings settings;
     private final Listener listener;
 
-    /** A question whose answer is put into words. */
+    /** A query that describes its result as text. */
     private interface Question {
         String ask();
     }
 
-    /** A question was answered in a way that is of no use. */
+    /** Signals an unusable response. */
     private static final class Unexpected extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -85,9 +85,9 @@ public final class SmokeTest implements AutoCloseable {
     }
 
     /**
-     * Of the host that a configuration names; nothing is sent yet.
+     * Creates a test for the configured host without contacting it.
      *
-     * @param wire is shown everything that goes over the wire
+     * @param wire receives all wire traffic
      */
     public SmokeTest(HypervisorConfig.Hyperv config, Consumer<? super WsmanExchange> wire, Listener listener) {
         this.session = HypervConnection.open(config, wire);
@@ -96,7 +96,7 @@ public final class SmokeTest implements AutoCloseable {
         this.listener = listener;
     }
 
-    /** Full name of the host, in lower case; its address if it does not say it. Not among the questions. */
+    /** Returns the host's full name in lower case, or its address if unavailable. Not part of the test. */
     public static String nameOf(HypervisorConfig.Hyperv config) {
         try (HostAdministration host = HostAdministration.of(config)) {
             return host.fullName();
@@ -105,7 +105,7 @@ public final class SmokeTest implements AutoCloseable {
         }
     }
 
-    /** Asks everything. What fails does not keep the rest from being asked. */
+    /** Runs all queries, continuing after failures. */
     public void run(boolean changesSettings) {
         ask("A", "Identify", this::identify);
         SYSTEM_CLASSES.forEach(each -> ask("A", each, () -> count(CimNamespace.CIMV2, each)));

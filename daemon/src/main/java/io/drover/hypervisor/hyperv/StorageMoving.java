@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The files of a VM on their way, the VM staying where it is; judged by where its files are in the end. */
+/** A storage-only move. The final location of the files determines the outcome. */
 final class StorageMoving extends HostMove {
     private final StoragePlan plan;
     private final StorageListener listener;
@@ -42,7 +42,7 @@ final class StorageMoving extends HostMove {
         return isFolderRight(source.registration(), before.guid(), plan);
     }
 
-    /** Whether the configuration of a VM is where a plan puts it. */
+    /** Returns whether a VM's configuration is where the plan puts it. */
     static boolean isFolderRight(Registration registration, String guid, StoragePlan plan) {
         Optional<CimInstance> settings = registration.systemSettings(guid);
         return plan.folder().isEmpty()
@@ -88,7 +88,7 @@ final class StorageMoving extends HostMove {
 
     private Moved areFilesMoved() {
         List<String> now = files();
-        // A disk that is where the plan would put it again has arrived; a plan sends nothing away from its place.
+        // A disk that the plan maps to its current path has arrived; a plan never moves a disk off its destination.
         boolean isArrived =
                 now.stream().allMatch(file -> plan.place(file).equalsIgnoreCase(file) || isNamedPlace(file));
         boolean isAllNamed =
@@ -106,7 +106,7 @@ final class StorageMoving extends HostMove {
                 .toList();
     }
 
-    /** A disk may bear another name at its place than the one by which the plan names it. */
+    /** A disk's name at its destination may differ from the name the plan identifies it by. */
     private boolean isNamedPlace(String file) {
         return plan.disks().values().stream().anyMatch(file::equalsIgnoreCase);
     }

@@ -18,9 +18,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Whether the virtual switches of the host work. Only what is documented as a failure of a switch counts as one, and that
- * none of its network adapters has a link; who is connected to it is asked for only then. So Windows clustering moves VMs
- * away from a host that has lost a protected network.
+ * Checks the host's virtual switches. A switch has failed only if it reports a documented failure or none of its
+ * adapters has a link; its VMs are looked up only then. Windows clustering similarly moves VMs off a host that has lost
+ * a protected network.
  */
 final class SwitchHealth {
     private static final int OK = 2;
@@ -40,8 +40,8 @@ final class SwitchHealth {
     private final Inventory inventory;
 
     /**
-     * Identifiers of switches that failed while VMs of the cluster used them. They count as used until they work again: a
-     * node that is healthy as soon as its last VM has left would get them back.
+     * IDs of switches that failed while clustered VMs used them. They count as in use until they recover; otherwise the
+     * node would turn healthy when its last VM left and get the VMs back.
      */
     private final Set<String> missed = new HashSet<>();
 
@@ -50,7 +50,7 @@ final class SwitchHealth {
         this.inventory = inventory;
     }
 
-    /** What is wrong with switches: critical where VMs of the cluster need the one that failed. */
+    /** Reports switch problems. A failure is critical if clustered VMs need the switch. */
     synchronized List<HostFinding> look(Predicate<SystemFacts> clustered) {
         List<HostFinding> findings = new ArrayList<>();
         Uplinks uplinks = uplinks(findings);
@@ -73,7 +73,7 @@ final class SwitchHealth {
         return findings;
     }
 
-    /** A host whose network adapters nobody can read is to say at least which of its switches have failed. */
+    /** If the adapters cannot be read, failed switches must still be reported. */
     private Uplinks uplinks(List<HostFinding> findings) {
         try {
             return Uplinks.read(calls);
@@ -95,7 +95,7 @@ final class SwitchHealth {
         return new HostFinding(isNeeded ? HealthLevel.CRITICAL : HealthLevel.WARNING, which.text() + users);
     }
 
-    /** Names of clustered VMs of this host, by the path of the switch that they are connected to. */
+    /** Returns the names of this host's clustered VMs by the path of their switch. */
     private Map<String, Set<String>> users(Predicate<SystemFacts> clustered) {
         Map<String, String> names = inventory.systems().stream()
                 .filter(clustered)
@@ -114,13 +114,13 @@ final class SwitchHealth {
     }
 
     /**
-     * A switch.
+     * A virtual switch.
      *
-     * @param id its identifier, in capitals
-     * @param name as people call it
-     * @param health HealthState: 5 well, 20 and 25 failed
-     * @param status the first OperationalStatus, 2 well; which others there are for switches is not documented
-     * @param loss of its network adapters
+     * @param id its identifier in upper case
+     * @param name its display name
+     * @param health HealthState: 5 OK, 20 and 25 failed
+     * @param status the first OperationalStatus: 2 OK; other values are undocumented for switches
+     * @param loss its adapters without a link
      */
     private record Switch(String id, String name, int health, int status, Uplinks.Loss loss) {
         static Switch of(CimInstance row, Uplinks uplinks) {

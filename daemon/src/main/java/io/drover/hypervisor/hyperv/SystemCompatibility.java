@@ -12,12 +12,12 @@ import io.drover.wsman.CimResult;
 import java.util.List;
 
 /**
- * What a host says of a VM's needs in bytes that only hosts can read: taken from the source's host
- * (GetSystemCompatibilityInfo), judged by the target's (CheckSystemCompatibilityInfo). The bytes go through the agents, so
- * that hosts that may not connect to each other can be compared too.
+ * Handles a VM's opaque compatibility data, which is read on the source host (GetSystemCompatibilityInfo) and checked
+ * on the target (CheckSystemCompatibilityInfo). The agents relay the data, so even hosts that may not connect to each
+ * other can be compared.
  */
 final class SystemCompatibility {
-    /** In a request each byte is an element of some 50 characters, and a host takes envelopes of 500 KiB. */
+    /** Each byte takes about 50 characters in a request, and hosts accept envelopes up to 500 KiB. */
     static final int BYTES_MAX = Math.min(8 << 10, Counterpart.BYTES_MAX);
 
     private static final long NOT_COMPATIBLE = 32784;
@@ -25,9 +25,9 @@ final class SystemCompatibility {
     private SystemCompatibility() {}
 
     /**
-     * What the host says of a system.
+     * Reads a system's compatibility data.
      *
-     * @throws HypervisorException if it does not say it, or more than a host would take
+     * @throws HypervisorException if it is unavailable or too large for a host to accept
      */
     static byte[] read(HostCalls calls, CimReference system) {
         String what = "cannot read what the host says of a system";
@@ -55,10 +55,10 @@ final class SystemCompatibility {
     }
 
     /**
-     * What this host has against a system.
+     * Returns this host's objections to a system.
      *
-     * @param info what {@link #read} told on its host
-     * @throws HypervisorException if the host makes no sense of it, or does not answer
+     * @param info the result of {@link #read} on the system's host
+     * @throws HypervisorException if the host cannot interpret it or does not respond
      */
     static List<Objection> judge(HostCalls calls, byte[] info) {
         String what = "cannot have " + info.length + " bytes about a system judged";
@@ -88,7 +88,7 @@ final class SystemCompatibility {
                         .toList();
     }
 
-    /** The return value says what is wrong where a reason has no number that is known. */
+    /** Falls back on the return value's meaning if a reason has no known code. */
     private static Objection objection(HostError reason) {
         HypervProblem known = ErrorCodes.of(List.of(reason));
         return ErrorCodes.objection(

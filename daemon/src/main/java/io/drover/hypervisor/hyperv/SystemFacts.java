@@ -7,18 +7,18 @@ import java.util.OptionalLong;
 /**
  * A VM as the host sees it.
  *
- * @param guid its identifier, in capitals
+ * @param guid its identifier in upper case
  * @param name ElementName
- * @param enabledState as the host numbers it
+ * @param enabledState EnabledState
  * @param word OtherEnabledState
- * @param memory bytes that it holds while it executes
- * @param available percent of its memory that its guest does not need, below 0 if it needs more; empty unless its
- *     memory is dynamic
+ * @param memory bytes assigned while it runs
+ * @param available the percentage of its memory the guest does not need, negative if it needs more; empty unless memory
+ *     is dynamic
  * @param status OperationalStatus
  * @param health HealthState
- * @param heartbeat of the integration services; 0 if it is not known
- * @param load percent of its processors
- * @param cpus its virtual processors
+ * @param heartbeat the integration services heartbeat; 0 if unknown
+ * @param load processor load in percent
+ * @param cpus the number of virtual processors
  */
 record SystemFacts(
         String guid,
@@ -47,7 +47,7 @@ record SystemFacts(
         return new SystemFacts(guid, name, enabledState, word, bytes, available, status, health, heartbeat, load, cpus);
     }
 
-    /** Bytes that its guest would need: what it holds, unless its memory is dynamic and the host knows better. */
+    /** Returns the bytes the guest needs: the host's figure for dynamic memory, otherwise the assigned memory. */
     long demand() {
         long unused = Math.min(PERCENT, Math.max(-PERCENT, available.orElse(0)));
         return memory / PERCENT * (PERCENT - unused) + (unused == 0 ? memory % PERCENT : 0);
@@ -65,7 +65,7 @@ record SystemFacts(
         return state() == GuestState.RUNNING || state() == GuestState.PAUSED;
     }
 
-    /** Its host cannot reach its files, or another one has them open: it can only be turned off. */
+    /** Returns whether its files are unreachable or open on another host, so it can only be turned off. */
     boolean isStorageLost() {
         return !status.isEmpty() && status.get(0) == STORAGE_LOST;
     }
@@ -74,7 +74,7 @@ record SystemFacts(
         return status.contains(MIGRATING);
     }
 
-    /** What is wrong with its storage, or with all of it, in our words; empty if nothing is. */
+    /** Describes a storage or overall health problem; empty if there is none. */
     String illness() {
         if (isStorageLost()) {
             return "its storage cannot be reached: it can only be turned off";
@@ -87,7 +87,7 @@ record SystemFacts(
         return "";
     }
 
-    /** What is wrong with it, in our words; empty if nothing is. */
+    /** Describes any problem with the VM; empty if there is none. */
     String trouble() {
         String illness = illness();
         if (!illness.isEmpty()) {

@@ -4,9 +4,9 @@ import io.drover.model.GuestState;
 import java.util.Locale;
 import java.util.Set;
 
-/** What EnabledState of WMI v2 means, with the numbers of v1 accepted too. */
+/** Interprets WMI v2 EnabledState values, also accepting those of v1. */
 final class SystemState {
-    /** Behind this number OtherEnabledState says it in a word of the interface, which is not translated. */
+    /** With this value, OtherEnabledState gives the state as a non-localized string. */
     static final int OTHER = 1;
 
     static final int ENABLED = 2;
@@ -21,10 +21,10 @@ final class SystemState {
     private SystemState() {}
 
     /**
-     * The state in the port. Whatever is not known to be still counts as running: it may execute, and nobody may take it
-     * for gone.
+     * Maps to a guest state. A VM not known to be halted counts as running, because it may be running and must not be
+     * presumed gone.
      *
-     * @param other OtherEnabledState; empty if it is not known
+     * @param other OtherEnabledState; empty if unknown
      */
     static GuestState of(int enabledState, String other) {
         if (OFF_NUMBERS.contains(enabledState)) {
@@ -46,7 +46,7 @@ final class SystemState {
         };
     }
 
-    /** Whether a state passes by itself. */
+    /** Returns whether a state is transitional. */
     static boolean isPassing(int enabledState, String other) {
         return switch (enabledState) {
             case 4, 10, 32770, 32771, 32773, 32774, 32776, 32777 -> true;

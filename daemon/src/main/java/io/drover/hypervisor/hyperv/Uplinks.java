@@ -12,11 +12,11 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The network adapters that virtual switches lead to, and which of them have no link. An adapter is known by its interface
- * description, which the switch's external port bears as its name; that is how os-win, OpenStack's library, finds it.
+ * Finds the virtual switches' network adapters that have no link. As in OpenStack's os-win library, an adapter is
+ * matched by its interface description, which is the name of the switch's external port.
  */
 final class Uplinks {
-    /** MediaConnectStateDisconnected of NET_IF_MEDIA_CONNECT_STATE; whatever else it may be counts as connected. */
+    /** MediaConnectStateDisconnected in NET_IF_MEDIA_CONNECT_STATE. Any other value counts as connected. */
     private static final int DISCONNECTED = 2;
 
     private static final CimQuery ADAPTERS = CimQuery.of(
@@ -27,7 +27,7 @@ final class Uplinks {
     private final HostCalls calls;
     private final Map<String, String> down;
 
-    /** Their state now. Asks for more than the adapters only if one of them has no link. */
+    /** Reads the current link state. Queries the ports only if an adapter has no link. */
     static Uplinks read(HostCalls calls) {
         Set<String> adapters = calls.list("the network adapters of the host", ADAPTERS).stream()
                 .filter(each -> each.uint32("MediaConnectState").orElse(0) == DISCONNECTED)
@@ -45,7 +45,7 @@ final class Uplinks {
         return new Uplinks(calls, down);
     }
 
-    /** Nothing is known of them: none counts as without a link. */
+    /** Returns an unknown state, in which no adapter counts as down. */
     static Uplinks unknown(HostCalls calls) {
         return new Uplinks(calls, Map.of());
     }
@@ -56,16 +56,16 @@ final class Uplinks {
     }
 
     /**
-     * Of one switch.
+     * The links a switch has lost.
      *
-     * @param adapters names of those without a link
-     * @param isLost whether it has no other
+     * @param adapters names of the adapters without a link
+     * @param isLost whether no working adapter remains
      */
     record Loss(Set<String> adapters, boolean isLost) {
         static final Loss NONE = new Loss(Set.of(), false);
     }
 
-    /** What a switch has lost; one that leads to no adapter has nothing to lose. */
+    /** Returns a switch's lost links. A switch without adapters has none. */
     Loss lossOf(String switchId) {
         if (down.isEmpty()) {
             return Loss.NONE;

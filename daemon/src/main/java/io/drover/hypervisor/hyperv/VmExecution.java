@@ -15,7 +15,7 @@ final class VmExecution {
         this.migration = migration;
     }
 
-    /** Hyper-V does not pause a VM that it moves: the move is ended first, and the VM stays here. */
+    /** Hyper-V cannot pause a VM during a move, so the move is cancelled first and the VM stays here. */
     void pause(VmId vm, SystemFacts now) {
         if (now.isMigrating() || migration.isMovingFiles(vm, now)) {
             migration.abandonSending(vm);

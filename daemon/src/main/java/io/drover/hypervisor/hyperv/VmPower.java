@@ -21,7 +21,7 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Changes of a VM's state. A refusal is never believed before the state has been read again. */
+/** Changes a VM's power state. After a refusal, the state is always read again before failing. */
 final class VmPower {
     static final int START = 2;
     static final int TURN_OFF = 3;
@@ -31,15 +31,15 @@ final class VmPower {
     private static final Logger LOG = LoggerFactory.getLogger(VmPower.class);
     private static final Duration CHANGE = Duration.ofSeconds(60);
 
-    /** How long VMs that are let go of together are looked at together; each is followed on its own after that. */
+    /** How long VMs that are paused or turned off together share a poll before each is polled separately. */
     private static final Duration TOGETHER = Duration.ofSeconds(3);
 
     private static final long SOON_NANOS = Duration.ofMillis(20).toNanos();
     private static final Duration LONG_CHANGE = Duration.ofMinutes(10);
-    /** The automatic start action of a VM that its host never starts by itself. */
+    /** The automatic start action that means never start. */
     static final int START_NOTHING = 2;
 
-    /** What InitiateShutdown returns of a guest that somebody has locked, and of one that shuts down already. */
+    /** InitiateShutdown's return values for a locked guest and for one already shutting down. */
     private static final long LOCKED = 32781;
 
     private static final long UNDER_WAY = 32782;
@@ -63,8 +63,8 @@ final class VmPower {
     }
 
     /**
-     * Has a VM stand still or turns it off, as {@link #change} does, in as few calls as can be: at the end of a lease this is
-     * done to all VMs of the host at the same time.
+     * Pauses or turns off a VM like {@link #change}, but with as few calls as possible, because this happens to all the
+     * host's VMs at once when a lease expires.
      */
     void letGo(VmId vm, String guid, int requested, GuestState wanted) {
         boolean isTaken;
@@ -79,7 +79,7 @@ final class VmPower {
         boolean isDone =
                 isTaken && (isSoonIn(guid, wanted) || (!isAnswered && isIn(awaited(vm, guid, wanted), wanted)));
         if (!isDone) {
-            // It is asked once more, and why it refuses is found out then.
+            // Try again, this time finding out the reason for any refusal.
             change(vm, guid, requested, wanted);
         }
     }
@@ -102,8 +102,8 @@ final class VmPower {
     }
 
     /**
-     * Has a VM come into a state, and returns when it is in it. One that is not here any more is off here: it may have left
-     * while it was to be turned off.
+     * Changes a VM's state and waits until it is reached. A missing VM counts as off, since it may have left while
+     * being turned off.
      */
     void change(VmId vm, String guid, int requested, GuestState wanted) {
         settled(vm, guid);
@@ -111,12 +111,12 @@ final class VmPower {
         try {
             calls.run(what, stateChange(guid, requested), requested == SAVE ? LONG_CHANGE : CHANGE);
         } catch (HypervisorException e) {
-            // It may have been there already, or be done although the answer was lost.
+            // The VM may have been in that state already, or only the response was lost.
             Optional<SystemFacts> now = isUnanswered(e) ? awaited(vm, guid, wanted) : settled(vm, guid);
             if (!isIn(now, wanted)) {
                 boolean isHidden = e.kind() == Kind.REFUSED
                         && now.filter(SystemFacts::isStorageLost).isPresent();
-                // The host's own word is only that the VM is not in the right state for it.
+                // The host only reports that the VM is in the wrong state.
                 throw isHidden ? ErrorCodes.exception(what, HypervProblem.STORAGE, "") : e;
             }
         }
@@ -131,7 +131,7 @@ final class VmPower {
         return failure.getCause() instanceof CimException cause && cause.isOutcomeUnknown();
     }
 
-    /** The VM once it is in the state that was asked for, or after a while in which the host would have begun. */
+    /** Returns the VM once it is in the requested state or the host has had time to start the change. */
     private Optional<SystemFacts> awaited(VmId vm, String guid, GuestState wanted) {
         long end = System.nanoTime() + HostMove.PATIENCE.toNanos();
         while (true) {
@@ -147,7 +147,7 @@ final class VmPower {
         return now.map(found -> found.state() == wanted).orElse(wanted == GuestState.OFF);
     }
 
-    /** The VM once nothing is under way any more; empty if it is not here. */
+    /** Returns the VM once its state has settled, or empty if it is not here. */
     private Optional<SystemFacts> settled(VmId vm, String guid) {
         long end = System.nanoTime() + CHANGE.toNanos();
         while (true) {
@@ -159,7 +159,7 @@ final class VmPower {
         }
     }
 
-    /** Asks the guest, and waits for it as long as it may take and is wanted to be off; true if it is off. */
+    /** Requests a shutdown and waits out the grace period while the stop is still wanted. Returns true if off. */
     boolean shutDown(VmId vm, String guid, Duration grace, BooleanSupplier isWanted) {
         long end = System.nanoTime() + grace.toNanos();
         boolean isAsked = false;
@@ -175,8 +175,8 @@ final class VmPower {
     }
 
     /**
-     * Whether the guest has been asked; a guest that does not listen yet is asked again. One whose user has locked it shuts
-     * down by force only.
+     * Returns whether the guest accepted the shutdown request; one that is not listening yet is asked again. A guest
+     * locked by its user needs a forced shutdown.
      */
     private boolean ask(String guid) {
         try {
@@ -209,11 +209,11 @@ final class VmPower {
     }
 
     /**
-     * Makes certain that the host does not start the VM by itself; writes only if it would, and reads it back.
+     * Disables automatic start if necessary, then reads the setting back.
      *
-     * @param here the VM as it was listed last
-     * @throws HypervisorException if that does not succeed; also of a VM whose files this host does not reach or another
-     *     host has open, for its definition may be that host's by now: nothing is written there
+     * @param here the VM as last listed
+     * @throws HypervisorException on failure, or if the VM's files are unreachable or open on another host; nothing is
+     *     written then, because that host may now own the definition
      */
     void neverByItself(VmId vm, SystemFacts here) {
         String guid = here.guid();
@@ -238,10 +238,7 @@ final class VmPower {
         }
     }
 
-    /**
-     * The automatic start actions of all VMs of the host, by identifier: one call, however many there are. What the host
-     * does not say is 0.
-     */
+    /** Returns all VMs' automatic start actions by identifier, in one call. A missing value is 0. */
     Map<String, Integer> startActions() {
         Map<String, Integer> actions = new HashMap<>();
         for (CimInstance row : calls.list("the start actions of VMs", START_ACTIONS)) {
@@ -254,7 +251,7 @@ final class VmPower {
         return actions;
     }
 
-    /** Whether the host may start the VM by itself, or does not say. */
+    /** Returns whether automatic start is enabled or unknown. */
     private boolean startsByItself(String guid) {
         CimReference settings =
                 CimReference.of(HostCalls.type("Msvm_VirtualSystemSettingData"), "InstanceID", ID_PREFIX + guid);

@@ -1,4 +1,4 @@
-/** The port over WMI v2 and WS-Management: the Hyper-V of one host. Nothing here branches on text that a host writes. */
+/** The adapter for one Hyper-V host, over WMI v2 and WS-Management. It never branches on message wording. */
 @NullMarked
 package io.drover.hypervisor.hyperv;
 

@@ -10,18 +10,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** How the disks of a saved guest were, so that it is not restored from memory that is older than they are. */
+/** Records a saved guest's disk state, so that it is not restored from memory older than its disks. */
 final class DiskNotes {
     private DiskNotes() {}
 
     /**
-     * How a disk is.
+     * The state of a disk.
      *
-     * @param size bytes
-     * @param changed when it was written last, milliseconds since 1970
+     * @param size in bytes
+     * @param changed the last write, in milliseconds since 1970
      */
     private record DiskState(long size, long changed) {
-        /** A file server may correct the time of the last write a little after that. */
+        /** A file server may adjust the modification time shortly after a write. */
         private static final long CORRECTION = 2_000;
 
         boolean isLaterThan(DiskState then) {
@@ -29,14 +29,14 @@ final class DiskNotes {
         }
     }
 
-    /** Notes in a file how the disks are now: a line for each, with its size, its last write and its path. */
+    /** Writes one line per disk with its current size, modification time and path. */
     static void write(Path notes, VmSpec spec) throws IOException {
         List<String> lines = new ArrayList<>();
         disks(spec).forEach((file, state) -> lines.add(state.size + " " + state.changed + " " + file));
         Files.write(notes, lines);
     }
 
-    /** Whether a disk is not as it was noted. One that cannot be reached, or was not noted, has not changed. */
+    /** Returns whether any disk has changed. Unreachable or unrecorded disks count as unchanged. */
     static boolean haveChanged(Path notes, VmSpec spec) throws IOException {
         if (!Files.exists(notes)) {
             return false;
@@ -52,7 +52,7 @@ final class DiskNotes {
         return false;
     }
 
-    /** By path. Devices have no time of their last write. */
+    /** Returns disk states by path, skipping devices, which have no modification time. */
     private static Map<String, DiskState> disks(VmSpec spec) throws IOException {
         Map<String, DiskState> found = new TreeMap<>();
         for (DiskSpec disk : spec.disks()) {

@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** What the demonstration guest has left on its raw disk: proof of which of its ticks were executed. */
+/** Reads the demo guest's raw disk, which proves which of its ticks ran. */
 public final class GuestDisk {
-    /** A guest writes its counter once in this many ticks. */
+    /** The number of ticks between counter writes. */
     public static final int TICKS_PER_SECTOR = 16;
 
     private static final int SECTOR_BYTES = 512;
@@ -20,11 +20,11 @@ public final class GuestDisk {
     private GuestDisk() {}
 
     /**
-     * The counters on a disk, ascending: each a multiple of {@link #TICKS_PER_SECTOR}. While the guest has not gone
-     * round, they follow each other without a gap.
+     * Returns a disk's counters in ascending order, each a multiple of {@link #TICKS_PER_SECTOR}. There are no gaps
+     * until the guest wraps around.
      *
      * @param disk a raw image
-     * @param sectors how many sectors the guest may use, as {@link GuestImage} was told
+     * @param sectors how many sectors the guest may use, as passed to {@link GuestImage}
      */
     public static List<Long> counters(Path disk, int sectors) throws IOException {
         ByteBuffer written = ByteBuffer.allocate(sectors * SECTOR_BYTES).order(ByteOrder.LITTLE_ENDIAN);

@@ -12,18 +12,18 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Lets a guest run, holds it and ends it. */
+/** Starts, pauses and stops a guest. */
 final class GuestExecution {
     private static final Duration CANCEL_DEADLINE = Duration.ofSeconds(10);
     private static final long LOOK_AGAIN_NANOS = Duration.ofMillis(5).toNanos();
     private static final int HOLD_TRIES_MAX = 5;
 
-    /** How often it is asked whether a guest that shuts down is still to be stopped. */
+    /** How often to check during a shutdown that the stop is still wanted. */
     private static final Duration ASK_EVERY = Duration.ofMillis(200);
 
     private GuestExecution() {}
 
-    /** Starts it from its disks; does nothing if it runs. */
+    /** Boots the guest from its disks unless it is already running. */
     static void start(QemuGuest guest, VmSpec spec) {
         Optional<RunState> now = guest.observe();
         if (now.isPresent()) {
@@ -42,7 +42,7 @@ final class GuestExecution {
         guest.launch(spec, false);
     }
 
-    /** Holds it where it is. On return it does not run and does not begin to by itself. */
+    /** Pauses the guest. On return it is not running and will not resume on its own. */
     static void pause(QemuGuest guest) {
         guest.setHeld(true);
         for (int tries = 0; tries < HOLD_TRIES_MAX; tries++) {
@@ -51,10 +51,10 @@ final class GuestExecution {
                 markLetGo(guest, now);
                 guest.ask("stop");
             } else if (now.state() == GuestState.INCOMING) {
-                guest.ask("stop"); // Takes back an earlier word to run on arrival.
+                guest.ask("stop"); // Revokes an earlier command to run on arrival.
                 return;
             } else if (now.isInLastPart()) {
-                abandonSending(guest); // It would go on by itself if the migration failed.
+                abandonSending(guest); // The guest would resume on its own if the migration failed.
             } else {
                 return;
             }
@@ -63,7 +63,6 @@ final class GuestExecution {
                 Kind.TIMEOUT, "cannot pause VM '" + guest.vm() + "': it does not stay held", "turn it off");
     }
 
-    /** Lets it go on. */
     static void resume(QemuGuest guest) {
         guest.setHeld(false);
         RunState now = present(guest, "resume");
@@ -77,11 +76,11 @@ final class GuestExecution {
         if (now.isInLastPart() || now.isMigrationActive()) {
             throw refused("resume", guest, now, "wait for the end of the sending or cancel it");
         }
-        guest.folder().dropMemory(); // Older than the disks from now on.
+        guest.folder().dropMemory(); // The saved memory is about to become stale.
         letGo(guest);
     }
 
-    /** Gives the word to run, and checks that it does. */
+    /** Tells the guest to run and verifies that it does. */
     static void letGo(QemuGuest guest) {
         guest.ask("cont");
         RunState now = present(guest, "resume");
@@ -91,14 +90,14 @@ final class GuestExecution {
         markLetGo(guest, now);
     }
 
-    /** Keeps in its QEMU the fact that it has run here, so that it is never again taken for one that has just arrived. */
+    /** Records in QEMU that the guest has run here, so it is never mistaken for a new arrival. */
     static void markLetGo(QemuGuest guest, RunState now) {
         if (now.lateActivation()) {
             guest.setCapability(false, "late-block-activate");
         }
     }
 
-    /** Asks it to shut down, and turns it off when it has not done so in time and that is still wanted. */
+    /** Requests a shutdown, then turns the guest off if it times out and the stop is still wanted. */
     static void stop(QemuGuest guest, Duration grace, BooleanSupplier isWanted) {
         if (!isWanted.getAsBoolean()) {
             return;
@@ -120,13 +119,13 @@ final class GuestExecution {
                     .isPresent();
         } catch (HypervisorException e) {
             if (e.kind() == Kind.UNREACHABLE) {
-                return false; // It cannot be asked to shut down: it is turned off.
+                return false; // The guest cannot be asked to shut down, so it is turned off.
             }
             throw e;
         }
     }
 
-    /** Waits for a guest that shuts down; whether what is left of it after that is to be turned off. */
+    /** Waits for a shutdown. Returns whether to turn off whatever remains of the guest. */
     private static boolean isTurnedOff(QmpConnection connection, Duration grace, BooleanSupplier isWanted) {
         long end = System.nanoTime() + grace.toNanos();
         try {
@@ -156,7 +155,7 @@ final class GuestExecution {
         }
     }
 
-    /** Destroys a copy that does not execute. */
+    /** Destroys an inactive copy. */
     static void forget(QemuGuest guest) {
         Optional<RunState> now = guest.observe();
         if (now.isPresent()) {
@@ -171,7 +170,7 @@ final class GuestExecution {
         guest.folder().forget();
     }
 
-    /** Ends any sending, and returns once there is none. */
+    /** Cancels any outgoing migration and waits for it to end. */
     static void abandonSending(QemuGuest guest) {
         long end = System.nanoTime() + CANCEL_DEADLINE.toNanos();
         Optional<RunState> now = guest.observe();
@@ -184,7 +183,7 @@ final class GuestExecution {
                         "look at the guest on both hosts");
             }
             guest.ask("migrate_cancel");
-            LockSupport.parkNanos(LOOK_AGAIN_NANOS); // The sending may be another process's, whose events are not here.
+            LockSupport.parkNanos(LOOK_AGAIN_NANOS); // Poll: another process's migration sends no events here.
             now = guest.observe();
         }
     }
@@ -194,7 +193,7 @@ final class GuestExecution {
                 || (now.isInLastPart() && !now.migration().equals(RunState.COMPLETED));
     }
 
-    /** What it does, for an act that needs a guest. */
+    /** Returns the guest's state, or throws if it has no process. */
     static RunState present(QemuGuest guest, String act) {
         return guest.observe()
                 .orElseThrow(() -> new HypervisorException(
@@ -203,7 +202,7 @@ final class GuestExecution {
                         "start it, or look for it on the other hosts"));
     }
 
-    /** A refusal because of what it does. */
+    /** Creates the error for an action that the guest's state does not allow. */
     static HypervisorException refused(String act, QemuGuest guest, RunState now, String remedy) {
         return QemuFailure.refused(
                 act + " VM '" + guest.vm() + "'", "it is " + now.state() + " (" + now.runState() + ")", remedy);

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * </pre>
  */
 final class GuestFolder {
-    /** Serial logs that are kept of one guest. */
+    /** The number of serial logs kept per guest. */
     static final int SERIAL_LOGS_KEPT = 16;
 
     private static final Pattern SERIAL_LOG = Pattern.compile("serial-([0-9]{1,9})\\.log");
@@ -45,7 +45,7 @@ final class GuestFolder {
     private static final String SHUT_DOWN = "shut-down";
     private static final String DISKS = "disks";
 
-    /** Of the address of a Unix socket on Linux (unix(7)), without the closing zero. */
+    /** The longest Unix socket path on Linux (unix(7)), excluding the terminating NUL. */
     private static final int SOCKET_PATH_BYTES_MAX = 107;
 
     private static final String AGENTS_SOCKET = "qmp";
@@ -61,22 +61,22 @@ final class GuestFolder {
         this.socket = socket;
     }
 
-    /** As the agent sees it. */
+    /** Returns the agent's view of the folder. */
     static GuestFolder ofAgent(Path root, VmId vm) {
         return new GuestFolder(root, vm, AGENTS_SOCKET);
     }
 
-    /** As the guard sees it. */
+    /** Returns the guard's view of the folder. */
     static GuestFolder ofGuard(Path root, VmId vm) {
         return new GuestFolder(root, vm, GUARDS_SOCKET);
     }
 
     /**
-     * Checks and makes the folder of all guests.
+     * Validates and creates the root folder for guests.
      *
      * @return its absolute path
-     * @throws IllegalArgumentException if it has characters other than letters, digits and {@code . _ - /}, for the
-     *     paths below it stand in a shell's command, or is too long for a Unix socket below it
+     * @throws IllegalArgumentException if it has characters other than letters, digits and {@code . _ - /} (paths below
+     *     it appear in shell commands), or is too long for a Unix socket below it
      */
     static Path root(Path directory) {
         Path root = directory.toAbsolutePath().normalize();
@@ -97,7 +97,7 @@ final class GuestFolder {
         return root;
     }
 
-    /** Every guest that belongs to this host, in the order of names. */
+    /** Returns this host's guests, sorted by name. */
     static List<VmId> guests(Path root) {
         try (Stream<Path> folders = Files.list(root)) {
             return folders.filter(folder ->
@@ -115,37 +115,36 @@ final class GuestFolder {
         }
     }
 
-    /** Socket of its QEMU, for whoever this is. */
+    /** Returns the QMP socket for this view, the agent's or the guard's. */
     Path socket() {
         return path.resolve(socket);
     }
 
-    /** Every socket of its QEMU: it speaks to one at a time on each. */
+    /** Returns all QMP sockets. Each serves one client at a time. */
     List<Path> sockets() {
         return List.of(path.resolve(AGENTS_SOCKET), path.resolve(GUARDS_SOCKET));
     }
 
-    /** Process number of its QEMU. */
     Path pidFile() {
         return path.resolve("pid");
     }
 
-    /** What QEMU said at its start. */
+    /** Returns the file with QEMU's startup output. */
     Path startLog() {
         return path.resolve("start.log");
     }
 
-    /** Its memory, while it is saved. */
+    /** Returns the saved memory file. */
     Path memory() {
         return path.resolve("memory");
     }
 
-    /** Its memory, while it is being saved. */
+    /** Returns the memory file used while a save is in progress. */
     Path partialMemory() {
         return path.resolve("memory.partial");
     }
 
-    /** Notes whether it has switched itself off; QEMU ends then, and nobody can be asked later. */
+    /** Records whether the guest shut itself down, since QEMU then exits and cannot be asked. */
     void noteShutdown(boolean isShutDown) {
         attempt("note that it has shut down", () -> {
             if (isShutDown) {
@@ -160,7 +159,6 @@ final class GuestFolder {
         return Files.exists(path.resolve(SHUT_DOWN));
     }
 
-    /** Whether it is saved here. */
     boolean isSaved() {
         return Files.exists(memory());
     }
@@ -170,17 +168,17 @@ final class GuestFolder {
         return isSaved() || Files.exists(partialMemory());
     }
 
-    /** Before a restored guest runs: from then on its saved memory does not fit its disks any more. */
+    /** Called before a restored guest runs, after which its saved memory no longer matches its disks. */
     void setMemoryAside() {
         attempt("set the saved memory aside", () -> Files.move(memory(), usedMemory(), REPLACE_EXISTING));
     }
 
-    /** Notes how the disks are to which its saved memory belongs. */
+    /** Records the disk state that matches the saved memory. */
     void noteDisks(VmSpec spec) {
         attempt("note the state of the disks", () -> DiskNotes.write(path.resolve(DISKS), spec));
     }
 
-    /** Whether a disk has changed since it was noted. One that cannot be reached has not, as far as is known. */
+    /** Returns whether a disk has changed since it was recorded. Unreachable disks count as unchanged. */
     boolean haveDisksChanged(VmSpec spec) {
         try {
             return DiskNotes.haveChanged(path.resolve(DISKS), spec);
@@ -208,7 +206,7 @@ final class GuestFolder {
         return path.resolve("memory.used");
     }
 
-    /** What the guest is made of; empty if it does not belong to this host. */
+    /** Returns the guest's specification, or empty if it does not belong to this host. */
     Optional<VmSpec> spec() {
         Path file = path.resolve(SPEC);
         try {
@@ -218,7 +216,7 @@ final class GuestFolder {
         }
     }
 
-    /** Makes it a guest of this host. */
+    /** Registers the guest on this host. */
     void keep(VmSpec spec, Instant since) {
         checkSocket(path.resolve(GUARDS_SOCKET), "VM '" + vm + "'");
         attempt("write '" + SPEC + "'", () -> {
@@ -229,7 +227,7 @@ final class GuestFolder {
         });
     }
 
-    /** It does not belong to this host any more. Its serial logs stay. */
+    /** Unregisters the guest but keeps its serial logs. */
     void forget() {
         attempt("forget it", () -> {
             for (Path file :
@@ -245,7 +243,7 @@ final class GuestFolder {
         });
     }
 
-    /** Its serial logs, the oldest first. */
+    /** Returns the serial logs, oldest first. */
     List<Path> serialLogs() {
         if (!Files.isDirectory(path)) {
             return List.of();
@@ -259,7 +257,7 @@ final class GuestFolder {
         }
     }
 
-    /** The log for a new process; surplus old ones are deleted. */
+    /** Returns the log path for a new process and deletes excess old logs. */
     Path nextSerialLog() {
         List<Path> logs = serialLogs();
         int last = logs.isEmpty() ? 0 : serialNumber(logs.get(logs.size() - 1));
@@ -306,7 +304,7 @@ final class GuestFolder {
                 cause);
     }
 
-    /** Something done to files. */
+    /** A file operation. */
     private interface FileAction {
         void run() throws IOException;
     }

@@ -9,12 +9,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * Floppy images of the demonstration guest: one boot sector, assembled when Drover was built from
- * {@code src/main/guest/guest.S}, that counts on its serial port ({@link SerialLog}) and on its first disk
- * ({@link GuestDisk}). Only the parameters at the end of the sector differ from image to image.
+ * Writes floppy images of the demo guest: a boot sector, assembled at build time from {@code src/main/guest/guest.S},
+ * that writes a counter to its serial port ({@link SerialLog}) and first disk ({@link GuestDisk}). Images differ only
+ * in the parameters at the end of the sector.
  */
 public final class GuestImage {
-    /** Sectors of its disk in which a guest writes round: the first MiB. */
+    /** The number of disk sectors a guest cycles through: the first MiB. */
     public static final int DISK_SECTORS = 2048;
 
     private static final String RESOURCE = "/guest/guest.bin";
@@ -24,7 +24,7 @@ public final class GuestImage {
     private static final long WORKING_SET_MAX = 3L << 30;
     private static final int DISK_SECTORS_MAX = 65_536;
 
-    /** Frequency of the timer of a PC; its divisor has 16 bits, which sets the lowest rate. */
+    /** The PC timer frequency. Its 16-bit divisor sets the lowest rate. */
     private static final int TIMER_HZ = 1_193_182;
 
     private static final int HZ_MIN = 19;
@@ -42,7 +42,7 @@ public final class GuestImage {
     private GuestImage() {}
 
     /**
-     * Writes an image of a guest that writes round in the first {@link #DISK_SECTORS} of its disk, if it has one.
+     * Writes an image whose guest cycles through the first {@link #DISK_SECTORS} of its disk, if any.
      *
      * @see #write(Path, int, int, long, boolean, int)
      */
@@ -52,16 +52,15 @@ public final class GuestImage {
     }
 
     /**
-     * Writes an image, over an older one if there is one.
+     * Writes an image, replacing any existing one.
      *
-     * @param image the file
-     * @param hz ticks a second, 19 to 2000
-     * @param pagesPerTick pages of 4 KiB that are written to at each tick, at least 0
-     * @param workingSetBytes memory in which these pages lie, from 1 MiB upwards: a multiple of 4096, at least 4096 and
-     *     at most 3 GiB; the guest needs at least 1 MiB more
-     * @param fill whether all of the working set is written to at the start, so that a migration has to send it
-     * @param diskSectors sectors of its first disk that it may overwrite, from the first; 0: none; at most 65536
-     * @throws IllegalArgumentException if a value is out of its range
+     * @param hz ticks per second, 19 to 2000
+     * @param pagesPerTick 4 KiB pages dirtied per tick, at least 0
+     * @param workingSetBytes the size of the region holding those pages, which starts at 1 MiB: a multiple of 4096,
+     *     from 4096 to 3 GiB; the guest needs at least 1 MiB more
+     * @param fill whether to dirty the whole working set at boot, so that a migration has to send it
+     * @param diskSectors how many leading sectors of the first disk the guest may overwrite, 0 to 65536
+     * @throws IllegalArgumentException if a value is out of range
      * @throws IOException if the file cannot be written
      */
     public static void write(Path image, int hz, int pagesPerTick, long workingSetBytes, boolean fill, int diskSectors)

@@ -14,8 +14,8 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 
 /**
- * Trees of JSON to text and back, token by token. Jackson's mapper does far more, and for that it keeps several hundred
- * classes in an agent's memory. Safe for any thread.
+ * Converts JSON trees to and from text, token by token. This avoids Jackson's mapper, which would load several hundred
+ * classes into the agent. Thread-safe.
  */
 final class Json {
     private static final JsonFactory FACTORY = new JsonFactory();
@@ -23,15 +23,14 @@ final class Json {
 
     private Json() {}
 
-    /** An empty object. */
     static ObjectNode object() {
         return NODES.objectNode();
     }
 
     /**
-     * Reads one value and nothing after it.
+     * Parses exactly one value.
      *
-     * @throws IOException if the text is not that
+     * @throws IOException if the text is anything else
      */
     static JsonNode read(byte[] text) throws IOException {
         try (JsonParser parser = FACTORY.createParser(text)) {
@@ -44,18 +43,18 @@ final class Json {
         }
     }
 
-    /** The value as text, in one line. */
+    /** Formats the value on one line. */
     static String text(JsonNode value) {
         StringWriter text = new StringWriter();
         try (JsonGenerator generator = FACTORY.createGenerator(text)) {
             write(value, generator);
         } catch (IOException e) {
-            throw new UncheckedIOException(e); // A writer into memory does not fail.
+            throw new UncheckedIOException(e); // An in-memory writer cannot fail.
         }
         return text.toString();
     }
 
-    /** Jackson limits how deep values may be nested, and so the depth of this. */
+    /** Jackson's nesting limit bounds this recursion. */
     private static JsonNode value(JsonParser parser) throws IOException {
         JsonToken token = parser.currentToken();
         if (token == null) {

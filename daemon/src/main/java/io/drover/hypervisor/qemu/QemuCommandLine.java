@@ -10,14 +10,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * With which arguments QEMU is started. Source and target of a migration must have the same machine, so nothing here
- * depends on the host.
+ * Builds QEMU command lines. A migration needs identical machines on both sides, so nothing here depends on the host.
  */
 final class QemuCommandLine {
-    /** The one versioned machine type of every guest. */
+    /** The versioned machine type of all guests. */
     static final String MACHINE = "pc-i440fx-7.2";
 
-    /** The one processor model of every guest. */
+    /** The processor model of all guests. */
     static final String PROCESSOR = "qemu64";
 
     private static final Set<String> FORMATS = Set.of("raw", "qcow2", "vhdx");
@@ -28,10 +27,10 @@ final class QemuCommandLine {
     private QemuCommandLine() {}
 
     /**
-     * Arguments for a guest.
+     * Returns the arguments for a guest.
      *
-     * @param held made ready to receive its state, and does not run before it is told to
-     * @throws io.drover.hypervisor.HypervisorException if this machine type cannot have what the guest is made of
+     * @param held whether to wait for incoming state and stay paused until told to run
+     * @throws io.drover.hypervisor.HypervisorException if the machine type cannot support the specification
      */
     static List<String> guest(HypervisorConfig.Qemu config, VmSpec vm, GuestFolder folder, Path serial, boolean held) {
         check(vm);
@@ -55,7 +54,7 @@ final class QemuCommandLine {
         return line;
     }
 
-    /** Arguments for a QEMU without a machine, that only answers questions. */
+    /** Returns the arguments for a QEMU that has no machine and only answers queries. */
     static List<String> probe(HypervisorConfig.Qemu config, Path pidFile, Path socket) {
         List<String> line = base(config, pidFile, List.of(socket));
         add(line, "-machine", "none", "-S");
@@ -71,8 +70,8 @@ final class QemuCommandLine {
     }
 
     /**
-     * QEMU's own lock on the image is what makes a second execution impossible. It goes to the target of a migration
-     * only when that runs. A guest whose disk fails is held rather than shown the failure.
+     * QEMU's image lock prevents a guest from running twice. It passes to a migration target only when the target runs.
+     * A disk error pauses the guest instead of being reported to it.
      */
     private static void addDisk(List<String> line, int number, DiskSpec disk) {
         String name = "disk" + number;

@@ -3,15 +3,15 @@ package io.drover.hypervisor.qemu;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 
-/** Turns what QEMU says of a failure into what callers must know of it. */
+/** Translates QEMU's error messages into exceptions. */
 final class QemuFailure {
     private QemuFailure() {}
 
     /**
-     * A failure that QEMU has put into words.
+     * Classifies a QEMU error.
      *
-     * @param what what was tried, on which guest
-     * @param text QEMU's own words
+     * @param what the attempted action and its guest
+     * @param text QEMU's message
      */
     static HypervisorException of(String what, String text) {
         String message = "cannot " + what + ": " + text;
@@ -29,7 +29,7 @@ final class QemuFailure {
         return new HypervisorException(Kind.FAILED, message, "see the text of QEMU");
     }
 
-    /** The guest is in a state in which this cannot be done. */
+    /** Creates the error for an action that the guest's state does not allow. */
     static HypervisorException refused(String what, String why, String remedy) {
         return new HypervisorException(Kind.REFUSED, "cannot " + what + ": " + why, remedy);
     }

@@ -25,11 +25,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One guest of this host: its folder, its QEMU and the one connection to it, made when it is first needed and made anew
- * when it has broken. Holds no truth of its own about what the guest does.
+ * A guest on this host: its folder, its QEMU and a single connection, opened lazily and reopened after a failure. Holds
+ * no authoritative state about the guest.
  */
 final class QemuGuest {
-    /** How long an answer of a healthy QEMU may take at most; it is a fraction of a millisecond as a rule. */
+    /** The response timeout. A healthy QEMU usually responds in under a millisecond. */
     static final Duration ANSWER_DEADLINE = Duration.ofSeconds(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(QemuGuest.class);
@@ -42,10 +42,10 @@ final class QemuGuest {
     private @Nullable QmpConnection connection;
     private boolean closed;
 
-    /** Set while somebody wants the guest held, so that an arrival or a resume under way does not let it go. */
+    /** Set while the guest must stay paused, so that a pending arrival or resume does not run it. */
     private volatile boolean held;
 
-    /** What it did when it last answered; only for reports about a QEMU that does not answer. */
+    /** The last reported state, used only to report on an unresponsive QEMU. */
     private volatile GuestState lastKnown = GuestState.PAUSED;
 
     QemuGuest(HypervisorConfig.Qemu config, VmId vm, GuestFolder folder, InstantSource clock) {
@@ -72,9 +72,9 @@ final class QemuGuest {
     }
 
     /**
-     * Starts its QEMU, and makes it a guest of this host.
+     * Starts QEMU and registers the guest on this host.
      *
-     * @param forState made ready to receive its state; does not run before it is told to
+     * @param forState whether to wait for incoming state and stay paused until told to run
      */
     void launch(VmSpec spec, boolean forState) {
         held = false;
@@ -95,7 +95,7 @@ final class QemuGuest {
     }
 
     /**
-     * The connection to its QEMU; perhaps not open yet, perhaps refused.
+     * Returns the QEMU connection, which may be pending or refused.
      *
      * @throws HypervisorException after {@link #close}
      */
@@ -114,17 +114,17 @@ final class QemuGuest {
         return connection;
     }
 
-    /** Asks its QEMU and waits. */
+    /** Runs a QMP command and waits for the result. */
     JsonNode ask(String command) {
         return connection().ask(command, ANSWER_DEADLINE);
     }
 
-    /** Asks its QEMU and waits. */
+    /** Runs a QMP command and waits for the result. */
     JsonNode ask(String command, ObjectNode arguments) {
         return connection().ask(command, arguments, ANSWER_DEADLINE);
     }
 
-    /** Switches migration capabilities of its QEMU on or off. */
+    /** Enables or disables QEMU migration capabilities. */
     void setCapability(boolean on, String... names) {
         ask("migrate-set-capabilities", capabilities(on, names));
     }
@@ -140,9 +140,9 @@ final class QemuGuest {
     }
 
     /**
-     * What it does; empty if it has no QEMU.
+     * Returns the guest's state, or empty if it has no QEMU.
      *
-     * @throws HypervisorException with {@link Kind#UNREACHABLE} if its QEMU does not answer
+     * @throws HypervisorException with {@link Kind#UNREACHABLE} if QEMU does not respond
      */
     Optional<RunState> observe() {
         QmpConnection current = connection();
@@ -162,7 +162,7 @@ final class QemuGuest {
         }
     }
 
-    /** Begins to ask what it does. */
+    /** Queries the guest's state asynchronously. */
     CompletableFuture<RunState> observe(QmpConnection asked) {
         ObjectNode none = QmpConnection.arguments();
         CompletableFuture<JsonNode> status = asked.send("query-status", none);
@@ -172,7 +172,7 @@ final class QemuGuest {
                 .thenCombine(capabilities, (both, third) -> RunState.of(both[0], both[1], third, folder.hasMemory()));
     }
 
-    /** What to report of it, given an answer that may have failed or not come in time. */
+    /** Builds the guest's status from a query that may have failed or timed out. */
     GuestStatus report(VmSpec spec, QmpConnection asked, CompletableFuture<RunState> answer) {
         if (answer.isDone() && !answer.isCompletedExceptionally()) {
             GuestStatus status = answer.join().toStatus(spec);
@@ -190,12 +190,12 @@ final class QemuGuest {
         return !asked.isOpen() && process().isEmpty();
     }
 
-    /** Its QEMU as a process; empty if it has none. */
+    /** Returns the QEMU process, if any. */
     Optional<ProcessHandle> process() {
         return QemuProcess.of(folder.pidFile());
     }
 
-    /** Ends its QEMU, whatever the guest does, and returns once the process is gone. */
+    /** Terminates QEMU regardless of the guest's state and waits for it to exit. */
     void end() {
         Optional<ProcessHandle> process = process();
         if (process.isEmpty()) {
@@ -216,7 +216,7 @@ final class QemuGuest {
         removeRemains();
     }
 
-    /** Lets go of it for good: its QEMU speaks to one agent at a time, and the next one may wait already. */
+    /** Disconnects permanently. QEMU serves one agent at a time, and the next may already be waiting. */
     synchronized void close() {
         closed = true;
         disconnect();

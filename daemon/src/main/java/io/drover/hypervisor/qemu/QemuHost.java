@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** What the host is and how busy it is. */
+/** Reports the host's capabilities and load. */
 final class QemuHost {
     private final HypervisorConfig.Qemu config;
     private final Path root;
@@ -24,20 +24,20 @@ final class QemuHost {
         this.root = root;
     }
 
-    /** Bytes that guests may have together. */
+    /** Returns the total memory for guests, in bytes. */
     long memory() {
         return config.memory().orElseGet(machine::getTotalMemorySize);
     }
 
-    /** Share of the processors that is in use, 0 to 1. */
+    /** Returns CPU utilization, 0 to 1. */
     double cpuLoad() {
-        double load = machine.getCpuLoad(); // Negative or not a number until it has been measured once.
+        double load = machine.getCpuLoad(); // Negative or NaN until the first measurement.
         return load >= 0 ? Math.min(1, load) : 0;
     }
 
-    /** Asks the QEMU program itself, by starting one without a machine. */
+    /** Queries the QEMU binary by starting it without a machine. */
     HostFacts facts() {
-        // Names of VMs do not begin with a dot.
+        // VM names never start with a dot.
         Path socket = root.resolve(".probe");
         Path pidFile = root.resolve(".probe.pid");
         String what = "ask '" + config.binary() + "' what it can do";

@@ -28,9 +28,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 /**
- * QEMU guests of this machine. Each is a process in the background with a folder in the configured directory and one
- * connection that is kept for as long as both sides live. Whatever is asked about a guest is asked of its QEMU, so that
- * an agent that has just started knows as much as one that has run for a year.
+ * Manages this machine's QEMU guests. Each is a background process with a folder in the configured directory and one
+ * persistent connection. Guest state always comes from QEMU, so a newly started agent knows as much as a long-running
+ * one.
  */
 public final class QemuHypervisor implements Hypervisor {
     private static final Duration REPORT_DEADLINE = Duration.ofMillis(900);
@@ -44,10 +44,10 @@ public final class QemuHypervisor implements Hypervisor {
     private final Map<VmId, QemuGuest> guests = new ConcurrentHashMap<>();
 
     /**
-     * The guests of one node.
+     * Creates the adapter for one node.
      *
-     * @throws IllegalArgumentException if the accelerator or the directory is not one that can be used
-     * @throws HypervisorException if the directory cannot be made
+     * @throws IllegalArgumentException if the accelerator or the directory is unusable
+     * @throws HypervisorException if the directory cannot be created
      */
     public QemuHypervisor(HypervisorConfig.Qemu config, NodeId node, InstantSource clock) {
         if (!config.accelerator().equals("tcg") && !config.accelerator().equals("kvm")) {
@@ -89,7 +89,7 @@ public final class QemuHypervisor implements Hypervisor {
         for (VmId vm : GuestFolder.guests(root)) {
             QemuGuest guest = guest(vm);
             Optional<VmSpec> spec = guest.folder().spec();
-            if (spec.isPresent()) { // Otherwise it was forgotten in this moment.
+            if (spec.isPresent()) { // Otherwise the guest was just forgotten.
                 QmpConnection connection = guest.connection();
                 asked.add(new Asked(guest, spec.get(), connection, guest.observe(connection)));
             }
@@ -99,14 +99,14 @@ public final class QemuHypervisor implements Hypervisor {
         try {
             all.get(REPORT_DEADLINE.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            // Some have no QEMU, or one that does not answer: their reports say so.
+            // A missing or unresponsive QEMU shows in that guest's report.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         return asked.stream().map(Asked::report).toList();
     }
 
-    /** A guest that has been asked what it does. */
+    /** A guest and its state query. */
     private record Asked(QemuGuest guest, VmSpec spec, QmpConnection connection, CompletableFuture<RunState> answer) {
         GuestStatus report() {
             return guest.report(spec, connection, answer);

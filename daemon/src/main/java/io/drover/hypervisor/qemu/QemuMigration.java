@@ -24,12 +24,12 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Live migration over TCP, memory sent ahead while the guest runs. Both sides are QEMUs of the same machine type. QEMU's
- * own hand-over is not atomic (its source goes on by itself when its last message is lost, its target may run already),
- * so the target never runs before it is told to.
+ * Pre-copy live migration over TCP between QEMUs of the same machine type. QEMU's own handover is not atomic: if the
+ * last message is lost, the source resumes while the target may already be running. The target therefore never runs
+ * until told to.
  */
 final class QemuMigration implements LiveMigration {
-    /** An address and a port and nothing else: other words would make QEMU run programs or write files. */
+    /** Allows only an address and port; other text could make QEMU run programs or write files. */
     private static final Pattern ENDPOINT = Pattern.compile("([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:.]+]):[0-9]{1,5}");
 
     private final String host;
@@ -39,15 +39,15 @@ final class QemuMigration implements LiveMigration {
     private final Foresight foresight;
 
     /**
-     * For the guests of one host.
+     * Creates the migration service for one host.
      *
-     * @param host the address on which migrations arrive
-     * @param memoryCheck throws if there is no room for a guest
-     * @param foresight what the host says of moves
+     * @param host the address for incoming migrations
+     * @param memoryCheck throws if a guest does not fit
+     * @param foresight the host's pre-move checks
      */
     QemuMigration(String host, Function<VmId, QemuGuest> guests, Consumer<VmSpec> memoryCheck, Foresight foresight) {
         this.host = host.contains(":") ? "[" + host + "]" : host;
-        // To QEMU, no host is all addresses of the machine.
+        // QEMU listens on all addresses if the host is empty.
         this.listening = OwnName.isOnLoopback(host) ? "" : this.host;
         this.guests = guests;
         this.memoryCheck = memoryCheck;
@@ -82,7 +82,7 @@ final class QemuMigration implements LiveMigration {
         }
     }
 
-    /** The port is not known before a QEMU listens there. */
+    /** The port is unknown until QEMU is listening. */
     @Override
     public Reception examine(VmSpec vm, StoragePlan plan) {
         return foresight.examine(host + ":0", vm, plan);
@@ -94,7 +94,7 @@ final class QemuMigration implements LiveMigration {
         return foresight.check(vm, plan);
     }
 
-    /** Has it listen, and returns the port. The commands go out together: each round trip would cost the migration. */
+    /** Makes QEMU listen and returns the port. Commands are pipelined, since round trips delay the migration. */
     private String listen(QemuGuest guest) {
         QmpConnection connection = guest.connection();
         ObjectNode uri = QmpConnection.arguments().put("uri", "tcp:" + listening + ":0");

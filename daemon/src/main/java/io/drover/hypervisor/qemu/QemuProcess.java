@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** A QEMU as a process: in the background, without a terminal, and not a child of the agent. */
+/** Manages a QEMU process, which runs in the background without a terminal and is not the agent's child. */
 final class QemuProcess {
     private static final Duration START_DEADLINE = Duration.ofSeconds(20);
     private static final Duration KILL_DEADLINE = Duration.ofSeconds(10);
@@ -24,10 +24,10 @@ final class QemuProcess {
     private QemuProcess() {}
 
     /**
-     * Starts a QEMU, and returns once its socket listens and it has gone to the background.
+     * Starts QEMU and waits until it has daemonized and its socket is listening.
      *
-     * @param what for messages: what is being started
-     * @param log what it says until then
+     * @param what describes the action in error messages
+     * @param log receives the startup output
      * @throws HypervisorException if it does not start
      */
     static void start(String what, List<String> line, Path log) {
@@ -35,7 +35,7 @@ final class QemuProcess {
                 .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
-        // Nothing of the agent's environment is a guest's business; messages are understood in English.
+        // Keep the agent's environment from the guest, and get English messages for parsing.
         Map<String, String> environment = builder.environment();
         String path = environment.getOrDefault("PATH", "/usr/bin:/bin");
         environment.clear();
@@ -63,7 +63,7 @@ final class QemuProcess {
         }
     }
 
-    /** The living process that has written a pid file; empty if there is none. */
+    /** Returns the live process that wrote a pid file, if any. */
     static Optional<ProcessHandle> of(Path pidFile) {
         try {
             String pid = Files.readString(pidFile, StandardCharsets.US_ASCII).strip();
@@ -78,19 +78,19 @@ final class QemuProcess {
         }
     }
 
-    /** Waits until a process is gone; false if it is not in time. */
+    /** Waits for a process to exit. Returns false on timeout. */
     static boolean awaitEnd(ProcessHandle process, Path pidFile, Duration deadline) {
         long end = System.nanoTime() + deadline.toNanos();
         while (isAlive(process, pidFile)) {
             if (System.nanoTime() - end > 0) {
                 return false;
             }
-            LockSupport.parkNanos(LOOK_AGAIN_NANOS); // There is no event for the end of a process that is not a child.
+            LockSupport.parkNanos(LOOK_AGAIN_NANOS); // Only child processes have an exit event.
         }
         return true;
     }
 
-    /** Kills it and waits until it is gone. */
+    /** Kills the process and waits for it to exit. */
     static void kill(String what, ProcessHandle process, Path pidFile) {
         process.destroyForcibly();
         if (!awaitEnd(process, pidFile, KILL_DEADLINE)) {
@@ -102,16 +102,13 @@ final class QemuProcess {
         }
     }
 
-    /**
-     * A number alone proves nothing, it may have been given to another process; and a process that nobody has reaped
-     * still has its number, but no arguments any more.
-     */
+    /** Checks the command line, because PIDs are reused and a zombie keeps its PID but has no arguments. */
     private static boolean isAlive(ProcessHandle process, Path pidFile) {
         try {
             byte[] arguments = Files.readAllBytes(Path.of("/proc", Long.toString(process.pid()), "cmdline"));
             return new String(arguments, StandardCharsets.UTF_8).contains("-pidfile\0" + pidFile + "\0");
         } catch (IOException e) {
-            return false; // It ended before or while it was looked at.
+            return false; // The process exited before or during the read.
         }
     }
 }

@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** QEMU guests of this machine, by the monitor that each of them has for the guard. */
+/** Controls this machine's QEMU guests through the monitor that each reserves for the guard. */
 public final class QemuRestraint implements Restraint {
     private static final Duration LOOK_DEADLINE = Duration.ofSeconds(1);
 
@@ -27,10 +27,9 @@ public final class QemuRestraint implements Restraint {
     private final Path root;
     private final Map<VmId, QemuGuest> guests = new ConcurrentHashMap<>();
 
-    /** What guests were asked last: one that does not answer is not asked again meanwhile. */
+    /** The latest query per guest. A guest is not queried again while one is pending. */
     private final Map<VmId, CompletableFuture<Boolean>> asked = new ConcurrentHashMap<>();
 
-    /** The guests of one node. */
     public QemuRestraint(HypervisorConfig.Qemu config, InstantSource clock) {
         this.config = config;
         this.clock = clock;
@@ -60,8 +59,7 @@ public final class QemuRestraint implements Restraint {
                     if (failure != null) {
                         throw unknown(guest.vm(), failure);
                     }
-                    // One that is still arriving may have been told to run then; one in the last part may go on by
-                    // itself.
+                    // An incoming guest may be set to run on arrival; one in the final phase may resume on its own.
                     boolean maySoon = now.state() == GuestState.INCOMING
                             || (now.isInLastPart() && !now.migration().equals(RunState.COMPLETED));
                     return now.state() == GuestState.RUNNING || maySoon;

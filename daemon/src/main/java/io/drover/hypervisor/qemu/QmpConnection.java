@@ -30,14 +30,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One connection to one QEMU by its machine protocol (QMP): commands with identifiers, answers, and events. It is opened
- * by its own thread, which then reads; a QEMU that hangs therefore blocks nobody for longer than the caller's deadline,
- * and the connection becomes usable when the QEMU wakes up. All methods may be called by any thread.
+ * A QEMU Machine Protocol (QMP) connection: commands with IDs, responses and events. A dedicated thread connects and
+ * reads, so a hung QEMU never blocks a caller past its deadline, and the connection becomes usable when QEMU recovers.
+ * Thread-safe.
  */
 final class QmpConnection implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(QmpConnection.class);
 
-    /** The longest answer that is known, the list of machine types, has about 40 KiB. */
+    /** The longest known response, the list of machine types, is about 40 KiB. */
     private static final int LINE_BYTES_MAX = 4 << 20;
 
     private static final int UNANSWERED_MAX = 256;
@@ -56,7 +56,7 @@ final class QmpConnection implements AutoCloseable {
     /** Guarded by {@code writing}. */
     private boolean ready;
 
-    /** A command and who waits for its answer. */
+    /** A command awaiting its response. */
     private record Unanswered(String command, CompletableFuture<JsonNode> answer) {}
 
     private QmpConnection(String label, SocketChannel channel) {
@@ -65,9 +65,9 @@ final class QmpConnection implements AutoCloseable {
     }
 
     /**
-     * Begins to connect, and returns at once.
+     * Starts connecting and returns immediately.
      *
-     * @param label the guest, for messages
+     * @param label the guest's name, for messages
      */
     static QmpConnection open(String label, Path socket) {
         UnixDomainSocketAddress address = UnixDomainSocketAddress.of(socket);
@@ -83,22 +83,22 @@ final class QmpConnection implements AutoCloseable {
         }
     }
 
-    /** Whether it is of use, now or once the QEMU answers. */
+    /** Returns whether the connection is usable, now or once QEMU responds. */
     boolean isOpen() {
         return !ended.isDone();
     }
 
-    /** Done when it has ended, for whatever reason. */
+    /** Returns a future that completes when the connection ends for any reason. */
     CompletableFuture<Void> ended() {
         return ended.copy();
     }
 
-    /** Has events told to a listener, on the thread of this connection: it must not block or ask. */
+    /** Adds an event listener. It runs on the connection's thread and must not block or run commands. */
     void listen(Consumer<QmpEvent> listener) {
         listeners.add(listener);
     }
 
-    /** Ends {@link #listen}. */
+    /** Removes a listener added with {@link #listen}. */
     void unlisten(Consumer<QmpEvent> listener) {
         listeners.remove(listener);
     }
@@ -108,15 +108,15 @@ final class QmpConnection implements AutoCloseable {
         return Json.object();
     }
 
-    /** A command without arguments. */
+    /** Runs a command without arguments. */
     JsonNode ask(String command, Duration deadline) {
         return ask(command, arguments(), deadline);
     }
 
     /**
-     * Asks and waits.
+     * Runs a command and waits for the result.
      *
-     * @throws HypervisorException if QEMU refuses, does not answer in time, or has gone
+     * @throws HypervisorException if QEMU refuses, times out or is gone
      */
     JsonNode ask(String command, ObjectNode arguments, Duration deadline) {
         return await(command, send(command, arguments), deadline);
@@ -146,7 +146,7 @@ final class QmpConnection implements AutoCloseable {
         }
     }
 
-    /** Asks; the answer, or a {@link HypervisorException}, comes later. Cancelling it forgets the answer. */
+    /** Sends a command. The future may fail with a {@link HypervisorException}; cancelling it drops the response. */
     CompletableFuture<JsonNode> send(String command, ObjectNode arguments) {
         CompletableFuture<JsonNode> answer = new CompletableFuture<>();
         if (unanswered.size() >= UNANSWERED_MAX) {
@@ -158,7 +158,7 @@ final class QmpConnection implements AutoCloseable {
         unanswered.put(id, new Unanswered(command, answer));
         CompletableFuture<JsonNode> unusedCleared = answer.whenComplete((value, failure) -> unanswered.remove(id));
         write(command, id, arguments);
-        if (ended.isDone()) { // It may have ended after the answers were failed and before this one was kept.
+        if (ended.isDone()) { // Pending commands may have been failed just before this one was added.
             answer.completeExceptionally(failure(command, new EOFException("the connection has ended")));
         }
         return answer;
@@ -182,12 +182,12 @@ final class QmpConnection implements AutoCloseable {
         }
     }
 
-    /** Commands that came before QEMU was ready to be told any go out first, in their order. */
+    /** Sends the commands queued before QEMU was ready, in order. */
     private void becomeReady() throws IOException {
         synchronized (writing) {
             ready = true;
             for (ObjectNode message : early) {
-                if (unanswered.containsKey(message.path("id").asText())) { // Otherwise nobody wants it done any more.
+                if (unanswered.containsKey(message.path("id").asText())) { // Otherwise the caller has given up.
                     writeLine(message);
                 }
             }
@@ -195,7 +195,7 @@ final class QmpConnection implements AutoCloseable {
         }
     }
 
-    /** Only while {@code writing} is held, or before anybody else may write. */
+    /** Call only while holding {@code writing}, or before other threads can write. */
     private void writeLine(ObjectNode message) throws IOException {
         ByteBuffer line = ByteBuffer.wrap((Json.text(message) + "\n").getBytes(StandardCharsets.UTF_8));
         while (line.hasRemaining()) {
@@ -275,7 +275,7 @@ final class QmpConnection implements AutoCloseable {
         end(new EOFException("let go"));
     }
 
-    /** Reads one JSON object after the other, each on a line of its own. */
+    /** Reads JSON objects, one per line. */
     private final class Lines {
         private final ByteBuffer buffer = ByteBuffer.allocate(8192).limit(0);
         private final ByteArrayOutputStream line = new ByteArrayOutputStream();

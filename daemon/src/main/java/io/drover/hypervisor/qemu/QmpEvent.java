@@ -3,13 +3,13 @@ package io.drover.hypervisor.qemu;
 import com.fasterxml.jackson.databind.JsonNode;
 
 /**
- * An asynchronous message of a QEMU.
+ * An asynchronous QEMU event.
  *
  * @param name for example {@code STOP}
- * @param data what it carries; a missing node if nothing
+ * @param data the payload; a missing node if there is none
  */
 record QmpEvent(String name, JsonNode data) {
-    /** The status that a {@code MIGRATION} event tells; empty for all other events. */
+    /** Returns the status of a {@code MIGRATION} event; empty for other events. */
     String migrationStatus() {
         return name.equals("MIGRATION") ? data.path("status").asText() : "";
     }

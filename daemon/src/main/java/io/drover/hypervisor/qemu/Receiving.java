@@ -10,9 +10,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** A guest whose state arrives at this host. */
+/** The target side of a migration. */
 final class Receiving implements LiveMigration.Incoming {
-    /** The source has sent everything before anybody calls {@link #resume}; what is on the way must arrive in this time. */
+    /** How long data in flight may take to arrive. The source has sent everything before {@link #resume}. */
     private static final Duration ARRIVAL_DEADLINE = Duration.ofSeconds(30);
 
     private final QemuGuest guest;
@@ -51,8 +51,8 @@ final class Receiving implements LiveMigration.Incoming {
     }
 
     /**
-     * While the last of its state is on its way, QEMU keeps the word and acts on it at once when that is here. It takes
-     * the disks' locks with the word; they are refused to it as long as the source has not let go.
+     * While state is still in flight, QEMU remembers the command and runs the guest on arrival. The command also takes
+     * the disk locks, which fails until the source has released them.
      */
     private void giveTheWord() {
         try {
@@ -83,7 +83,7 @@ final class Receiving implements LiveMigration.Incoming {
             if (now.get().runState().equals(RunState.INCOMING)) {
                 await(changes, end);
             } else if (System.nanoTime() - end < 0) {
-                guest.ask("cont"); // The word came too early, or the guest was sent while held.
+                guest.ask("cont"); // The command came too early, or the guest was sent while paused.
             } else {
                 throw failure(Kind.FAILED, "it stays " + now.get().runState());
             }
@@ -102,7 +102,7 @@ final class Receiving implements LiveMigration.Incoming {
         }
     }
 
-    /** After a failure it must not begin to run later: the source may go on. */
+    /** After a failure the guest must not start later, because the source may resume. */
     private void takeBackTheWord(HypervisorException cause) {
         try {
             GuestExecution.pause(guest);

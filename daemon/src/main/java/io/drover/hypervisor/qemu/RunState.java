@@ -48,7 +48,7 @@ record RunState(String runState, String migration, boolean lateActivation, boole
             "shutdown", "its system has shut down",
             "suspended", "its system sleeps");
 
-    /** From QEMU's answers. */
+    /** Builds the state from QEMU's responses. */
     static RunState of(JsonNode status, JsonNode migration, JsonNode capabilities, boolean saving) {
         boolean late = false;
         for (JsonNode capability : capabilities) {
@@ -59,12 +59,12 @@ record RunState(String runState, String migration, boolean lateActivation, boole
                 status.path("status").asText(), migration.path("status").asText(), late, saving);
     }
 
-    /** Whether it is being sent or saved. */
+    /** Returns whether the guest is being sent or saved. */
     boolean isMigrationActive() {
         return !runState.equals(INCOMING) && ACTIVE.contains(migration);
     }
 
-    /** Whether it is held for the last part of a migration, and goes on by itself if that fails. */
+    /** Returns whether the guest is paused for a migration's final phase; it resumes if that fails. */
     boolean isInLastPart() {
         return runState.equals(LAST_PART);
     }
@@ -83,7 +83,6 @@ record RunState(String runState, String migration, boolean lateActivation, boole
         return gone && !saving ? GuestState.DEPARTED : GuestState.PAUSED;
     }
 
-    /** As callers of the port see it. */
     GuestStatus toStatus(VmSpec vm) {
         boolean underWay = isMigrationActive() || (isInLastPart() && !migration.equals(COMPLETED));
         String message = MESSAGES.getOrDefault(runState, "");

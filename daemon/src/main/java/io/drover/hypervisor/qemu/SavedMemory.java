@@ -17,28 +17,27 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * Saves a guest's memory to its folder and brings it back, by way of a migration through a shell. The commands can hold
- * nothing but what they should: {@link GuestFolder#root} and the rule for names of VMs leave no character that means
- * anything to a shell.
+ * Saves and restores a guest's memory in its folder by migrating through a shell command. Injection is impossible
+ * because {@link GuestFolder#root} and the VM naming rule exclude all shell metacharacters.
  */
 final class SavedMemory {
     private static final Duration COPY_DEADLINE = Duration.ofMinutes(15);
     private static final Duration FLUSH_DEADLINE = Duration.ofMinutes(5);
     private static final long LOOK_AGAIN_NANOS = Duration.ofMillis(5).toNanos();
 
-    /** QEMU has no word for "no limit"; this is 1 TiB a second. */
+    /** QEMU has no "unlimited" value, so this is 1 TiB per second. */
     private static final long NO_LIMIT = 1L << 40;
 
     private SavedMemory() {}
 
-    /** Holds the guest, writes its memory and ends it. If that fails, it goes on as before. */
+    /** Pauses the guest, writes its memory and terminates it. On failure, the guest continues as before. */
     static void save(QemuGuest guest) {
         RunState now = GuestExecution.present(guest, "save");
         GuestFolder folder = guest.folder();
         if (folder.isSaved()
                 && now.state() == GuestState.PAUSED
                 && now.migration().equals(RunState.COMPLETED)) {
-            end(guest); // An earlier save, whose agent ended before this.
+            end(guest); // Finish an earlier save whose agent exited.
             return;
         }
         boolean ran = now.state() == GuestState.RUNNING;
@@ -61,7 +60,7 @@ final class SavedMemory {
         end(guest);
     }
 
-    /** Its disks are closed then, and change no more unless another host executes it. */
+    /** Once QEMU exits, the disks are closed and change only if another host runs the guest. */
     private static void end(QemuGuest guest) {
         guest.end();
         guest.folder().spec().ifPresent(guest.folder()::noteDisks);
@@ -80,8 +79,8 @@ final class SavedMemory {
     }
 
     /**
-     * Brings it back and lets it go on; does nothing if it runs. If that fails, it stays saved, unless its disks have changed:
-     * memory that is older than they are would destroy what is on them.
+     * Restores and resumes the guest unless it is running. On failure it stays saved, unless its disks have changed,
+     * since stale memory would corrupt them.
      */
     static void restore(QemuGuest guest) {
         Optional<RunState> now = guest.observe();
@@ -154,7 +153,7 @@ final class SavedMemory {
         }
     }
 
-    /** QEMU is done when the shell has read all; the shell is done when the file has its final name. */
+    /** QEMU finishes once the shell has read everything, but the save is complete only after the rename. */
     private static void awaitFile(QemuGuest guest, Path memory) {
         long end = System.nanoTime() + FLUSH_DEADLINE.toNanos();
         while (!Files.exists(memory)) {

@@ -20,9 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A guest that is being sent, on a thread of its own that lives as long as the sending. Everything that happens (events
- * of QEMU, answers about progress, a wish to cancel) becomes a signal in one queue, and is handled in its order. What
- * counts for the blackout comes by events, never by asking.
+ * The source side of a migration, on its own thread. QEMU events, progress responses and cancel requests go through one
+ * queue and are handled in order. Anything that affects the blackout is event-driven, never polled.
  */
 final class Sending implements LiveMigration.Outgoing, Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(Sending.class);
@@ -30,13 +29,13 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
     private static final Duration SETTLE_DEADLINE = Duration.ofSeconds(10);
     private static final long RECONNECT_NANOS = Duration.ofMillis(50).toNanos();
 
-    /** The guest runs nowhere while QEMU is asked for its figures: after this, those of this class must do. */
+    /** How long to wait for QEMU's statistics before using our own. The guest runs nowhere meanwhile. */
     private static final Duration FIGURES_DEADLINE = Duration.ofMillis(20);
 
     private static final int SIGNALS_MAX = 256;
     private static final long NO_LIMIT = 1L << 40;
 
-    /** Nothing is done before the guest has departed. */
+    /** Progress stays below 100 until the guest has departed. */
     private static final int PERCENT_MAX = 99;
 
     private static final int BITS_PER_BYTE = 8;
@@ -91,7 +90,7 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 over(() -> listener.unclear("interrupted while it was being sent"));
-            } catch (RuntimeException e) { // A listener's failure must not leave the sending without an outcome.
+            } catch (RuntimeException e) { // A failing listener must not leave the migration without an outcome.
                 LOG.warn("vm {}: while it is being sent", guest.vm(), e);
             }
         }
@@ -127,7 +126,7 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
     private void onEvent(QmpEvent event) {
         switch (event.name()) {
             case "STOP" -> {
-                if (!guest.isHeld()) { // Otherwise it is held by a wish, not for the last part.
+                if (!guest.isHeld()) { // Otherwise it was paused on request, not for the final phase.
                     tellPaused();
                 }
             }
@@ -159,10 +158,10 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
     private void onProgress(Optional<JsonNode> answer) {
         progressAsked = false;
         if (answer.isPresent()) {
-            if (answer.get().has("ram")) { // It has none before the target has answered.
+            if (answer.get().has("ram")) { // Absent until the target has responded.
                 listener.progress(progress(answer.get()));
             }
-            onStatus(answer.get().path("status").asText()); // Should its event ever be lost.
+            onStatus(answer.get().path("status").asText()); // In case the event was lost.
         }
     }
 
@@ -171,7 +170,7 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
         long sent = ram.path("transferred").asLong();
         long left = ram.path("remaining").asLong();
         long total = Math.max(1, ram.path("total").asLong());
-        // What is left grows again with what the guest dirties; a bar that runs backwards helps nobody.
+        // Dirtied pages increase the remainder, but progress should never go backwards.
         percent = Math.max(percent, (int) Math.min(PERCENT_MAX, 100 - Math.round(100.0 * left / total)));
         return new MoveProgress(
                 percent,
@@ -186,7 +185,7 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
         CompletableFuture<JsonNode> unusedAnswer = connection.send("migrate_cancel", QmpConnection.arguments());
     }
 
-    /** The connection has broken: either the QEMU has ended, or only the connection. */
+    /** Handles a broken connection. QEMU may or may not have exited. */
     private void onBroken() {
         long end = System.nanoTime() + SETTLE_DEADLINE.toNanos();
         while (!isOver) {
@@ -202,7 +201,7 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
                 } else if (now.get().isMigrationActive()) {
                     attach(next);
                     progressAsked = false;
-                    // It may have ended between the question and the listening.
+                    // The migration may have ended between the query and attaching the listener.
                     signal(this::lookAgain);
                 } else {
                     over(() -> tellWhereItIs("the connection to its QEMU broke meanwhile"));
@@ -245,7 +244,7 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
         try {
             JsonNode figures = guest.ask("query-migrate");
             while (figures.path("total-time").asLong() == 0 && System.nanoTime() - end < 0) {
-                figures = guest.ask("query-migrate"); // It is filled in a moment after the word "completed".
+                figures = guest.ask("query-migrate"); // QEMU fills this in shortly after "completed".
             }
             bytes = figures.path("ram").path("transferred").asLong();
             long millis = figures.path("total-time").asLong();
@@ -256,7 +255,7 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
         listener.departed(time, bytes);
     }
 
-    /** Nothing is to be sent any more, and QEMU has not said "completed" to this process: asks what became of it. */
+    /** Determines the outcome when the migration is over but this process never saw "completed". */
     private void tellWhereItIs(String why) {
         try {
             GuestExecution.abandonSending(guest);

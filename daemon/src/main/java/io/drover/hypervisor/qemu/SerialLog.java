@@ -14,12 +14,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the demonstration guest has said on its serial ports: the same guest's logs from one host or several, joined in
- * the order in which its processes ran. It shows from inside whether the guest was ever restarted, whether a tick was
- * executed twice or never, and for how long it stood still.
+ * A demo guest's serial logs from one or more hosts, joined in the order its processes ran. They show from inside the
+ * guest whether it was restarted, whether a tick ran twice or never, and how long it was paused.
  *
- * @param ticks in the order in which they were said
- * @param boots how often it was started from its disks
+ * @param ticks in output order
+ * @param boots how many times it booted from its disks
  */
 public record SerialLog(List<Tick> ticks, int boots) {
     private static final Pattern LINE = Pattern.compile("([0-9a-f]{8}) ([0-5][0-9])");
@@ -36,22 +35,21 @@ public record SerialLog(List<Tick> ticks, int boots) {
     public record Tick(long counter, int second) {}
 
     /**
-     * Two neighbouring ticks that do not follow each other.
+     * Two adjacent ticks whose counters are not consecutive.
      *
-     * @param before counter of the earlier one
-     * @param after counter of the later one
+     * @param before the earlier tick's counter
+     * @param after the later tick's counter
      */
     public record Break(long before, long after) {}
 
-    /** Copies the ticks. */
     public SerialLog {
         ticks = List.copyOf(ticks);
     }
 
     /**
-     * Reads and joins logs. Of each, the last 64 MiB.
+     * Reads and joins the last 64 MiB of each log.
      *
-     * @param logs the log of the guest's first process first: a line may begin in one and end in the next
+     * @param logs oldest process first, since a line may span two logs
      */
     public static SerialLog read(List<Path> logs) throws IOException {
         ByteArrayOutputStream joined = new ByteArrayOutputStream();
@@ -71,7 +69,7 @@ public record SerialLog(List<Tick> ticks, int boots) {
         return new SerialLog(ticks, boots);
     }
 
-    /** The newest tick of one log, read from its end only. */
+    /** Returns a log's newest tick, reading only its end. */
     public static Optional<Tick> last(Path log) throws IOException {
         String end = new String(tail(log, 3 * LINE_BYTES), StandardCharsets.US_ASCII);
         Matcher matcher = LINE.matcher(end.substring(0, end.lastIndexOf('\n') + 1));
@@ -82,7 +80,7 @@ public record SerialLog(List<Tick> ticks, int boots) {
         return last;
     }
 
-    /** Where a tick is missing or comes again, restarts included. Empty for a guest that was never harmed. */
+    /** Returns every missing or repeated tick, including restarts. Empty for an undisturbed guest. */
     public List<Break> breaks() {
         List<Break> breaks = new ArrayList<>();
         for (int i = 1; i < ticks.size(); i++) {

@@ -17,13 +17,12 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * What stands in the file {@code spec.json} of a guest's folder: its specification and, for whoever looks, since when its
- * newest process has been here. Fields that are not known are passed over, those that are missing have their default.
+ * Reads and writes a guest's {@code spec.json}: its specification and, for information, when its newest process started
+ * here. Unknown fields are ignored and missing ones get defaults.
  */
 final class SpecFile {
     private SpecFile() {}
 
-    /** The file's content. */
     static byte[] write(VmSpec spec, Instant since) {
         ObjectNode root = Json.object();
         ObjectNode fields = root.putObject("spec");
@@ -49,9 +48,9 @@ final class SpecFile {
     }
 
     /**
-     * The specification in the file's content.
+     * Parses a specification.
      *
-     * @throws IOException if there is none, or one of its values is out of its range
+     * @throws IOException if it is missing or a value is out of range
      */
     static VmSpec read(byte[] content) throws IOException {
         JsonNode fields = Json.read(content).path("spec");

@@ -1,8 +1,8 @@
 /**
- * QEMU guests of this machine, each a process of its own that is spoken to by QMP on a Unix socket. A guest outlives the
- * agent: what it is stands in a folder of its own, and what it does is asked of its QEMU, never remembered.
+ * Runs QEMU guests on this machine, each a separate process controlled by QMP over a Unix socket. Guests outlive the
+ * agent: each has its definition in its own folder, and its state is always queried from QEMU.
  *
- * <p>Only for Linux.
+ * <p>Linux only.
  */
 @NullMarked
 package io.drover.hypervisor.qemu;

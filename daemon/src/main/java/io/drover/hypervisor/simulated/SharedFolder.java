@@ -35,8 +35,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
 /**
- * The files of all simulated hosts of one machine: a folder for each node with a file for each guest, and one with a
- * lock for each disk. Everything is done under one lock that holds between processes too.
+ * The files shared by one machine's simulated hosts: a folder per node with a file per guest, and a folder of disk
+ * locks. All access happens under one cross-process lock.
  */
 final class SharedFolder {
     private static final JsonMapper JSON = JsonMapper.builder()
@@ -44,14 +44,14 @@ final class SharedFolder {
             .build();
     private static final String ENDING = ".json";
 
-    /** A file lock holds between processes only; this one holds between threads of this process. */
+    /** Excludes threads of this process, since a file lock only excludes other processes. */
     private static final Map<Path, ReentrantLock> IN_PROCESS = new ConcurrentHashMap<>();
 
     private final Path root;
     private final Path disks;
     private final ReentrantLock inProcess;
 
-    /** The guests of the last listing by the text of their files, since few change between two. Guarded by the lock. */
+    /** Caches the last listing's guests by file content, since few change. Guarded by the lock. */
     private Map<String, SimulatedGuest> parsed = Map.of();
 
     SharedFolder(Path directory) {
@@ -65,13 +65,12 @@ final class SharedFolder {
         }
     }
 
-    /** Something that reads or writes files. */
+    /** An action that reads or writes files. */
     interface FileAction<T> {
-        /** Does it. */
         T run() throws IOException;
     }
 
-    /** Does something while nobody else, in this process or another, does anything in this folder. */
+    /** Runs an action with exclusive access to the folder across threads and processes. */
     <T> T locked(FileAction<T> action) {
         inProcess.lock();
         try {
@@ -90,7 +89,7 @@ final class SharedFolder {
         }
     }
 
-    /** The guests of a node, in the order of names. */
+    /** Returns a node's guests, sorted by name. */
     List<SimulatedGuest> guests(NodeId node) throws IOException {
         Path folder = root.resolve(node.value());
         if (!Files.isDirectory(folder)) {
@@ -114,7 +113,6 @@ final class SharedFolder {
         return guests;
     }
 
-    /** One guest of a node. */
     Optional<SimulatedGuest> guest(NodeId node, VmId vm) throws IOException {
         try {
             return Optional.of(JSON.readValue(Files.readAllBytes(file(node, vm)), SimulatedGuest.class));
@@ -123,7 +121,7 @@ final class SharedFolder {
         }
     }
 
-    /** Writes a guest's file, whole or not at all. */
+    /** Writes a guest's file atomically. */
     void keep(NodeId node, SimulatedGuest guest) throws IOException {
         Path file = file(node, guest.spec().id());
         Files.createDirectories(file.getParent());

@@ -22,9 +22,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 
-/** A simulated host: its guests pretend to run and count, its disks are locks, its migrations take the time they would. */
+/** A simulated host. Guests only count ticks, disks are locks, and migrations take a realistic time. */
 public final class SimulatedHypervisor implements Hypervisor {
-    /** What one processor of a running guest costs, as a share of one of the host's. */
+    /** The load of one running guest processor, as a fraction of a host processor. */
     private static final double LOAD_PER_CPU = 0.1;
 
     private final HypervisorConfig.Simulated config;
@@ -34,9 +34,9 @@ public final class SimulatedHypervisor implements Hypervisor {
     private final SimulatedMigration migration;
 
     /**
-     * A simulated host.
+     * Creates a simulated host.
      *
-     * @throws HypervisorException if the folder cannot be made
+     * @throws HypervisorException if the folder cannot be created
      */
     public SimulatedHypervisor(HypervisorConfig.Simulated config, NodeId node, InstantSource clock) {
         this.config = config;
@@ -94,7 +94,7 @@ public final class SimulatedHypervisor implements Hypervisor {
                 .toList();
     }
 
-    /** Ticks of 10 ms that a guest has run in its life, wherever it ran; empty if it is not here. */
+    /** Returns the 10 ms ticks a guest has run across all hosts, or empty if it is not here. */
     public OptionalLong counter(VmId vm) {
         Optional<SimulatedGuest> guest = folder.locked(() -> folder.guest(node, vm));
         return guest.isPresent() ? OptionalLong.of(guest.get().counter(clock.instant())) : OptionalLong.empty();

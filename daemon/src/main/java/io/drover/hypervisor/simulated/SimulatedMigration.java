@@ -26,7 +26,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Live migration between simulated hosts of one folder, with an explicit hand-over as QEMU's. */
+/** Live migration between simulated hosts sharing a folder, with an explicit handover like QEMU's. */
 final class SimulatedMigration implements LiveMigration {
     private static final Pattern ENDPOINT = Pattern.compile("simulated:([A-Za-z0-9._-]{1,63})/([A-Za-z0-9-]{1,63})");
 
@@ -85,7 +85,7 @@ final class SimulatedMigration implements LiveMigration {
         return new Received(vm.id(), token);
     }
 
-    /** Each reception has a name of its own, which none has yet. */
+    /** Uses a placeholder token, since each reception gets its own only when it starts. */
     @Override
     public Reception examine(VmSpec vm, StoragePlan plan) {
         return foresight.examine("simulated:" + node + "/-", vm, plan);
@@ -129,7 +129,7 @@ final class SimulatedMigration implements LiveMigration {
         }
     }
 
-    /** Ends what this process sends: no other process goes on with it. */
+    /** Cancels this process's outgoing migrations, since no other process would continue them. */
     void close() {
         sendings.values().forEach(SimulatedSending::cancel);
     }
@@ -168,7 +168,7 @@ final class SimulatedMigration implements LiveMigration {
             }
         }
 
-        /** False while its state is not all here. */
+        /** Returns false until all of the guest's state has arrived. */
         private boolean letRun() {
             return folder.locked(() -> {
                 SimulatedGuest now = folder.guest(node, vm)

@@ -17,13 +17,13 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** A simulated guest that is being sent: takes as long as its memory would over a link of the given bandwidth. */
+/** A simulated outgoing migration. It takes as long as copying the memory at the given bandwidth would. */
 final class SimulatedSending implements LiveMigration.Outgoing, Runnable {
     private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(100);
     private static final Duration END_DEADLINE = Duration.ofSeconds(10);
     private static final double NANOS_PER_SECOND = 1e9;
 
-    /** Bytes a second of a link without a limit. */
+    /** The rate of an unlimited link, in bytes per second. */
     private static final long LINK_RATE = 1L << 30;
 
     private static final int PERCENT = 100;
@@ -61,7 +61,7 @@ final class SimulatedSending implements LiveMigration.Outgoing, Runnable {
                     .isPresent();
         }
 
-        /** Hands the state over. Whoever dies in the middle leaves a guest that runs nowhere, never twice. */
+        /** Hands over the state. A crash midway leaves the guest running nowhere, never twice. */
         boolean handOver(VmId vm) {
             return folder.locked(() -> isHere(vm) && isAwaited(vm) && move(vm));
         }
@@ -76,7 +76,7 @@ final class SimulatedSending implements LiveMigration.Outgoing, Runnable {
         }
     }
 
-    /** Begins on a thread of its own. */
+    /** Starts the migration on its own thread. */
     void begin() {
         Thread thread = new Thread(this, "send-" + vm.id());
         thread.setDaemon(true);
@@ -92,7 +92,7 @@ final class SimulatedSending implements LiveMigration.Outgoing, Runnable {
         cancelled.countDown();
     }
 
-    /** Waits until nothing is being sent any more. */
+    /** Waits for the migration to end. */
     void awaitEnd() {
         try {
             if (!ended.await(END_DEADLINE.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -118,11 +118,11 @@ final class SimulatedSending implements LiveMigration.Outgoing, Runnable {
             Thread.currentThread().interrupt();
             outcome = () -> listener.unclear("interrupted");
         }
-        ended.countDown(); // Whoever is told the outcome finds it in the guest's status too.
+        ended.countDown(); // First, so listeners see the outcome in the guest's status too.
         outcome.run();
     }
 
-    /** Passes the time of the copy; returns why it has failed, if it has. */
+    /** Waits for the simulated copy and returns the failure reason, if any. */
     private Optional<String> copy(long began) throws InterruptedException {
         long needed = (long) (vm.memory() * NANOS_PER_SECOND / rate);
         while (true) {

@@ -1,6 +1,6 @@
 /**
- * Guests that only pretend to run, for machines without a hypervisor. All that they are stands in files of a folder that
- * the simulated hosts of one machine share, so they survive their agents and move between them.
+ * Simulated guests for machines without a hypervisor. Their entire state lives in a folder shared by the machine's
+ * simulated hosts, so they survive their agents and can move between them.
  */
 @NullMarked
 package io.drover.hypervisor.simulated;
