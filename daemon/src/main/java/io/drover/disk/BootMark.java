@@ -8,22 +8,22 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Tells one run of a host from the next: monotonic clocks begin anew with each. On Linux it is made of the kernel's own
- * identifier. Elsewhere it is any number that is handed on from process to process, see {@link DeadlineFile#presentRun}; up
- * to version 0.1 it was the time at which the monotonic clock stood at zero, in seconds.
+ * Identifies one boot of a host, because monotonic clocks restart on each boot. On Linux it derives from the kernel's
+ * boot id. Elsewhere it is an arbitrary number passed from process to process; see {@link DeadlineFile#presentRun}.
+ * Marks from version 0.1 and earlier are the time, in seconds, at which the monotonic clock was zero.
  *
  * @param value never 0
  */
 public record BootMark(long value) {
     private static final Path LINUX = Path.of("/proc/sys/kernel/random/boot_id");
 
-    /** Marks that are times differ by less than this within one run; a host does not start again so quickly. */
+    /** Time-based marks from one boot differ by less than this. No host reboots this quickly. */
     private static final long TOLERANCE_SECONDS = 20;
 
-    /** Marks that are times are below this, and the others above. */
+    /** Time-based marks are below this value, and all others above. */
     private static final long TIMES_BELOW = 1L << 40;
 
-    /** That of the kernel; empty where it has none. */
+    /** Returns the mark for the kernel's boot id, or empty if there is none. */
     public static Optional<BootMark> ofKernel() {
         try {
             if (Files.exists(LINUX)) {
@@ -37,7 +37,7 @@ public record BootMark(long value) {
         return Optional.empty();
     }
 
-    /** One that no run has had. */
+    /** Returns a new, unique mark. */
     static BootMark fresh() {
         return of(UUID.randomUUID());
     }
@@ -47,7 +47,7 @@ public record BootMark(long value) {
         return new BootMark((mixed & Long.MAX_VALUE) | TIMES_BELOW);
     }
 
-    /** Whether both are of the same run. */
+    /** Returns whether both marks belong to the same boot. */
     public boolean isSame(BootMark other) {
         boolean areTimes = value < TIMES_BELOW && other.value < TIMES_BELOW;
         return areTimes ? Math.abs(value - other.value) <= TOLERANCE_SECONDS : value == other.value;

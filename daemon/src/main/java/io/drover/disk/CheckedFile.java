@@ -14,15 +14,14 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * A small message in a file that is there whole or not at all, also after the power has failed. Not safe for several
- * threads.
+ * A file that stores one small message atomically, even across a power failure. Not thread-safe.
  *
- * @param <M> what it holds
+ * @param <M> the message type
  */
 final class CheckedFile<M extends Message> {
     private static final int CHECKSUM_BYTES = 8;
 
-    /** More than any of these files can be; a longer one is not one of them. */
+    /** Larger than any valid file. */
     private static final long BYTES_MAX = 1 << 20;
 
     private final Path file;
@@ -37,7 +36,7 @@ final class CheckedFile<M extends Message> {
         return file;
     }
 
-    /** The file is there and does not hold what was written to it. */
+    /** The file exists but is corrupt. */
     static final class DamagedException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -47,9 +46,9 @@ final class CheckedFile<M extends Message> {
     }
 
     /**
-     * What it holds; empty if there is no such file.
+     * Returns the message, or empty if the file does not exist.
      *
-     * @throws DamagedException if it is not what was written
+     * @throws DamagedException if the file is corrupt
      */
     Optional<M> read() throws IOException {
         if (!Files.exists(file)) {
@@ -72,7 +71,7 @@ final class CheckedFile<M extends Message> {
         }
     }
 
-    /** Writes it. When this returns it is on the disk. */
+    /** Writes the message and syncs it to disk. */
     void write(M message) throws IOException {
         byte[] bytes = message.toByteArray();
         ByteBuffer stored = ByteBuffer.allocate(CHECKSUM_BYTES + bytes.length);
@@ -90,7 +89,7 @@ final class CheckedFile<M extends Message> {
         forceFolder();
     }
 
-    /** The new name is on the disk too. Windows has no such call and needs none: its file systems log names. */
+    /** Syncs the rename to disk. Windows has no such call and needs none: its file systems journal names. */
     private void forceFolder() throws IOException {
         if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             try (FileChannel folder = FileChannel.open(file.getParent(), StandardOpenOption.READ)) {
@@ -99,7 +98,7 @@ final class CheckedFile<M extends Message> {
         }
     }
 
-    /** Puts a damaged file aside, so that it can be looked at. */
+    /** Moves a damaged file aside for inspection. */
     Path setAside() throws IOException {
         Path aside = file.resolveSibling(file.getFileName() + ".damaged");
         SharedFiles.replace(file, aside);
@@ -109,7 +108,7 @@ final class CheckedFile<M extends Message> {
     private static long checksumOf(byte[] message) {
         CRC32C checksum = new CRC32C();
         checksum.update(message);
-        // Zeroes are not a message that was written: a file of a failed disk is often made of them.
+        // Make an all-zero file invalid, because failed disks often produce one.
         return checksum.getValue() + 1;
     }
 }

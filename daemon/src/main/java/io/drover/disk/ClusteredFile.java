@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file with the names of the guests of a host that are the cluster's, one in a line. The agent writes it, the guard
- * and the agent's next process read it. It has to outlive processes and not the host, none of whose guests executes after
- * it has been started anew: so nothing waits for the disk.
+ * The file that lists a host's clustered guests, one name per line. The agent writes it; the guard and the next agent
+ * process read it. It must survive a process restart but not a reboot, after which no guest is running, so writes are
+ * not synced.
  */
 public final class ClusteredFile {
     private static final Logger LOG = LoggerFactory.getLogger(ClusteredFile.class);
@@ -29,17 +29,17 @@ public final class ClusteredFile {
 
     private final Path file;
 
-    /** The next list. Once it is whole it counts, whether it has taken its place yet or not. */
+    /** The new list. It takes effect once complete, even before it is renamed into place. */
     private final Path next;
 
     private final Replacing replacing;
 
-    /** Puts a file in the place of another. */
+    /** Replaces one file with another. */
     interface Replacing {
         void replace(Path next, Path file) throws IOException;
     }
 
-    /** The file in a folder that exists. */
+    /** Uses the file in the given folder, which must exist. */
     public ClusteredFile(Path folder) {
         this(folder, SharedFiles::replace);
     }
@@ -50,7 +50,7 @@ public final class ClusteredFile {
         this.replacing = replacing;
     }
 
-    /** The list; empty if there is none, none that is whole, or none that can be read: then all guests count as listed. */
+    /** Returns the list, or empty if it is missing, incomplete or unreadable; all guests then count as listed. */
     public Optional<SortedSet<VmId>> read() {
         return read(next).or(() -> read(file));
     }
@@ -83,7 +83,7 @@ public final class ClusteredFile {
     /**
      * Replaces the list.
      *
-     * @throws IOException if it cannot be written; then there is no list any more, unless it cannot be deleted either
+     * @throws IOException if the write fails; the old list is then deleted if possible
      */
     public void write(SortedSet<VmId> names) throws IOException {
         List<String> lines = new ArrayList<>(List.of(FIRST));
@@ -92,7 +92,7 @@ public final class ClusteredFile {
         try {
             Files.write(next, lines, StandardCharsets.UTF_8);
         } catch (IOException e) {
-            // An old list would have the guard overlook a guest; without one it holds all of them.
+            // A stale list could make the guard miss a guest. With no list, it pauses all guests.
             Files.deleteIfExists(next);
             Files.deleteIfExists(file);
             throw e;

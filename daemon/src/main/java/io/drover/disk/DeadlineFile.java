@@ -10,14 +10,15 @@ import java.nio.file.StandardOpenOption;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/** The page that agent and guard share, as a file that both map. It need not survive a restart of the host. */
+/** The memory-mapped page shared by the agent and the guard. It need not survive a reboot. */
 public final class DeadlineFile {
     private DeadlineFile() {}
 
     /**
-     * The mark of the present run of this host. Where the kernel has none it is handed on in this file, and a run is known to
-     * be the same as before by a guard that has lived since. Only where none has, clocks are compared: the file has when the
-     * monotonic clock stood at zero, as the last guard saw it, so that clocks may drift for as long as a guard lives.
+     * Returns the mark for this host's current boot. If the kernel has no boot id, this file carries the mark, and a
+     * guard that is still alive proves that the host has not rebooted. Clocks are compared only if no guard is alive.
+     * The file records when the monotonic clock was zero as the last guard saw it, so clock drift is harmless while a
+     * guard runs.
      *
      * @param kernels {@link BootMark#ofKernel}
      * @param nanoTime the monotonic clock
@@ -31,7 +32,7 @@ public final class DeadlineFile {
         Files.createDirectories(folder);
         GuardPage page = map(file);
         long zeroAt = zeroAt(wallClock, nanoTime);
-        // The clock of a host that has lost its time may stand where it stood at the last start.
+        // A host that has lost its time may boot with the same wall-clock time as before.
         boolean isLater = page.beat() == 0 || nanoTime - page.beat() >= 0;
         boolean isContinued = page.boot() != 0 && (GuardLock.isHeld(folder) || (isLater && isLike(page, zeroAt)));
         if (!isContinued) {
@@ -41,18 +42,18 @@ public final class DeadlineFile {
         return new BootMark(page.boot());
     }
 
-    /** Up to version 0.1 the mark itself was that time. */
+    /** Compares boot times. In pages from version 0.1 and earlier, the mark itself is the boot time. */
     private static boolean isLike(GuardPage page, long zeroAt) {
         long before = page.zeroAt() == 0 ? page.boot() : page.zeroAt();
         return new BootMark(before).isSame(new BootMark(zeroAt));
     }
 
-    /** When the monotonic clock stood at zero, by the wall clock: seconds since 1970, from 1. */
+    /** Returns the wall-clock time at which the monotonic clock was zero, in seconds since 1970; at least 1. */
     public static long zeroAt(InstantSource wallClock, long nanoTime) {
         return Math.max(1, wallClock.instant().minusNanos(nanoTime).getEpochSecond());
     }
 
-    /** The agent's side: makes the file if there is none of this run of the host. */
+    /** Opens the page for the agent, creating it if none exists for this boot. */
     public static GuardPage open(Path file, BootMark boot) throws IOException {
         Files.createDirectories(file.toAbsolutePath().getParent());
         GuardPage page = map(file);
@@ -63,10 +64,10 @@ public final class DeadlineFile {
     }
 
     /**
-     * The guard's side. The agent that has started the guard has made certain that the file is of this run of the host.
+     * Opens the page for the guard. The agent that started the guard has ensured that the file belongs to this boot.
      *
      * @param kernels {@link BootMark#ofKernel}
-     * @throws IOException if there is no such file, or the kernel says that it is of another run
+     * @throws IOException if the file is missing or does not match the kernel's boot id
      */
     public static GuardPage existing(Path file, Optional<BootMark> kernels) throws IOException {
         if (!Files.exists(file) || Files.size(file) < GuardPage.BYTES) {

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
-/** Held by a guard for as long as it lives: there is one for each agent. Its end lets go of it, whatever ends it. */
+/** A lock, one per agent, that the guard holds for its lifetime. It is released however the guard exits. */
 public final class GuardLock implements AutoCloseable {
     private final FileChannel channel;
 
@@ -17,9 +17,9 @@ public final class GuardLock implements AutoCloseable {
     }
 
     /**
-     * Takes it.
+     * Tries to acquire the lock.
      *
-     * @param folder that exists
+     * @param folder an existing folder
      * @return empty if another process, or another part of this one, holds it
      */
     public static Optional<GuardLock> take(Path folder) throws IOException {
@@ -40,7 +40,7 @@ public final class GuardLock implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** Whether a guard lives. */
+    /** Returns whether a guard is alive. */
     static boolean isHeld(Path folder) throws IOException {
         Optional<GuardLock> free = take(folder);
         if (free.isPresent()) {

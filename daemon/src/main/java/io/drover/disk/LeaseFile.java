@@ -13,9 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * By what a node asks for its lease, kept on its disk: so that an agent that is started again while the coordination
- * service is away keeps its guests. Only a convenience: what is wrong in it is refused by the voters. Not safe for several
- * threads.
+ * Persists what a node needs to request its lease, so that an agent restarted during a coordination service outage
+ * keeps its guests. This is only a convenience: the voters reject incorrect data. Not thread-safe.
  */
 public final class LeaseFile {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseFile.class);
@@ -24,16 +23,16 @@ public final class LeaseFile {
     private final CheckedFile<LeaseMemoryFile> file;
 
     /**
-     * The file {@code lease} in the agent's folder.
+     * Uses the file {@code lease} in the agent's folder.
      *
-     * @param boot of the present run of the host
+     * @param boot the host's current boot
      */
     public LeaseFile(Path dataDirectory, BootMark boot) {
         this.boot = boot;
         file = new CheckedFile<>(dataDirectory.resolve("lease"), LeaseMemoryFile.parser());
     }
 
-    /** What was kept; nothing if it is missing or damaged. */
+    /** Returns the saved record, or an empty one if the file is missing or damaged. */
     public Disk.LeaseRecord read() {
         try {
             return file.read().map(this::kept).orElse(Disk.LeaseRecord.NOTHING);
@@ -55,7 +54,6 @@ public final class LeaseFile {
                 addresses);
     }
 
-    /** Keeps it. */
     public void write(Disk.LeaseRecord kept) throws IOException {
         LeaseMemoryFile.Builder message = LeaseMemoryFile.newBuilder()
                 .setIncarnation(kept.incarnation())

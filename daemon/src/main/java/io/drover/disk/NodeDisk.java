@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A node's data folder, written by a thread of its own where that may take time. Safe for any thread. */
+/** A node's data folder. Writes that may be slow run on a dedicated thread. Thread-safe. */
 public final class NodeDisk implements Disk, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeDisk.class);
     private static final long CLOSE_SECONDS = 2;
@@ -30,10 +30,10 @@ public final class NodeDisk implements Disk, AutoCloseable {
     });
 
     /**
-     * A data folder.
+     * Opens a data folder.
      *
-     * @param guardFolder what the guard reads of it
-     * @param boot of the present run of the host
+     * @param guardFolder the part that the guard reads
+     * @param boot the host's current boot
      */
     public NodeDisk(Path dataDirectory, Path guardFolder, BootMark boot) {
         this.voter = new VoterFile(dataDirectory);
@@ -42,15 +42,15 @@ public final class NodeDisk implements Disk, AutoCloseable {
     }
 
     /**
-     * What was kept of this node as a voter.
+     * Returns this node's saved voter state.
      *
-     * @throws IOException if the file is there and cannot be read: it may be readable again later
+     * @throws IOException if the file exists but cannot be read, which may be temporary
      */
     public VoterRecord voter() throws IOException {
         return voter.read();
     }
 
-    /** By what the node asked for its lease last. */
+    /** Returns the parameters of the node's last lease request. */
     public LeaseRecord lease() {
         return lease.read();
     }
@@ -106,7 +106,7 @@ public final class NodeDisk implements Disk, AutoCloseable {
         }
     }
 
-    /** Ends once the disk has what was given to it, or does not take it in time. */
+    /** Waits for pending writes to finish, up to a timeout. */
     @Override
     public void close() {
         writer.shutdown();

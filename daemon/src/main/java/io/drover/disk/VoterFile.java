@@ -21,22 +21,22 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a voter keeps on its disk. Not safe for several threads. */
+/** A voter's persistent state. Not thread-safe. */
 public final class VoterFile {
     private static final Logger LOG = LoggerFactory.getLogger(VoterFile.class);
 
     private final CheckedFile<VoterMemoryFile> file;
 
-    /** The file {@code voter} in the agent's folder. */
+    /** Uses the file {@code voter} in the agent's folder. */
     public VoterFile(Path dataDirectory) {
         file = new CheckedFile<>(dataDirectory.resolve("voter"), VoterMemoryFile.parser());
     }
 
     /**
-     * What was kept. A file that is missing or damaged is an empty memory, which makes this a new voter: it does not vote
-     * before it has been removed from the voters and added again.
+     * Returns the saved state. A missing or damaged file yields an empty state, which makes this a new voter: it does
+     * not vote until it is removed from the voters and added again.
      *
-     * @throws IOException if the file is there and cannot be read at all: it may be readable again later
+     * @throws IOException if the file exists but cannot be read at all, which may be temporary
      */
     public Disk.VoterRecord read() throws IOException {
         try {
@@ -76,7 +76,7 @@ public final class VoterFile {
                 Times.fromProto(message.hasUsualPromise() ? message.getUsualPromise() : message.getLongestPromise()));
     }
 
-    /** Keeps it. When this returns it is on the disk. */
+    /** Writes the state and syncs it to disk. */
     public void write(Disk.VoterRecord kept) throws IOException {
         Collection<LongPromise> longer = kept.memory().longer().values();
         Duration longest = Stream.concat(
@@ -86,7 +86,7 @@ public final class VoterFile {
         boolean isUnknown = kept.longestPromise().isZero();
         VoterMemoryFile.Builder message = VoterMemoryFile.newBuilder()
                 .setVoters(PolicyCodec.toProto(kept.memory().voters()))
-                // What versions before the next two fields go by.
+                // Used by versions that predate the usual promise and long promises fields.
                 .setLongestPromise(Times.toProto(isUnknown ? Duration.ZERO : longest))
                 .setEpoch(kept.memory().epoch())
                 .setEpochBegan(Times.toProto(kept.memory().epochBegan()))

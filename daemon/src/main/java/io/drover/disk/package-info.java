@@ -1,4 +1,4 @@
-/** What a node keeps in its own data folder, and what its agent and its guard share there. */
+/** The files in a node's data folder, including those shared by its agent and guard. */
 @NullMarked
 package io.drover.disk;
 

@@ -1,4 +1,4 @@
-/** Everything that decides. Pure: same state and same input, same answer; no clock, thread, socket or library. */
+/** All decision logic. It is pure and deterministic, with no clocks, threads, sockets or libraries. */
 @NullMarked
 package io.drover.engine;
 

@@ -4,16 +4,16 @@ import io.drover.model.ClusterSettings;
 import io.drover.proto.v1.ClusterSettingsRecord;
 import io.drover.proto.v1.Provenance;
 
-/** The cluster's settings as a message and back. */
+/** Converts the cluster settings to and from protobuf. */
 public final class SettingsCodec {
     private SettingsCodec() {}
 
-    /** The settings as they are stored. */
+    /** Encodes the settings for storage. */
     public static ClusterSettingsRecord toProto(ClusterSettings settings, Provenance provenance) {
         return toProto(settings).toBuilder().setProvenance(provenance).build();
     }
 
-    /** The settings for the wire; every field is present. */
+    /** Encodes the settings for the wire, with every field set. */
     public static ClusterSettingsRecord toProto(ClusterSettings settings) {
         return ClusterSettingsRecord.newBuilder()
                 .setMigrationsPerNode(settings.migrationsPerNode())
@@ -33,9 +33,9 @@ public final class SettingsCodec {
     }
 
     /**
-     * The settings from their stored form or from the wire; an absent field has its default.
+     * Decodes stored or received settings. A missing field takes its default.
      *
-     * @throws IllegalArgumentException if a value is out of its range
+     * @throws IllegalArgumentException if a value is out of range
      */
     public static ClusterSettings fromProto(ClusterSettingsRecord message) {
         ClusterSettings defaults = ClusterSettings.DEFAULTS;

@@ -8,13 +8,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Where files go, as messages and back. Every {@code fromProto} throws {@link IllegalArgumentException} if a path is not
- * one that the model allows.
+ * Converts storage plans and moves to and from protobuf. Every {@code fromProto} throws
+ * {@link IllegalArgumentException} if the model rejects a path.
  */
 public final class StorageCodec {
     private StorageCodec() {}
 
-    /** Places for the wire. */
     public static io.drover.proto.v1.StoragePlan toProto(StoragePlan plan) {
         io.drover.proto.v1.StoragePlan.Builder message =
                 io.drover.proto.v1.StoragePlan.newBuilder().setFolder(plan.folder());
@@ -24,7 +23,7 @@ public final class StorageCodec {
         return message.build();
     }
 
-    /** Places from the wire; an absent message says that nothing moves. */
+    /** Decodes a plan. An absent message means that no files move. */
     public static StoragePlan fromProto(io.drover.proto.v1.StoragePlan message) {
         SortedMap<String, String> disks = new TreeMap<>();
         for (DiskPlace each : message.getDisksList()) {
@@ -35,7 +34,6 @@ public final class StorageCodec {
         return new StoragePlan(message.getFolder(), disks);
     }
 
-    /** A request for the wire. */
     static io.drover.proto.v1.StorageMove toProto(StorageMove move) {
         return io.drover.proto.v1.StorageMove.newBuilder()
                 .setOperation(move.operation().value())
@@ -44,7 +42,6 @@ public final class StorageCodec {
                 .build();
     }
 
-    /** A request from the wire. */
     static StorageMove fromProto(io.drover.proto.v1.StorageMove message) {
         return new StorageMove(
                 new OperationId(message.getOperation()), message.getAttempt(), fromProto(message.getPlan()));

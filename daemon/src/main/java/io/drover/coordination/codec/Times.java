@@ -4,14 +4,13 @@ import com.google.protobuf.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Turns times into those of the wire and back, to the nanosecond. */
+/** Converts instants and durations to and from protobuf, with nanosecond precision. */
 public final class Times {
-    /** Nothing takes longer; what is within this many seconds can be counted in nanoseconds and added up without overflow. */
+    /** Longer than any real duration, yet short enough to sum in nanoseconds without overflow. */
     private static final long MOST_SECONDS = Duration.ofDays(3660).toSeconds();
 
     private Times() {}
 
-    /** An instant for the wire. */
     public static Timestamp toProto(Instant instant) {
         return Timestamp.newBuilder()
                 .setSeconds(instant.getEpochSecond())
@@ -19,12 +18,11 @@ public final class Times {
                 .build();
     }
 
-    /** An instant from the wire. */
     public static Instant fromProto(Timestamp timestamp) {
         return Instant.ofEpochSecond(timestamp.getSeconds(), timestamp.getNanos());
     }
 
-    /** A duration for the wire; seconds and nanoseconds have the same sign there. */
+    /** Encodes a duration. In protobuf, seconds and nanoseconds have the same sign. */
     public static com.google.protobuf.Duration toProto(Duration duration) {
         long seconds = duration.getSeconds();
         int nanos = duration.getNano();
@@ -38,7 +36,7 @@ public final class Times {
                 .build();
     }
 
-    /** A duration from the wire; one beyond ten years, before or after, comes back as ten years. */
+    /** Decodes a duration, clamped to plus or minus ten years. */
     public static Duration fromProto(com.google.protobuf.Duration duration) {
         long seconds = duration.getSeconds();
         if (seconds >= MOST_SECONDS) {

@@ -7,10 +7,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Carries the fields that this version of Drover does not know from a stored message into the one that replaces it.
+ * Copies fields unknown to this version of Drover from a stored message to its replacement.
  *
- * <p>A message inside a message is followed where both have it. The messages in a list are matched by their first field
- * (number 1), which names them in every message of ours. {@link Provenance} is not followed: it tells of one write.
+ * <p>Recurses into nested messages that are present in both. List elements are matched by field number 1, which is the
+ * identifier in every Drover message. {@link Provenance} is skipped because it describes a single write.
  */
 final class UnknownFields {
     private static final int NAMING_FIELD = 1;

@@ -20,13 +20,13 @@ import io.drover.proto.v1.StoppedPhase;
 import java.util.Optional;
 
 /**
- * VMs as messages and back. Every {@code fromProto} throws {@link IllegalArgumentException} if a name, a range or a word
- * is not one that the model allows.
+ * Converts VMs to and from protobuf. Every {@code fromProto} throws {@link IllegalArgumentException} if the model
+ * rejects a name, number or enum value.
  */
 public final class VmCodec {
     private VmCodec() {}
 
-    /** A VM's record as it is stored. */
+    /** Encodes a VM record for storage. */
     public static io.drover.proto.v1.VmRecord toProto(VmRecord vm, Provenance provenance) {
         io.drover.proto.v1.VmRecord.Builder message = io.drover.proto.v1.VmRecord.newBuilder()
                 .setProvenance(provenance)
@@ -44,7 +44,7 @@ public final class VmCodec {
         return message.build();
     }
 
-    /** A VM's record from its stored form. */
+    /** Decodes a stored VM record. */
     public static VmRecord fromProto(io.drover.proto.v1.VmRecord message) {
         return new VmRecord(
                 fromProto(message.getSpec()),
@@ -62,7 +62,6 @@ public final class VmCodec {
                         : Optional.empty());
     }
 
-    /** What a VM is made of, for the wire. */
     public static io.drover.proto.v1.VmSpec toProto(VmSpec spec) {
         io.drover.proto.v1.VmSpec.Builder message = io.drover.proto.v1.VmSpec.newBuilder()
                 .setName(spec.id().value())
@@ -86,7 +85,6 @@ public final class VmCodec {
         return message.build();
     }
 
-    /** What a VM is made of, from the wire. */
     public static VmSpec fromProto(io.drover.proto.v1.VmSpec message) {
         return new VmSpec(
                 new VmId(message.getName()),
@@ -109,7 +107,6 @@ public final class VmCodec {
                 message.getRestartAfterShutdown());
     }
 
-    /** How a migration ended, for the wire. */
     public static io.drover.proto.v1.MigrationResult toProto(MigrationResult result) {
         return io.drover.proto.v1.MigrationResult.newBuilder()
                 .setOperation(result.operation().value())
@@ -129,7 +126,6 @@ public final class VmCodec {
                 .build();
     }
 
-    /** How a migration ended, from the wire. */
     public static MigrationResult fromProto(io.drover.proto.v1.MigrationResult message) {
         return new MigrationResult(
                 new OperationId(message.getOperation()),
@@ -146,7 +142,6 @@ public final class VmCodec {
                 message.getBytes());
     }
 
-    /** A request to stop, for the wire. */
     public static io.drover.proto.v1.StopRequest toProto(StopRequest request) {
         return io.drover.proto.v1.StopRequest.newBuilder()
                 .setOperation(request.operation().value())
@@ -155,7 +150,6 @@ public final class VmCodec {
                 .build();
     }
 
-    /** A request to stop, from the wire. */
     public static StopRequest fromProto(io.drover.proto.v1.StopRequest message) {
         OperationId operation = new OperationId(message.getOperation());
         return message.getSave() && !message.getTurnOff()
@@ -163,7 +157,6 @@ public final class VmCodec {
                 : StopRequest.of(operation, message.getTurnOff());
     }
 
-    /** A failure, for the wire. */
     public static io.drover.proto.v1.VmFailure toProto(VmFailure failure) {
         return io.drover.proto.v1.VmFailure.newBuilder()
                 .setAt(Times.toProto(failure.at()))
@@ -173,7 +166,6 @@ public final class VmCodec {
                 .build();
     }
 
-    /** A failure, from the wire. */
     public static VmFailure fromProto(io.drover.proto.v1.VmFailure message) {
         return new VmFailure(
                 Times.fromProto(message.getAt()),
@@ -182,7 +174,7 @@ public final class VmCodec {
                 message.getGeneration());
     }
 
-    /** A move's progress for the wire, without its nodes. */
+    /** Encodes a migration's progress, leaving the nodes unset. */
     public static io.drover.proto.v1.MoveProgress.Builder toProto(MoveProgress progress) {
         return io.drover.proto.v1.MoveProgress.newBuilder()
                 .setPercent(progress.percent())
@@ -193,7 +185,6 @@ public final class VmCodec {
                 .setRate(progress.rate());
     }
 
-    /** A move's progress from the wire. */
     public static MoveProgress fromProto(io.drover.proto.v1.MoveProgress message) {
         return new MoveProgress(
                 message.getPercent(),

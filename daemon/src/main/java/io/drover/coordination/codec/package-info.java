@@ -1,8 +1,8 @@
 /**
- * What is stored, as bytes: the model's records as the protobuf messages of {@code records.proto}, and back.
+ * The storage format: converts model records to and from the protobuf messages in {@code records.proto}.
  *
- * <p>The mapping of single values is public because the wire uses the same messages. Two versions of Drover may run side
- * by side: a rewrite keeps the fields that this version does not know, and a reader refuses a higher schema.
+ * <p>Conversions of individual values are public because the wire protocol uses the same messages. Two versions of
+ * Drover may run side by side, so updates preserve unknown fields and readers reject a newer schema.
  */
 @NullMarked
 package io.drover.coordination.codec;

@@ -15,44 +15,43 @@ import org.apache.zookeeper.util.ServiceUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One server of the cluster's own ensemble, for the whole life of a process. */
+/** Runs one server of the embedded ensemble for the lifetime of the process. */
 public final class EnsembleServer {
-    /** Exit code of the process after an error of its disk: that of {@code sysexits.h} for input and output. */
+    /** Exit code after a disk error: the I/O error code from {@code sysexits.h}. */
     public static final int EXIT_DISK_ERROR = 74;
 
     private static final Logger LOG = LoggerFactory.getLogger(EnsembleServer.class);
 
-    /** While this file is there, the server leaves its ensemble when it is told to end. */
+    /** Marker file. If it exists, the server leaves its ensemble on shutdown. */
     private static final String LEAVES = "leaves";
 
     private EnsembleServer() {}
 
     /**
-     * Has a server leave its ensemble when it is told to end, if the others could not go on without it otherwise.
+     * Makes a server leave its ensemble on shutdown if the others would otherwise lose quorum.
      *
-     * @throws IOException if its folder cannot be written
+     * @throws IOException if the data directory is not writable
      */
     public static void leavesAtItsEnd(Path dataDirectory) throws IOException {
         Files.write(dataDirectory.resolve(LEAVES), new byte[0]);
     }
 
     /**
-     * Runs a server until the process is told to end. At an error of its disk the process ends at once with {@link
-     * #EXIT_DISK_ERROR}; what it had not yet written was not acknowledged.
+     * Runs a server until the process shuts down. A disk error halts the process immediately with
+     * {@link #EXIT_DISK_ERROR}; any unwritten data has not been acknowledged.
      *
-     * @param server which server of which ensemble
-     * @param dataDirectory where it keeps its log and its snapshots; made if it does not exist
-     * @throws IOException if the folder cannot be written or a port is taken
-     * @throws IllegalArgumentException if ZooKeeper refuses the configuration
+     * @param dataDirectory holds the log and snapshots; created if missing
+     * @throws IOException if the directory is not writable or a port is in use
+     * @throws IllegalArgumentException if ZooKeeper rejects the configuration
      */
     public static void run(EmbeddedServer server, Path dataDirectory) throws IOException {
         Path configuration = new ServerFiles(dataDirectory).write(server);
-        // The beans of log4j 1, which is not there.
+        // These JMX beans need log4j 1, which is not on the class path.
         System.setProperty("zookeeper.jmx.log4j.disable", "true");
-        // Alone it would ask the others ever more rarely, in the end once a minute, and be away for so long after an
+        // By default an isolated server backs off to one attempt a minute, and would take that long to rejoin after an
         // outage.
         System.setProperty("zookeeper.fastleader.maxNotificationInterval", "2000");
-        // Where ZooKeeper itself gives up it may be on a thread that an orderly end would wait for.
+        // ZooKeeper may exit from a thread that a clean shutdown would wait for.
         ServiceUtils.setSystemExitProcedure(code -> Runtime.getRuntime().halt(code));
         QuorumPeerConfig config = new Configuration();
         try {
@@ -90,11 +89,11 @@ public final class EnsembleServer {
 
     private static void exitOnDiskError(IOException error) {
         LOG.error("disk error, the server ends so that it cannot go on with a hole in its log", error);
-        // Not exit: its hooks would wait for threads that this error has stopped.
+        // exit() would run shutdown hooks that wait for threads this error has stopped.
         Runtime.getRuntime().halt(EXIT_DISK_ERROR);
     }
 
-    /** ZooKeeper itself listens on all addresses for the other servers only, and not for clients. */
+    /** Extends listening on all addresses to clients. ZooKeeper applies it only to peers. */
     private static final class Configuration extends QuorumPeerConfig {
         @Override
         public InetSocketAddress getClientPortAddress() {

@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * The files that a ZooKeeper server is configured by. Nothing in them is secret.
+ * A ZooKeeper server's configuration files. They contain no secrets.
  *
- * <p>Once it runs, ZooKeeper keeps the list of servers in a file of its own and changes it when the ensemble is
- * reconfigured; a server that forgot that at its next start could belong to an ensemble that has moved on. So the
- * servers given here only count at the first start and when they are not those of the last start.
+ * <p>A running server keeps the server list in a separate file and updates it on reconfiguration. If that were lost on
+ * restart, the server could come up with an outdated membership. The servers given here therefore apply only on the
+ * first start, or when they differ from those given on the previous start.
  */
 final class ServerFiles {
     private static final String SERVERS_FILE = "dynamicConfigFile";
@@ -32,7 +32,7 @@ final class ServerFiles {
         this.given = directory.resolve("servers.given");
     }
 
-    /** Writes them and returns the one that names the others. */
+    /** Writes the files and returns the main configuration file. */
     Path write(EmbeddedServer server) throws IOException {
         Properties settings = ServerProperties.settings(server, directory, isOnLoopback(server));
         Properties servers = ServerProperties.servers(server);
@@ -55,8 +55,9 @@ final class ServerFiles {
     }
 
     /**
-     * A server starts only as one of the ensemble. One that has left it pretends to be, in an older version of the list than the
-     * others have: as soon as it hears one of them, it goes by theirs. By itself, or with others that have left, it is no majority.
+     * Adds a server that has left the ensemble back to its own list, because only a member can start. The list gets an
+     * older version than the others have, so the server adopts theirs on first contact. It cannot form a majority alone
+     * or with other servers that have left.
      */
     private static String withItself(String kept, String name, Properties servers) throws IOException {
         if (load(Path.of(kept)).containsKey(name)) {
@@ -64,7 +65,7 @@ final class ServerFiles {
         }
         int version = kept.lastIndexOf('.') + 1;
         String older = kept.substring(0, version) + Long.toHexString(Long.parseLong(kept.substring(version), 16) - 1);
-        // ZooKeeper ends its last line without a line end.
+        // ZooKeeper writes no trailing newline.
         String line = "\n" + name + "=" + servers.getProperty(name) + "\n";
         Files.writeString(Path.of(older), Files.readString(Path.of(kept)) + line);
         return older;

@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has this process's server leave its ensemble before it ends in order, if {@link EnsembleMembers#beforeEndOf} says so, and come back
- * when it runs again. Asks its own server, which trusts it by a secret that nobody else is told.
+ * Removes the local server from its ensemble before a clean shutdown, if {@link EnsembleMembers#beforeEndOf} calls for
+ * it, and adds it back on restart. Requests go to the local server, authenticated by a secret that is never shared.
  */
 final class ServerMembership {
     private static final Logger LOG = LoggerFactory.getLogger(ServerMembership.class);
@@ -49,7 +49,7 @@ final class ServerMembership {
     private final String secret;
     private final CountDownLatch stopped = new CountDownLatch(1);
 
-    /** Makes up the secret: to be called before the server is made. */
+    /** Generates the secret. Must be called before the server is created. */
     ServerMembership(EmbeddedServer server) {
         byte[] random = new byte[16];
         new SecureRandom().nextBytes(random);
@@ -57,7 +57,7 @@ final class ServerMembership {
         this.address = ServerProperties.client(
                 Optional.ofNullable(server.servers().get(server.id())).orElseThrow());
         this.secret = "super:" + HexFormat.of().formatHex(random);
-        // ZooKeeper's own class for this reads the property when it is loaded.
+        // ZooKeeper's digest provider reads this property when its class is loaded.
         System.setProperty("zookeeper.DigestAuthenticationProvider.superDigest", "super:" + digest(secret));
     }
 
@@ -70,7 +70,7 @@ final class ServerMembership {
         }
     }
 
-    /** Sees to it that the server is a member; ends once it is. */
+    /** Joins the ensemble if necessary. Blocks until the server is a member. */
     void join() {
         boolean isMember = false;
         while (!isMember && !isStoppedWithin(AGAIN)) {
@@ -88,7 +88,7 @@ final class ServerMembership {
         return true;
     }
 
-    /** Leaves, if the others would be no majority otherwise; ends once that is done, or cannot be. */
+    /** Leaves if the others would otherwise lose their majority. Blocks until it succeeds or gives up. */
     void leave() {
         stopped.countDown();
         long end = System.nanoTime() + LEAVING_LIMIT.toNanos();
@@ -112,7 +112,7 @@ final class ServerMembership {
         boolean ask(ZooKeeperAdmin own) throws KeeperException, InterruptedException;
     }
 
-    /** Whether the own server has answered a question, and has done what it asked for. */
+    /** Sends a request to the local server and returns whether it was carried out. */
     private boolean isDone(Question question) {
         CountDownLatch connected = new CountDownLatch(1);
         try {
@@ -149,7 +149,7 @@ final class ServerMembership {
                 .collect(Collectors.toCollection(TreeSet::new)));
     }
 
-    /** The servers that follow or lead. */
+    /** Returns the other servers that are following or leading. */
     private SortedSet<Integer> serving() {
         SortedSet<Integer> serving = new TreeSet<>();
         server.servers().forEach((id, address) -> {

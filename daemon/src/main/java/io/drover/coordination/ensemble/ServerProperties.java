@@ -8,15 +8,15 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
 
-/** What one ZooKeeper server of the ensemble is told, as ZooKeeper names it. */
+/** Builds the ZooKeeper configuration properties for one server. */
 final class ServerProperties {
     private ServerProperties() {}
 
     /**
-     * How the server runs.
+     * Returns the server's settings.
      *
-     * @param listensOnAll whether it listens on all addresses of its machine, and not only on the one in its line
-     * @throws IllegalArgumentException if the server is not one of the ensemble's
+     * @param listensOnAll whether to listen on all local addresses, not just the one in its server line
+     * @throws IllegalArgumentException if the server is not in the ensemble
      */
     static Properties settings(EmbeddedServer server, Path dataDirectory, boolean listensOnAll) {
         if (!server.servers().containsKey(server.id())) {
@@ -28,12 +28,12 @@ final class ServerProperties {
         properties.setProperty(
                 "dataDir", dataDirectory.toAbsolutePath().toString().replace(File.separatorChar, '/'));
         properties.setProperty("tickTime", "1000");
-        // In ticks: 10 s to load a snapshot from the leader, 3 s of silence before a follower counts as cut off. A tick
-        // more has to be less than a session lives, or a client of a follower that is cut off could outlive its
-        // session.
+        // In ticks: 10 s to load a snapshot from the leader, 3 s of silence before a follower counts as partitioned.
+        // That plus one tick must be less than the session timeout, or a client of a partitioned follower could outlive
+        // its session.
         properties.setProperty("initLimit", "10");
         properties.setProperty("syncLimit", "3");
-        // One server is run as an ensemble of one, so that others can be added to it.
+        // A single server runs as an ensemble of one, so that others can be added.
         properties.setProperty("standaloneEnabled", "false");
         properties.setProperty("reconfigEnabled", "true");
         properties.setProperty("admin.enableServer", "false");
@@ -45,7 +45,6 @@ final class ServerProperties {
         return properties;
     }
 
-    /** The servers of the ensemble. */
     static Properties servers(EmbeddedServer server) {
         Properties properties = new Properties();
         for (Map.Entry<Integer, ServerAddress> entry : new TreeMap<>(server.servers()).entrySet()) {
@@ -54,12 +53,12 @@ final class ServerProperties {
         return properties;
     }
 
-    /** Host and ports as ZooKeeper writes them; the host stands in both halves, so that only its address is bound. */
+    /** Formats a server line. The host appears in both halves so that only its address is bound. */
     private static String line(ServerAddress address) {
         return host(address) + ":" + address.quorumPort() + ":" + address.electionPort() + ";" + client(address);
     }
 
-    /** Where clients connect to a server. */
+    /** Returns the address that clients connect to. */
     static String client(ServerAddress address) {
         return host(address) + ":" + address.clientPort();
     }

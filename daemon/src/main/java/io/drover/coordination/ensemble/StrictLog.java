@@ -8,17 +8,14 @@ import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.Request;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 
-/** The log and snapshots of a server; reports every error of its disk before anybody can go on. */
+/** A server's log and snapshots. Reports every disk error before the caller can continue. */
 final class StrictLog extends FileTxnSnapLog {
     private final Consumer<IOException> onDiskError;
 
-    /**
-     * @param nestedLogDirectory where the log lies, its version folder included
-     * @param nestedSnapshotDirectory where the snapshots lie, the version folder included
-     */
+    /** Opens the log and snapshots. Both directory paths include the version folder. */
     StrictLog(File nestedLogDirectory, File nestedSnapshotDirectory, Consumer<IOException> onDiskError)
             throws IOException {
-        // The parent class appends the version folder by itself.
+        // The superclass appends the version folder itself.
         super(nestedLogDirectory.getParentFile(), nestedSnapshotDirectory.getParentFile());
         this.onDiskError = onDiskError;
     }
@@ -50,7 +47,7 @@ final class StrictLog extends FileTxnSnapLog {
         return check(onDiskError, () -> super.save(tree, sessions, syncSnapshot));
     }
 
-    /** Does something with the disk, and reports its error before passing it on. */
+    /** Runs a disk action and reports any error before rethrowing it. */
     static <T> T check(Consumer<IOException> onDiskError, DiskAction<T> action) throws IOException {
         try {
             return action.run();
@@ -60,7 +57,6 @@ final class StrictLog extends FileTxnSnapLog {
         }
     }
 
-    /** Something done with the disk. */
     @FunctionalInterface
     interface DiskAction<T> {
         T run() throws IOException;

@@ -9,8 +9,8 @@ import org.apache.zookeeper.server.quorum.Election;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
 
 /**
- * A ZooKeeper server that ends its process at the first error of its disk. Left to itself it would follow the leader
- * again with a hole in its log, and could lose what had been committed (ZOOKEEPER-4882).
+ * A ZooKeeper server that exits on the first disk error. A stock server would rejoin the leader with a gap in its log
+ * and could lose committed data (ZOOKEEPER-4882).
  */
 final class StrictPeer extends QuorumPeer {
     private final Consumer<IOException> onDiskError;
@@ -29,8 +29,8 @@ final class StrictPeer extends QuorumPeer {
     }
 
     /**
-     * Each election begins with new connections. Over those that an outage has cut, what was said meanwhile is sent again
-     * ever more rarely: this server would not be heard for up to two minutes after the network is back.
+     * Starts each election with new connections. Retransmission backs off on connections cut by an outage, so this
+     * server would go unheard for up to two minutes after the network recovers.
      */
     @Override
     protected Election makeLEStrategy() {

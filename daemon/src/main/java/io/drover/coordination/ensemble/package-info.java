@@ -1,8 +1,8 @@
 /**
- * The cluster's own ZooKeeper ensemble: a server in a process of its own, and the agent's care for that process.
+ * The embedded ZooKeeper ensemble: each server runs in its own process, supervised by the agent.
  *
- * <p>ZooKeeper advises against server and client in one process, and ends its process when its disk fails; an agent must
- * not end with it.
+ * <p>ZooKeeper advises against running server and client in one process. It also exits when its disk fails, which must
+ * not take the agent down.
  */
 @NullMarked
 package io.drover.coordination.ensemble;

@@ -6,8 +6,8 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
 
 /**
- * Who may read and write what is stored: the one place where access lists come from. Today every client of the ensemble
- * may do everything, so the ensemble must only be reachable from the cluster's own network.
+ * The single source of ACLs for stored records. Every client of the ensemble has full access, so the ensemble must be
+ * reachable only from the cluster's own network.
  */
 final class Access implements ACLProvider {
     @Override

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one thread on which the adapter's state changes and its listeners are called. Once it has been closed, tasks are
- * dropped: whatever waits for them has been failed before.
+ * The single thread that changes the adapter's state and calls its listeners. After it is closed, tasks are dropped;
+ * anything waiting for them has already been failed.
  */
 final class AdapterThread implements Executor, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AdapterThread.class);
@@ -51,12 +51,12 @@ final class AdapterThread implements Executor, AutoCloseable {
         return executor.schedule(guarded(task), delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    /** Runs a task after a delay; the task itself has to see whether it is still wanted. */
+    /** Runs a task after a delay. The task must check whether it is still needed. */
     void later(Duration delay, Runnable task) {
         var unused = schedule(delay, task);
     }
 
-    /** Runs what makes a stage on this thread; a stage that fails if the thread has been closed. */
+    /** Starts an asynchronous task on this thread. The result fails if the thread is closed. */
     <T> CompletableFuture<T> submit(Supplier<? extends CompletionStage<T>> task) {
         CompletableFuture<T> result = new CompletableFuture<>();
         if (isClosed()) {
@@ -73,7 +73,7 @@ final class AdapterThread implements Executor, AutoCloseable {
         return result;
     }
 
-    /** Runs a task on this thread and waits for its end; at once if this is the thread, not at all if it has ended. */
+    /** Runs a task on this thread and waits. Runs it inline if already on the thread; skips it if closed. */
     void runAndWait(Runnable task) {
         if (isCurrent()) {
             task.run();
@@ -93,7 +93,6 @@ final class AdapterThread implements Executor, AutoCloseable {
         }
     }
 
-    /** Whether the caller runs on this thread. */
     boolean isCurrent() {
         return Thread.currentThread() == thread;
     }
@@ -107,7 +106,7 @@ final class AdapterThread implements Executor, AutoCloseable {
         executor.shutdown();
     }
 
-    /** Lets one stage end as another does. */
+    /** Completes {@code follower} with the result of {@code stage}. */
     static <T> void follow(CompletionStage<T> stage, CompletableFuture<T> follower) {
         var unused = stage.whenComplete((value, error) -> {
             if (error != null) {
@@ -118,12 +117,12 @@ final class AdapterThread implements Executor, AutoCloseable {
         });
     }
 
-    /** What a stage failed with, without what the stages in between have put around it. */
+    /** Unwraps the exception that a stage failed with. */
     static Throwable cause(Throwable error) {
         return error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
     }
 
-    /** Calls a listener whose mistake must not spread to whoever calls it. */
+    /** Calls a listener and keeps its exceptions from reaching the caller. */
     static void call(Runnable listener) {
         try {
             listener.run();

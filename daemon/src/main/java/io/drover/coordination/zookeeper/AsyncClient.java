@@ -29,11 +29,11 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks ZooKeeper without ever blocking; every result arrives on the {@link AdapterThread}. Reads are repeated by Curator
- * until they are answered or a session timeout has passed; transactions are sent once.
+ * A non-blocking ZooKeeper client. All results arrive on the {@link AdapterThread}. Curator retries reads for up to one
+ * session timeout; transactions are sent only once.
  */
 final class AsyncClient {
-    /** Requests under way at a time; more are refused at once. A bound on memory, far above what a cluster needs. */
+    /** Bounds memory by rejecting requests beyond this many in flight. Far more than a cluster needs. */
     private static final int REQUESTS_MAX = 50_000;
 
     private final CuratorFramework curator;
@@ -71,12 +71,12 @@ final class AsyncClient {
         return sessionTimeout;
     }
 
-    /** What is known of the connection; changes on the adapter's thread only. */
+    /** Returns the last known connection state, which changes only on the adapter thread. */
     Connection connection() {
         return connection;
     }
 
-    /** Calls back on the adapter's thread with each change of the connection, first with the present state. */
+    /** Calls the listener on the adapter thread with the current connection state, then with each change. */
     Runnable onConnection(Consumer<Connection> listener) {
         thread.execute(() -> {
             listeners.add(listener);
@@ -85,17 +85,17 @@ final class AsyncClient {
         return () -> listeners.remove(listener);
     }
 
-    /** The present session; empty if there can be none just now. */
+    /** Returns the current session, or empty if none is available. */
     Optional<SessionHandle> session() {
         try {
             return Optional.of(new SessionHandle(curator.getZookeeperClient().getZooKeeper()));
         } catch (Exception e) {
-            // Curator reports here that it has lately failed to connect; it goes on trying by itself.
+            // Curator throws here after a recent connection failure, but keeps retrying.
             return Optional.empty();
         }
     }
 
-    /** Reads what lies at a path; empty if nothing does. */
+    /** Reads a znode. The result is empty if it does not exist. */
     CompletableFuture<Optional<Stored>> get(String path) {
         return background(
                 "read " + path,
@@ -103,7 +103,7 @@ final class AsyncClient {
                 event -> new Stored(Objects.requireNonNullElse(event.getData(), new byte[0]), event.getStat()));
     }
 
-    /** Names of the children of a path; empty if nothing lies there. */
+    /** Lists the names of a znode's children. The result is empty if it does not exist. */
     CompletableFuture<Optional<List<String>>> children(String path) {
         return background(
                 "list " + path,
@@ -111,7 +111,7 @@ final class AsyncClient {
                 CuratorEvent::getChildren);
     }
 
-    /** Whether and as what something lies at a path. */
+    /** Returns a znode's metadata, or empty if it does not exist. */
     CompletableFuture<Optional<Stat>> exists(String path) {
         return background(
                 "look for " + path,
@@ -119,7 +119,7 @@ final class AsyncClient {
                 CuratorEvent::getStat);
     }
 
-    /** Waits until the server that this session uses has everything that the leader had when it was asked. */
+    /** Completes once this session's server has caught up with the leader's state as of the request. */
     CompletableFuture<Void> sync(String path) {
         return background(
                         "sync " + path,
@@ -129,7 +129,7 @@ final class AsyncClient {
                 .thenApply(ignored -> null);
     }
 
-    /** Makes a folder, and those above it, unless it exists. */
+    /** Creates a folder and its parents if they are missing. */
     CompletableFuture<Void> makeFolder(String path) {
         return background(
                         "create " + path,
@@ -142,7 +142,7 @@ final class AsyncClient {
                 .thenApply(ignored -> null);
     }
 
-    /** Deletes one version of what lies at a path; true if it was there. */
+    /** Deletes a znode at the given version. The result is true if it existed. */
     CompletableFuture<Boolean> delete(String path, int version) {
         return background(
                         "delete " + path,
@@ -154,7 +154,7 @@ final class AsyncClient {
                 .thenApply(Optional::isPresent);
     }
 
-    /** Sets a persistent watch; it must be set again after each reconnection, since events get lost in between. */
+    /** Sets a persistent watch. Set it again after each reconnect, because events are lost in between. */
     CompletableFuture<Void> watch(String path, AddWatchMode mode, Watcher watcher) {
         return background(
                         "watch " + path,
@@ -168,7 +168,7 @@ final class AsyncClient {
                 .thenApply(ignored -> null);
     }
 
-    /** Removes a watch, without asking the server if that cannot be reached. */
+    /** Removes a watch, locally if the server is unreachable. */
     CompletableFuture<Void> unwatch(String path, Watcher watcher) {
         return background(
                         "unwatch " + path,
@@ -181,14 +181,14 @@ final class AsyncClient {
                 .thenApply(ignored -> null);
     }
 
-    /** An operation of a transaction that creates a record. */
+    /** Returns a transaction operation that creates a record. */
     Op create(String path, byte[] bytes, CreateMode mode) {
         return Op.create(path, bytes, access.getAclForPath(path), mode);
     }
 
     /**
-     * Sends a transaction once. Not by way of Curator, which would repeat it after a lost connection and then report a
-     * wrong version for a write that was stored.
+     * Sends a transaction once. Bypasses Curator, which would retry after a connection loss and then report a version
+     * conflict for a write that succeeded.
      */
     CompletableFuture<MultiResult> multi(List<Op> operations) {
         CompletableFuture<MultiResult> result = new CompletableFuture<>();
@@ -211,14 +211,14 @@ final class AsyncClient {
         return result;
     }
 
-    /** Has a future failed when this connection is closed before it has ended by itself. */
+    /** Fails the future if it is still pending when this connection closes. */
     void endWithConnection(CompletableFuture<?> future) {
         long number = requests.incrementAndGet();
         pending.put(number, future);
         var unused = future.whenComplete((value, error) -> pending.remove(number));
     }
 
-    /** Fails everything that still waits for an answer. Called once, after the session has ended. */
+    /** Fails all pending requests. Called once, after the session has ended. */
     void failPending() {
         closed = true;
         pending.values().forEach(future -> future.completeExceptionally(closed()));
@@ -284,7 +284,7 @@ final class AsyncClient {
     private void connectionChanged(ConnectionState state) {
         Connection next = switch (state) {
             case CONNECTED, RECONNECTED -> Connection.CONNECTED;
-            // Read-only servers are not asked for: nothing is read from a server without a quorum.
+            // Read-only mode is never requested: nothing is read from a server without quorum.
             case SUSPENDED, READ_ONLY -> Connection.SUSPENDED;
             case LOST -> Connection.LOST;
         };
@@ -292,7 +292,7 @@ final class AsyncClient {
         listeners.forEach(listener -> AdapterThread.call(() -> listener.accept(next)));
     }
 
-    /** Starts a request whose answer comes to a call-back. */
+    /** Starts a request that delivers its response to a callback. */
     @FunctionalInterface
     private interface BackgroundCall {
         @Nullable

@@ -22,25 +22,25 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
 
 /**
- * Transactions on their way, all in one; mostly a single one. The check of the epoch goes first, then the changes as given,
- * then the assignments that follow. They are sent again only if nothing but the assignments was in the way, which is an answer
- * and so leaves no doubt: after a lost answer they are never sent again.
+ * An in-flight batch of transactions, usually just one, committed atomically. The epoch check comes first, then the
+ * changes in order, then the derived assignments. The batch is resent only after a conflict on the assignments alone,
+ * which is a definite answer. It is never resent after a lost response.
  */
 final class Commit {
-    /** Tries when other processes keep changing the same assignments; each lost try means that another one won. */
+    /** Attempt limit when other processes keep changing the same assignments. Each loss means another won. */
     private static final int ATTEMPTS_MAX = 50;
 
-    /** ZooKeeper ends the connection of whoever sends it more than 1 MiB at once. */
+    /** ZooKeeper disconnects a client that sends more than 1 MiB at once. */
     private static final int BYTES_MOST = 1_000_000;
 
     private final Committer committer;
     private final List<Transaction> transactions;
     private final List<VmChange> vms;
 
-    /** The nodes whose assignments follow. */
+    /** The nodes whose assignments are affected. */
     private final List<NodeId> nodes;
 
-    /** Of the coordinator that all of them come from; empty: of an agent. */
+    /** The epoch of the coordinator that issued the batch; empty for an agent. */
     private final Optional<Long> epoch;
 
     private final Provenance provenance;
@@ -48,9 +48,9 @@ final class Commit {
     private boolean isRefused;
 
     /**
-     * Not sent yet.
+     * Prepares a batch without sending it.
      *
-     * @param group of one epoch; not empty
+     * @param group one or more commits of the same epoch
      */
     Commit(Committer committer, List<PendingCommit> group) {
         this.committer = committer;
@@ -65,7 +65,7 @@ final class Commit {
         this.provenance = committer.writer().provenance(transactions.get(0).operation(), epoch.orElse(0L));
     }
 
-    /** Whether it was answered that they cannot be stored as they are: one of them may be to blame. */
+    /** Returns whether the batch was rejected for a reason that one transaction could have caused. */
     boolean isRefused() {
         return isRefused;
     }
@@ -96,7 +96,7 @@ final class Commit {
                 });
     }
 
-    /** Whether a node's assignments tell of another record than the one that was seen. */
+    /** Returns whether a node's assignments refer to a different VM record than the one that was read. */
     private boolean isOfAnother(Optional<Versioned<Assignments>> assignments) {
         return assignments.isPresent()
                 && vms.stream()
@@ -104,10 +104,10 @@ final class Commit {
                         .anyMatch(seen -> !seen.fits(assignments.get().value()));
     }
 
-    /** The version cannot be trusted to tell: that of a record that was deleted and made anew may be the same. */
+    /** Handles a mismatch that the version check could miss: a recreated record may have the same version. */
     private CompletableFuture<CommitOutcome> seenIsGone() {
         nodes.forEach(committer::forget);
-        // The first time that may have been found in what was remembered only.
+        // On the first attempt the mismatch may be due to a stale cache.
         return attempts == 1
                 ? run()
                 : conflict(vms.get(0).key() + " has changed since it was read: assignments tell of another");

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Says which transactions may go now. No two write the assignments of the same node at the same time; those that wait for the
- * same assignments go together as far as they can. Not safe for several threads.
+ * Decides which transactions can be sent now. No two write the same node's assignments concurrently, and those waiting
+ * for the same assignments are batched where possible. Not thread-safe.
  */
 final class CommitQueue {
-    /** So many together mostly stay below what ZooKeeper takes at once. */
+    /** A batch of this size usually fits within ZooKeeper's request limit. */
     static final int TOGETHER_MOST = 400;
 
     private List<PendingCommit> waiting = new ArrayList<>();
@@ -20,18 +20,18 @@ final class CommitQueue {
     /** The nodes whose assignments are being written. */
     private final Set<NodeId> busy = new HashSet<>();
 
-    /** Returns whether it may be able to go at once. */
+    /** Queues a commit and returns whether it might be ready to send. */
     boolean add(PendingCommit commit) {
         waiting.add(commit);
         return Collections.disjoint(busy, commit.nodes());
     }
 
-    /** The next that may go, to be stored in one; empty if all others have to wait. {@link #ended} is told of their end. */
+    /** Returns the next batch, or an empty list if all must wait. Call {@link #ended} when it finishes. */
     List<PendingCommit> next() {
         List<PendingCommit> group = new ArrayList<>();
         List<PendingCommit> left = new ArrayList<>();
         Set<NodeId> written = new HashSet<>();
-        // None passes one that came before it and writes the same assignments.
+        // A commit never overtakes an earlier one that writes the same assignments.
         Set<NodeId> taken = new HashSet<>(busy);
         for (PendingCommit commit : waiting) {
             boolean isFree = group.size() < TOGETHER_MOST && Collections.disjoint(taken, commit.nodes());

@@ -9,13 +9,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Finds out what became of a transaction whose answer was lost, by reading back what it would have written.
+ * Determines the outcome of a transaction whose response was lost, by reading back its records.
  *
- * <p>A record with the transaction's write id proves that it is stored. A record that somebody else has written instead
- * proves that it is not and never will be, because its versions cannot match any more. A record that is as it was before
- * proves that only in the session in which the transaction was sent: ZooKeeper handles the requests of one session in
- * their order, and refuses what an earlier connection of it still has under way. A transaction of an ended session may
- * still be on its way.
+ * <p>A record with the transaction's write id proves that it committed. A record written by someone else instead proves
+ * that it did not and never will, because its versions can no longer match. An unchanged record proves this only within
+ * the session that sent the transaction: ZooKeeper handles a session's requests in order and rejects any still in
+ * flight from an earlier connection of that session. A transaction from an ended session may still be in flight.
  */
 final class CommitRecovery {
     private static final Duration PAUSE = Duration.ofMillis(100);
@@ -44,10 +43,9 @@ final class CommitRecovery {
     }
 
     /**
-     * Looks, again and again until the service answers or the limit has passed. Fails only if this connection is
-     * closed.
+     * Polls until ZooKeeper responds or the time limit expires. Fails only if this connection is closed.
      *
-     * @param sentIn the session in which the transaction was sent
+     * @param sentIn the session that sent the transaction
      */
     static CompletableFuture<Fate> of(
             AsyncClient client,
@@ -88,7 +86,7 @@ final class CommitRecovery {
                 });
     }
 
-    /** What the record that is there now tells about a write. */
+    /** Returns what the current record reveals about a write. */
     static WriteEvidence evidence(PlannedWrite<?> write, Optional<Stored> found, String writeId) {
         return switch (write.action()) {
             case CREATE ->
@@ -101,7 +99,7 @@ final class CommitRecovery {
                                 ? WriteEvidence.UNCHANGED
                                 : WriteEvidence.SOMEONE_ELSES)
                         .orElse(WriteEvidence.GONE);
-            // Whether a record was only looked at cannot be seen in it.
+            // A check leaves no trace in the record.
             case CHECK -> WriteEvidence.SILENT;
         };
     }

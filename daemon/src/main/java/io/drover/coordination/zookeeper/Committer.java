@@ -18,11 +18,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Commits transactions. Those of this process that write the assignments of the same node run one after another or in one, so
- * that only other processes can change such a record in between; all others run side by side.
+ * Commits transactions. Those that write the same node's assignments are serialized or batched, so only other processes
+ * can change that record in between. All other transactions run concurrently.
  */
 final class Committer {
-    /** Nodes whose assignments are remembered; far more than a cluster has. */
+    /** Size of the assignments cache, in nodes. Far more than a cluster has. */
     private static final int REMEMBERED_MAX = 256;
 
     private final AsyncClient client;
@@ -31,7 +31,7 @@ final class Committer {
     private final Writer writer;
     private final CommitQueue queue = new CommitQueue();
     private boolean isSending;
-    /** Assignments as last seen: only a guess, checked by their version in the transaction. */
+    /** Cached assignments. They may be stale, so the transaction checks their version. */
     private final Map<NodeId, Versioned<Assignments>> remembered = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
@@ -51,10 +51,10 @@ final class Committer {
     /**
      * Commits a transaction. The stage never fails.
      *
-     * @throws IllegalArgumentException if it changes a record that only this adapter writes, or its epoch is not one
+     * @throws IllegalArgumentException if it changes a record that only this adapter writes, or its epoch is invalid
      */
     CompletionStage<CommitOutcome> commit(Transaction transaction) {
-        // ZooKeeper takes -1 for any version, and nobody coordinates in epoch 0.
+        // ZooKeeper treats -1 as any version, and epoch 0 has no coordinator.
         if (transaction.epoch().filter(epoch -> epoch < 1).isPresent()) {
             throw new IllegalArgumentException("epoch: " + transaction.epoch().get() + " (expected: >= 1)");
         }
@@ -78,7 +78,7 @@ final class Committer {
         return entered.outcome();
     }
 
-    /** What ends at once, as without a connection, makes room for the next turn of this loop and not for one within it. */
+    /** Sends all ready batches. Avoids recursion when a batch ends immediately, as it does when disconnected. */
     private void sendNext() {
         if (isSending) {
             return;
@@ -96,7 +96,7 @@ final class Committer {
     private void send(List<PendingCommit> group) {
         var unused = folders.make().thenCompose(ready -> commit(group)).whenComplete((done, error) -> {
             if (error != null) {
-                // What fails after it was sent has an outcome by now.
+                // A commit that failed after being sent already has an outcome.
                 CommitOutcome notSent = new CommitOutcome.Conflict("not sent: " + cause(error));
                 group.forEach(each -> each.end(notSent));
             }
@@ -105,7 +105,7 @@ final class Committer {
         });
     }
 
-    /** All in one. If they are refused for what may be one transaction's fault, either half on its own. */
+    /** Commits a batch. If one transaction may have caused its rejection, retries each half separately. */
     private CompletableFuture<?> commit(List<PendingCommit> group) {
         Commit commit = new Commit(this, group);
         return start(commit, group.get(0).enteredNanos()).thenCompose(outcome -> {
@@ -123,7 +123,7 @@ final class Committer {
         if (waited.compareTo(client.sessionTimeout()) > 0) {
             return conflict("not sent: waited " + waited + " for others before it");
         }
-        // What is not sent needs no settling; the caller's next read waits for the connection.
+        // An unsent commit needs no recovery. The caller's next read waits for the connection.
         return client.connection() == Connection.CONNECTED
                 ? commit.run()
                 : conflict("not sent: no connection to ZooKeeper");
@@ -133,7 +133,7 @@ final class Committer {
         return CompletableFuture.completedFuture(new CommitOutcome.Conflict(text));
     }
 
-    /** The assignments of a node, as remembered or as read; empty if there is no such record. */
+    /** Returns a node's assignments from the cache or the store, or empty if the record does not exist. */
     CompletableFuture<Optional<Versioned<Assignments>>> assignments(NodeId node) {
         Versioned<Assignments> known = remembered.get(node);
         if (known != null) {

@@ -6,19 +6,19 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.zookeeper.data.Stat;
 
 /**
- * What is stored about a node.
+ * The stored state of a node.
  *
- * @param node its record
- * @param live its announcement
- * @param announcements changes to the folder of announcements so far. Each join announces its node, so this has grown with
- *     each incarnation that any node ever had, and is as high as any of them
- * @param nodes how many nodes have a record
+ * @param node the node record
+ * @param live the node's announcement
+ * @param announcements number of changes to the announcements folder. Every join announces its node, so this grows with
+ *     each incarnation of any node and is at least as high as all of them
+ * @param nodes number of node records
  */
 record Found(Optional<Stored> node, Optional<Stored> live, long announcements, int nodes) {
     static CompletableFuture<Found> read(AsyncClient client, PathLayout layout, String node, String live) {
         CompletableFuture<Optional<Stored>> nodeRead = client.get(node);
         CompletableFuture<Optional<Stored>> liveRead = client.get(live);
-        // After the node's record: if there is none, this counts all that it ever had.
+        // Read after the node record, so that if the record is missing, the count covers all its past incarnations.
         CompletableFuture<Optional<Stat>> folderRead = client.exists(layout.folder(RecordKind.LIVE));
         CompletableFuture<Optional<Stat>> nodesRead = client.exists(layout.folder(RecordKind.NODES));
         return CompletableFuture.allOf(nodeRead, liveRead, folderRead, nodesRead)

@@ -2,26 +2,25 @@ package io.drover.coordination.zookeeper;
 
 import org.apache.zookeeper.KeeperException.Code;
 
-/** What a transaction came to, as far as its answer tells. */
+/** The result of a transaction, as far as the response shows. */
 sealed interface MultiResult {
-    /** It is stored. */
+    /** The transaction committed. */
     record Applied() implements MultiResult {}
 
     /**
-     * Nothing is changed.
+     * The transaction was rejected and nothing changed.
      *
-     * @param index the first operation that could not be done; -1 if the answer does not say which
-     * @param code why
+     * @param index the first operation that failed, or -1 if the response does not say
      */
     record Refused(int index, Code code) implements MultiResult {}
 
-    /** It never left this process: nothing is changed. */
+    /** The transaction never left this process, so nothing changed. */
     record NotSent(String text) implements MultiResult {}
 
     /**
-     * Its answer was lost: it may be stored, or may be stored yet.
+     * The response was lost. The transaction may have committed, or may still commit.
      *
-     * @param session the session that it was sent in
+     * @param session the session that sent it
      */
     record Lost(SessionHandle session, Code code) implements MultiResult {}
 }

@@ -3,7 +3,7 @@ package io.drover.coordination.zookeeper;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the folders of the cluster once, before the first write. Used on the adapter's thread only. */
+/** Creates the cluster's folders once, before the first write. Used only on the adapter thread. */
 final class ParentPaths {
     private final AsyncClient client;
     private final PathLayout layout;
@@ -14,7 +14,7 @@ final class ParentPaths {
         this.layout = layout;
     }
 
-    /** Ends when they exist; fails if the service cannot be asked, and is tried again at the next call. */
+    /** Completes when the folders exist. Fails if ZooKeeper is unreachable; the next call then retries. */
     CompletableFuture<Void> make() {
         CompletableFuture<Void> present = made;
         if (present != null && !present.isCompletedExceptionally()) {

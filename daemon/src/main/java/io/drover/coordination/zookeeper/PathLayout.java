@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Where one cluster's records lie.
+ * The paths of one cluster's records.
  *
- * @param root path of the cluster, {@code /drover/<cluster>}
+ * @param root the cluster's path, {@code /drover/<cluster>}
  */
 record PathLayout(String root) {
     private static final Pattern CLUSTER = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
@@ -24,9 +24,9 @@ record PathLayout(String root) {
     private static final List<RecordKey<?>> SINGLES = List.of(RecordKey.CONFIG, RecordKey.VOTERS, RecordKey.EPOCH);
 
     /**
-     * The layout of a cluster.
+     * Returns a cluster's layout.
      *
-     * @throws IllegalArgumentException if the cluster's name cannot stand in a path
+     * @throws IllegalArgumentException if the cluster name is not valid in a path
      */
     static PathLayout of(String cluster) {
         if (!CLUSTER.matcher(cluster).matches()) {
@@ -36,33 +36,31 @@ record PathLayout(String root) {
         return new PathLayout("/drover/" + cluster);
     }
 
-    /** Whether there is one record of a kind, and no folder. */
+    /** Returns whether the kind is a single record rather than a folder. */
     static boolean isSingle(RecordKind<?> kind) {
         return SINGLES.stream().anyMatch(single -> single.kind().equals(kind));
     }
 
-    /** Path of a record. */
     String path(RecordKey<?> key) {
         return root + "/" + key.path();
     }
 
-    /** Path of the folder of a kind. */
     String folder(RecordKind<?> kind) {
         return root + "/" + kind.folder();
     }
 
-    /** Path of the election. */
+    /** Returns the path used for leader election. */
     String leader() {
         return root + "/leader";
     }
 
-    /** Every folder that must exist before a record can be created, without the root. */
+    /** Returns the folders, other than the root, that must exist before records can be created. */
     List<String> folders() {
         return java.util.stream.Stream.concat(FOLDERS.stream().map(this::folder), java.util.stream.Stream.of(leader()))
                 .toList();
     }
 
-    /** The record at a path; empty if there cannot be one. */
+    /** Returns the key for a path, or empty if it is not a record path. */
     Optional<RecordKey<?>> key(String path) {
         if (!path.startsWith(root + "/")) {
             return Optional.empty();

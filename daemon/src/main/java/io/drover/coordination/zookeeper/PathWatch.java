@@ -9,8 +9,8 @@ import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
 
 /**
- * A persistent watch that outlives connections and sessions. Events during a disconnection are lost, so the watch is set
- * again at each connection and whoever holds it is told that anything may have changed.
+ * A persistent watch that outlives connections and sessions. Events are lost while disconnected, so each reconnect sets
+ * the watch again and notifies its owner that anything may have changed.
  */
 final class PathWatch implements RecordStore.Watch {
     private static final Duration RETRY = Duration.ofSeconds(1);
@@ -20,15 +20,17 @@ final class PathWatch implements RecordStore.Watch {
     private final AddWatchMode mode;
     private final Consumer<String> changed;
     private final Runnable renewed;
-    /** One object for the whole life: ZooKeeper tells watches apart by it. */
+    /** Always the same instance, because ZooKeeper uses it to identify the watch. */
     private final Watcher watcher = this::happened;
 
     private final Runnable stopListening;
     private volatile boolean closed;
 
     /**
+     * Starts watching.
+     *
      * @param changed called with the path of each change
-     * @param renewed called whenever the watch has been set, at first and after each reconnection
+     * @param renewed called whenever the watch is set: initially and after each reconnect
      */
     private PathWatch(AsyncClient client, String path, AddWatchMode mode, Consumer<String> changed, Runnable renewed) {
         this.client = client;
@@ -56,7 +58,7 @@ final class PathWatch implements RecordStore.Watch {
         }
         closed = true;
         stopListening.run();
-        // If this fails the session ends soon, and the watch with it.
+        // If this fails, the session is about to end and will take the watch with it.
         var unused = client.unwatch(path, watcher).exceptionally(error -> null);
     }
 
@@ -77,7 +79,7 @@ final class PathWatch implements RecordStore.Watch {
             if (error == null) {
                 AdapterThread.call(renewed);
             } else if (client.connection() == Connection.CONNECTED) {
-                // Without a connection the next one sets it; with one, nothing else would.
+                // A reconnect would set the watch, but while connected nothing else retries.
                 client.thread().later(RETRY, this::arm);
             }
         });

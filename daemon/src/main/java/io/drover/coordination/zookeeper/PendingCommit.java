@@ -11,11 +11,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * A transaction that is to be committed.
+ * A transaction waiting to be committed.
  *
- * @param vm what it does to a VM; empty if it touches none
- * @param enteredNanos when it was asked for, by {@link System#nanoTime}
- * @param outcome completed once it is known; it never fails
+ * @param vm its change to a VM, if any
+ * @param enteredNanos when it was submitted, by {@link System#nanoTime}
+ * @param outcome completes once the outcome is known; never fails
  */
 record PendingCommit(
         Transaction transaction, Optional<VmChange> vm, long enteredNanos, CompletableFuture<CommitOutcome> outcome) {
@@ -23,17 +23,17 @@ record PendingCommit(
         return new PendingCommit(transaction, VmChange.in(transaction), nowNanos, new CompletableFuture<>());
     }
 
-    /** The nodes whose assignments follow. */
+    /** Returns the nodes whose assignments are affected. */
     Set<NodeId> nodes() {
         return vm.map(VmChange::nodes).orElse(Set.of());
     }
 
-    /** Whether both may be stored in one. Many such come at once when a host has died. */
+    /** Returns whether the two can be batched. A host failure produces many such commits at once. */
     boolean fitsTogetherWith(PendingCommit other) {
         return isOfOneVm() && other.isOfOneVm() && transaction.epoch().equals(other.transaction.epoch());
     }
 
-    /** Whether it changes a VM and nothing else, as the coordinator. */
+    /** Returns whether this is a coordinator transaction that changes only a VM. */
     private boolean isOfOneVm() {
         return transaction.epoch().isPresent()
                 && vm.isPresent()
@@ -41,7 +41,7 @@ record PendingCommit(
                         .allMatch(change -> change.key().equals(vm.get().key()) || change instanceof Change.Check<?>);
     }
 
-    /** Takes the outcome of the group in which it was committed: of what was written only its own records. */
+    /** Completes with the batch's outcome, keeping only the records that this transaction wrote. */
     void end(CommitOutcome ofAll) {
         if (ofAll instanceof CommitOutcome.Committed committed) {
             Set<RecordKey<?>> own =

@@ -9,27 +9,23 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 
 /**
- * One write of a transaction, as it is sent.
+ * One write in a transaction, ready to send.
  *
- * @param key which record
- * @param action what happens to it
- * @param version the version that it must have; unused for a creation
- * @param created number of the transaction that made the record; 0: not known, as of one that this write makes
- * @param bytes what is stored; empty for a deletion and a check
- * @param mode how it is created
+ * @param version the expected version; unused for a create
+ * @param created id of the transaction that created the record; 0 if unknown, as when this write creates it
+ * @param bytes the data to store; empty for a delete or check
  */
 // Never compared: the bytes only pass through.
 @SuppressWarnings("ArrayRecordComponent")
 record PlannedWrite<T>(RecordKey<T> key, Action action, int version, long created, byte[] bytes, CreateMode mode) {
-    /** What happens to a record. */
     enum Action {
-        /** It must not exist yet. */
+        /** The record must not exist yet. */
         CREATE,
-        /** It must have the version that was seen. */
+        /** Updates the record if it has the expected version. */
         UPDATE,
-        /** It must have the version that was seen, and goes. */
+        /** Deletes the record if it has the expected version. */
         DELETE,
-        /** It must have the version that was seen, and stays as it is. */
+        /** Requires the expected version without changing the record. */
         CHECK
     }
 
@@ -62,10 +58,10 @@ record PlannedWrite<T>(RecordKey<T> key, Action action, int version, long create
         };
     }
 
-    /** The record as this write leaves it; empty if it deletes it or only looks. */
+    /** Returns the record after this write, or empty for a delete or check. */
     Optional<Versioned<T>> result() {
         return switch (action) {
-            // ZooKeeper gives version 0 to what it creates, and counts from there.
+            // A new znode starts at version 0.
             case CREATE -> Optional.of(written(0));
             case UPDATE -> Optional.of(written(version + 1));
             case DELETE, CHECK -> Optional.empty();

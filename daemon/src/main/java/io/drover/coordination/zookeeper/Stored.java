@@ -3,10 +3,10 @@ package io.drover.coordination.zookeeper;
 import org.apache.zookeeper.data.Stat;
 
 /**
- * What lies at a path.
+ * The contents of a znode.
  *
- * @param bytes as stored; not to be changed
- * @param stat its version and its owner
+ * @param bytes the stored data; must not be modified
+ * @param stat the version and owner
  */
 // Never compared: the bytes only pass through.
 @SuppressWarnings("ArrayRecordComponent")

@@ -12,11 +12,11 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What a transaction does to its VM.
+ * A transaction's change to a VM.
  *
- * @param nodes the nodes whose assignments follow
- * @param seen the record that it goes by; empty if it makes one
- * @param next the record after it; empty if it is deleted
+ * @param nodes the nodes whose assignments are affected
+ * @param seen the record the change is based on; empty for a create
+ * @param next the resulting record; empty for a delete
  */
 record VmChange(RecordKey<?> key, Set<NodeId> nodes, Optional<VmRecord> seen, Optional<VmRecord> next) {
     static Optional<VmChange> in(Transaction transaction) {

@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Signs what one node writes.
+ * Stamps a node's writes with their provenance.
  *
  * @param name the node's name
  */
 record Writer(String name) {
-    /** Provenance of a new write; an agent's write has epoch 0. */
+    /** Returns the provenance for a new write. Agents write with epoch 0. */
     Provenance provenance(Optional<OperationId> operation, long epoch) {
         return Provenance.newBuilder()
                 .setSchema(RecordCodec.SCHEMA)

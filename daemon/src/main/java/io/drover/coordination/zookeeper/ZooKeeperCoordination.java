@@ -15,17 +15,18 @@ import org.apache.curator.framework.state.StandardConnectionStateErrorPolicy;
 import org.apache.curator.retry.RetryUntilElapsed;
 
 /**
- * One connection to ZooKeeper, as one node of one cluster. Starts without a server being there, and reconnects for ever.
+ * One node's connection to ZooKeeper. It starts even if no server is up, and reconnects indefinitely.
  *
- * <p>Reads and everything that waits for the service fail after about twice the session timeout without it.
+ * <p>Reads and other calls that wait for ZooKeeper fail once it has been unreachable for about twice the session
+ * timeout.
  */
 public final class ZooKeeperCoordination implements Coordination {
     private static final int READ_PAUSE_MILLIS = 100;
     private static final Duration CONNECTION_TIMEOUT_MAX = Duration.ofSeconds(5);
     /**
-     * A session counts as lost this share of its timeout after its connection was: with the two thirds of the timeout
-     * that the client waits for an answer, that is when the servers end it. Curator's own default is 100, which lets a
-     * deposed leader believe in its session for longer than the servers do.
+     * Percentage of the session timeout after a connection loss at which the session counts as lost. The client has
+     * already waited two thirds of the timeout for a response, so this is when the servers expire it. Curator's default
+     * of 100 lets a deposed leader trust a session that has already expired.
      */
     private static final int LOST_AFTER_PERCENT = 33;
 
@@ -38,14 +39,13 @@ public final class ZooKeeperCoordination implements Coordination {
     private boolean closed;
 
     /**
-     * Makes a connection that has not been started.
+     * Creates the connection without starting it.
      *
-     * @param connect host:port of each server, separated by commas
-     * @param cluster name of the cluster: 1 to 63 letters, digits, dots, underscores or hyphens
-     * @param self this node
-     * @param sessionTimeout how long a session outlives its client; the servers may choose another
-     * @param clock for what people read
-     * @throws IllegalArgumentException if the name or the time-out is not one
+     * @param connect comma-separated host:port of each server
+     * @param cluster the cluster name: 1 to 63 letters, digits, dots, underscores or hyphens
+     * @param sessionTimeout how long a session outlives its client; the servers may override it
+     * @param clock for timestamps shown to users
+     * @throws IllegalArgumentException if the name or timeout is invalid
      */
     public ZooKeeperCoordination(
             String connect, String cluster, NodeId self, Duration sessionTimeout, InstantSource clock) {
@@ -66,7 +66,7 @@ public final class ZooKeeperCoordination implements Coordination {
         membership = new ZooKeeperMembership(client, layout, folders, self, writer);
     }
 
-    /** Begins to connect and returns at once. */
+    /** Starts connecting and returns immediately. */
     public void start() {
         curator.start();
     }
@@ -112,7 +112,7 @@ public final class ZooKeeperCoordination implements Coordination {
         Duration connectionTimeout =
                 sessionTimeout.compareTo(CONNECTION_TIMEOUT_MAX) < 0 ? sessionTimeout : CONNECTION_TIMEOUT_MAX;
         return CuratorFrameworkFactory.builder()
-                // The list of servers is ours: what the ensemble publishes may be addresses that clients cannot reach.
+                // Use our own server list: the ensemble may publish addresses that clients cannot reach.
                 .ensembleProvider(new FixedEnsembleProvider(connect, false))
                 .ensembleTracker(false)
                 .sessionTimeoutMs(Math.toIntExact(sessionTimeout.toMillis()))

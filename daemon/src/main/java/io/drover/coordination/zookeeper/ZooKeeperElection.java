@@ -26,21 +26,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The contest for the leadership, on Curator's latch. Whoever gets the latch writes the {@code epoch} record in one
- * transaction with a check that its node in the latch still exists; the record's version is the epoch. A leader that
- * sees a later epoch, or that loses its node in the latch, begins anew at the end of the queue.
+ * Leader election on top of Curator's latch. The winner writes the {@code epoch} record in a transaction that also
+ * checks that its latch znode still exists. The record's version is the epoch. A leader that sees a later epoch, or
+ * loses its znode, goes to the back of the queue.
  *
- * <p>States, on the adapter's thread: withdrawn (no latch); waiting (a latch, no leadership); claiming (leadership, the
- * epoch not yet written); leading (an epoch). The latch's {@code notLeader}, which comes with the first sign of a lost
- * connection, leads back to waiting.
+ * <p>The states, kept on the adapter thread, are withdrawn (no latch), waiting (latch but no leadership), claiming
+ * (leadership, epoch not yet written) and leading (epoch written). The latch calls {@code notLeader} at the first sign
+ * of a connection loss, which returns the state to waiting.
  */
 final class ZooKeeperElection implements Election {
     private static final Logger LOG = LoggerFactory.getLogger(ZooKeeperElection.class);
     private static final Duration CLAIM_AGAIN = Duration.ofMillis(200);
-    /** Failed claims after which this node goes back to the end of the queue. */
+    /** After this many failed claims, this node goes to the back of the queue. */
     private static final int CLAIMS_MAX = 10;
 
-    /** Digits that ZooKeeper appends to names in a queue. */
+    /** Number of digits that ZooKeeper appends to a sequential znode's name. */
     private static final int SEQUENCE = 10;
 
     private final AsyncClient client;
@@ -55,13 +55,13 @@ final class ZooKeeperElection implements Election {
     private @Nullable Epoch epoch;
     private @Nullable PathWatch epochWatch;
     private @Nullable Future<?> inspection;
-    /** The path of this node in the latch at the last inspection that did not find it. */
+    /** Path of this node's latch znode, if the last inspection found it missing. */
     private @Nullable String missing;
-    /** Grows with each change of state, so that late answers are recognised. */
+    /** Incremented on each state change, to detect stale responses. */
     private long turn;
-    /** Claims since this node last led. */
+    /** Failed claims since this node was last leader. */
     private int failedClaims;
-    /** Whether the log says already that the epoch cannot be written. */
+    /** Whether the failure to write the epoch has been logged. */
     private boolean complained;
 
     ZooKeeperElection(
@@ -104,7 +104,7 @@ final class ZooKeeperElection implements Election {
             var unused = client.children(layout.leader())
                     .thenAccept(found -> found.stream()
                             .flatMap(List::stream)
-                            // Their names end with their numbers.
+                            // Each name ends with its sequence number.
                             .min(Comparator.comparing(name -> name.substring(name.length() - SEQUENCE)))
                             .ifPresent(first -> removeIfOf(leader, layout.leader() + "/" + first)));
         });
@@ -168,7 +168,7 @@ final class ZooKeeperElection implements Election {
         inspectLater();
     }
 
-    /** Writes the epoch, as long as the latch says that this node leads and nothing has changed since. */
+    /** Writes the epoch if this node still holds the latch and the state has not changed. */
     private void claim(long claimed) {
         LeaderLatch current = latch;
         if (claimed != turn || current == null || !current.hasLeadership()) {
@@ -197,10 +197,10 @@ final class ZooKeeperElection implements Election {
         }
         failedClaims++;
         if (failedClaims % CLAIMS_MAX == 0) {
-            // Somebody else may be able to, for one a node with a later version of Drover.
+            // Another node may succeed, such as one running a newer version of Drover.
             reenter("it cannot write its epoch");
         } else {
-            // A lost answer may mean an epoch that nobody uses; the next one is higher.
+            // A lost response may leave an epoch unused. The next one is higher.
             client.thread().later(CLAIM_AGAIN, () -> claim(claimed));
         }
     }
@@ -210,13 +210,13 @@ final class ZooKeeperElection implements Election {
         Epoch next = Epoch.after(seen.map(Versioned::value), number, self, clock.instant());
         Provenance provenance = writer.provenance(Optional.empty(), number);
         List<Op> operations = new ArrayList<>();
-        // Deleted with the session: a node that has lost it cannot take over.
+        // The znode is ephemeral, so a node that has lost its session cannot take over.
         operations.add(Op.check(place, -1));
         PlannedWrite<Epoch> write;
         if (seen.isPresent()) {
             write = PlannedWrite.update(seen.get(), next, provenance);
         } else {
-            // The first epoch is 1: 0 is what an agent's writes say. So the record is created and then written.
+            // Epochs start at 1 because agents write with 0, so create the record and then update it.
             PlannedWrite<Epoch> made = PlannedWrite.create(RecordKey.EPOCH, next, provenance, CreateMode.PERSISTENT);
             operations.add(made.operation(client, layout));
             write = PlannedWrite.update(made.result().orElseThrow(), next, provenance);
@@ -238,7 +238,7 @@ final class ZooKeeperElection implements Election {
         }
     }
 
-    /** Steps down at once if another epoch has begun, instead of at the next write. */
+    /** Steps down immediately if a later epoch has begun, rather than at the next write. */
     private void verify(Epoch held) {
         var unused = client.exists(layout.path(RecordKey.EPOCH)).thenAccept(stat -> {
             if (held.equals(epoch) && stat.isPresent() && stat.get().getVersion() > held.number()) {
@@ -263,7 +263,7 @@ final class ZooKeeperElection implements Election {
     }
 
     private void leave(String why) {
-        // In this order: nobody else is elected before this node has stopped deciding.
+        // Resign first, so that no other node is elected while this one still makes decisions.
         resign(why);
         LeaderLatch closing = latch;
         latch = null;
@@ -275,7 +275,7 @@ final class ZooKeeperElection implements Election {
             try {
                 closing.close();
             } catch (IOException e) {
-                // The session's end removes the node from the latch if this did not.
+                // The latch znode is removed anyway when the session ends.
                 LOG.warn("could not leave the election: {}", e.toString());
             }
         }
@@ -293,8 +293,8 @@ final class ZooKeeperElection implements Election {
     }
 
     /**
-     * Looks whether this node still stands in the queue. The latch does not notice when its node is deleted, or when it
-     * could not be created while the connection held.
+     * Checks that this node is still in the queue. The latch does not notice if its znode is deleted, or could not be
+     * created while connected.
      */
     private void inspect() {
         LeaderLatch inspected = latch;
@@ -324,7 +324,7 @@ final class ZooKeeperElection implements Election {
         if (latch != inspected) {
             return;
         }
-        // Twice in a row: the latch itself may be about to replace its node.
+        // Wait for two misses in a row: the latch may be about to replace its znode.
         if (place.equals(missing)) {
             reenter("its place in the election is gone");
         } else {

@@ -31,12 +31,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This node's place among the live ones: an ephemeral record that is made, and made again after the loss of a session,
- * in a transaction with the node's own record.
+ * Announces this node as live with an ephemeral record. The record is created, and recreated after a session loss, in a
+ * transaction with the node record.
  */
 final class ZooKeeperMembership implements Membership {
     private static final Logger LOG = LoggerFactory.getLogger(ZooKeeperMembership.class);
-    /** Tries to join while others, such as the coordinator, write the node's record. */
+    /** Limit on join attempts when others, such as the coordinator, keep writing the node record. */
     private static final int ATTEMPTS_MAX = 20;
 
     private static final Duration TRY_AGAIN = Duration.ofSeconds(1);
@@ -49,7 +49,7 @@ final class ZooKeeperMembership implements Membership {
     private final RecordKey<NodeRecord> nodeKey;
     private final RecordKey<LiveNode> liveKey;
     private @Nullable Member member;
-    /** Grows with each join and each leave; 0 as long as there has been none. */
+    /** Incremented on each join and leave; 0 before the first. */
     private long turn;
 
     ZooKeeperMembership(AsyncClient client, PathLayout layout, ParentPaths folders, NodeId self, Writer writer) {
@@ -145,14 +145,14 @@ final class ZooKeeperMembership implements Membership {
 
     private List<PlannedWrite<?>> announce(Optional<Stored> old, LiveNode live, Provenance provenance) {
         List<PlannedWrite<?>> writes = new ArrayList<>();
-        // That of an earlier process or session of this node, which has not ended yet.
+        // Delete the announcement of an earlier process or session of this node that has not ended yet.
         old.ifPresent(
                 stored -> writes.add(PlannedWrite.delete(liveKey, stored.stat().getVersion())));
         writes.add(PlannedWrite.create(liveKey, live, provenance, CreateMode.EPHEMERAL));
         return writes;
     }
 
-    /** Whether it is stored; fails if nobody can tell or nobody can be asked. */
+    /** Commits and returns whether it succeeded. Fails if the outcome is unknown or ZooKeeper is unreachable. */
     private CompletableFuture<Boolean> commit(List<PlannedWrite<?>> writes, Provenance provenance) {
         List<Op> operations =
                 writes.stream().map(write -> write.operation(client, layout)).toList();
@@ -198,7 +198,7 @@ final class ZooKeeperMembership implements Membership {
         }
     }
 
-    /** After each change of the node's record and each reconnection: is this still the member, and is it announced? */
+    /** Checks membership and the announcement after each change to the node record and each reconnect. */
     private void verify(Member joined) {
         if (member != joined || joined.isVerifying) {
             joined.isHinted = true;
@@ -221,7 +221,7 @@ final class ZooKeeperMembership implements Membership {
     }
 
     private void complain(Member joined, @Nullable Throwable error) {
-        // Without a connection this is as expected, and the connection is logged elsewhere.
+        // Errors are expected while disconnected, and the connection loss is logged elsewhere.
         if (error != null && !joined.hasComplained && client.connection() == Connection.CONNECTED) {
             joined.hasComplained = true;
             LOG.warn("cannot tell whether {} is a member, retrying: {}", nodeKey.name(), Committer.cause(error));
@@ -247,7 +247,7 @@ final class ZooKeeperMembership implements Membership {
         operations.add(Op.check(layout.path(nodeKey), nodeVersion));
         announce(found.live(), joined.announcement, writer.provenance(Optional.empty(), 0))
                 .forEach(write -> operations.add(write.operation(client, layout)));
-        // Whatever becomes of it: if it is not known to be stored, it is looked at again.
+        // Any result other than a confirmed commit triggers another check.
         return client.multi(operations).thenApply(MultiResult.Applied.class::isInstance);
     }
 

@@ -24,17 +24,17 @@ import org.jspecify.annotations.Nullable;
 
 /** Versioned records in ZooKeeper. */
 final class ZooKeeperRecordStore implements RecordStore {
-    /** A session is answered in order: a write should not wait behind the reading of every VM. */
+    /** A session's requests are served in order, and a write should not queue behind reads of every VM. */
     private static final int READS_AT_ONCE = 500;
 
     private final AsyncClient client;
     private final PathLayout layout;
     private final Committer committer;
 
-    /** As they were read last. On the adapter's thread. */
+    /** The announcements as last read. Used only on the adapter thread. */
     private @Nullable Announcements announcements;
 
-    /** What was in their folder, and the transaction that had made or deleted one last. */
+    /** The folder's contents and the id of the last transaction that created or deleted an entry. */
     private record Announcements(long changed, Listing<?> listing) {}
 
     ZooKeeperRecordStore(AsyncClient client, PathLayout layout, Committer committer) {
@@ -63,15 +63,15 @@ final class ZooKeeperRecordStore implements RecordStore {
     }
 
     /**
-     * Every node asks for these all the time. They are made and deleted, and never changed: as long as nothing of that has
-     * happened in their folder, they are as they were.
+     * Lists the announcements, which every node requests constantly. They are never updated, so the cached listing is
+     * valid until one is created or deleted.
      */
     private <T> CompletableFuture<Listing<T>> announcements(RecordKind<T> kind) {
         return client.exists(layout.folder(kind)).thenCompose(stat -> {
             long changed = stat.map(Stat::getPzxid).orElse(0L);
             Announcements known = announcements;
             if (known != null && known.changed == changed) {
-                @SuppressWarnings("unchecked") // listed by this very kind
+                @SuppressWarnings("unchecked") // the cached listing has this kind
                 Listing<T> same = (Listing<T>) known.listing;
                 return CompletableFuture.completedFuture(same);
             }
@@ -132,7 +132,7 @@ final class ZooKeeperRecordStore implements RecordStore {
         return CompletableFuture.allOf(reads.toArray(CompletableFuture<?>[]::new))
                 .thenApply(done -> {
                     List<Versioned<T>> records = new ArrayList<>();
-                    // One that has gone since the folder was listed is left out.
+                    // Skip records deleted since the folder was listed.
                     reads.forEach(read -> read.join().ifPresent(records::add));
                     return records;
                 });

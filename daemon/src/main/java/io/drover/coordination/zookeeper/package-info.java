@@ -1,9 +1,9 @@
 /**
- * Coordination through Apache ZooKeeper, by way of Apache Curator.
+ * Coordination through Apache ZooKeeper, using Apache Curator.
  *
- * <p>Everything that changes in these classes changes on one thread, the {@link
- * io.drover.coordination.zookeeper.AdapterThread}, which also calls the listeners back; it never blocks. Transactions
- * are never repeated blindly: one whose answer was lost is looked for by its write id.
+ * <p>All state changes and listener calls happen on one thread, the
+ * {@link io.drover.coordination.zookeeper.AdapterThread}, which never blocks. Transactions are never retried blindly:
+ * if a response is lost, the transaction is looked up by its write id.
  */
 @NullMarked
 package io.drover.coordination.zookeeper;

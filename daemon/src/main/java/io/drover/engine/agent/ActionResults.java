@@ -8,23 +8,23 @@ import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Takes how deeds have gone. */
+/** Handles the results of actions. */
 final class ActionResults {
-    /** What failed is not tried again before. */
+    /** Minimum delay before retrying a failed action. */
     private static final Duration BACK_OFF = Duration.ofSeconds(2);
 
-    /** While another host holds the VM's storage: the first wait, doubled with each try, and the longest. */
+    /** Initial and maximum delay while another host locks the VM's storage. Doubles with each attempt. */
     private static final BackOff LOCKED = new BackOff(Duration.ofMillis(500), Duration.ofSeconds(8));
 
     /** About 40 s. */
     private static final int LOCKED_PATIENCE = 8;
 
-    /** At the end of a lease time is short. */
+    /** Short, because little time is left when a lease is expiring. */
     private static final Duration PAUSE_AGAIN = Duration.ofMillis(200);
 
     private static final Duration TURN_OFF_AGAIN = Duration.ofMillis(500);
 
-    /** No call of a hypervisor is known to have taken effect later than this after it was given up. */
+    /** No hypervisor call is known to have taken effect later than this after being abandoned. */
     static final Duration LATE_START = Duration.ofMinutes(10);
 
     private static final String NO_ANSWER = "the hypervisor has not answered in time";
@@ -62,7 +62,7 @@ final class ActionResults {
         }
     }
 
-    /** Nothing is removed by Drover: the files that the registration names may be those of the VM that runs. */
+    /** Reports a stale registration. Drover does not remove it, because the running VM may use its files. */
     private void tellIfStale(TrackedVm vm, String before) {
         if (vm.isStale()) {
             vm.trouble =
@@ -73,7 +73,7 @@ final class ActionResults {
         }
     }
 
-    /** It is wanted to run again before it has shut down. */
+    /** Cancels a shutdown in progress because the VM should run again. */
     void callOff(TrackedVm vm) {
         long id = Objects.requireNonNull(vm.call).id();
         core.decide(new NodeDecision.CallOff(id));
@@ -82,7 +82,7 @@ final class ActionResults {
         ended(vm, id);
     }
 
-    /** The call that an answer belongs to; null if it was given up. In either case the guest is not as it was. */
+    /** Returns the call that a response belongs to, or null if abandoned. Either way, the guest has changed. */
     private @Nullable PendingAction ended(TrackedVm vm, long id) {
         PendingAction action = null;
         if (vm.call != null && vm.call.id() == id) {
@@ -112,7 +112,7 @@ final class ActionResults {
             case SAVE, SET_ASIDE -> vm.becomes(GuestState.SAVED);
             case STOP, TURN_OFF -> {
                 vm.becomes(GuestState.OFF);
-                // That it is off is no failure of the VM: it may be wanted to run again.
+                // This stop is not a VM failure, and the VM may be asked to run again.
                 vm.memory = vm.memory.withStartable(true);
             }
             case FORGET -> vm.seen = null;
@@ -164,7 +164,7 @@ final class ActionResults {
         }
     }
 
-    /** No fault of the VM: the host that ran it last has not let go of its storage yet. */
+    /** Handles storage that the previous host has not released yet, which is not the VM's fault. */
     private void locked(TrackedVm vm, String text) {
         if (vm.lockedTries == 0) {
             core.tell(Severity.WARNING, Topic.VM, vm.id, "waits for its storage on " + core.self + ": " + text);
@@ -173,8 +173,7 @@ final class ActionResults {
         vm.lockedTries++;
         vm.memory = vm.memory.withNotBefore(core.in(LOCKED.after(vm.lockedTries)));
         if (vm.lockedTries > LOCKED_PATIENCE && (vm.is(GuestState.OFF) || vm.is(GuestState.SAVED))) {
-            // The registration here is stale, and keeps the other host from handing its own over: it runs elsewhere or
-            // never.
+            // The stale local registration blocks the other host's handover, so the VM can only run elsewhere.
             count(vm, text);
         }
     }
@@ -183,7 +182,7 @@ final class ActionResults {
         boolean isPause = action.kind() == PendingAction.Kind.PAUSE;
         vm.isPauseFailed |= isPause;
         if (isPause) {
-            // The hypervisor may still pause the guest long after the call was given up.
+            // The hypervisor may still pause the guest long after the call was abandoned.
             core.lease.keepMark(core.in(NodeCore.CALL_PATIENCE));
         }
         if (isPause && core.lease.hasEnded(core.now)) {
@@ -200,7 +199,7 @@ final class ActionResults {
         }
     }
 
-    /** It could not be saved: whoever asked for that does not want it shut down instead. */
+    /** Leaves a guest running after a failed save: the requester does not want a shutdown instead. */
     private void runsOn(TrackedVm vm, String text) {
         SeenVm latest = vm.record;
         if (latest != null && vm.write == null && core.isPlacedHere(latest) && Duties.isToBeSaved(latest.record())) {
@@ -244,7 +243,7 @@ final class ActionResults {
         reads.read(vm);
     }
 
-    /** Gives up what has not been answered. */
+    /** Abandons calls and writes that have timed out. */
     void tick(TrackedVm vm) {
         PendingAction call = vm.call;
         if (call != null && isGivenUp(call)) {

@@ -8,9 +8,9 @@ import io.drover.model.Topic;
 import io.drover.model.VmRecord;
 import java.time.Duration;
 
-/** Asks for what has to be done: one write and one call of the hypervisor at a time for each VM. */
+/** Issues actions: one write and one hypervisor call at a time per VM. */
 final class Actions {
-    /** What is large takes minutes to be written, beyond the patience for every call. */
+    /** Added to the usual call timeout, because saving a large guest takes minutes. */
     private static final Duration SAVING = Duration.ofMinutes(10);
 
     private final CoreState core;
@@ -53,7 +53,7 @@ final class Actions {
         return core.lease.mayBegin() || !begins(duty);
     }
 
-    /** Whether a guest begins to execute by it, here or elsewhere. */
+    /** Returns whether the duty makes a guest start running, here or elsewhere. */
     private static boolean begins(Duty duty) {
         return duty instanceof Duty.Start
                 || duty instanceof Duty.Restore
@@ -61,7 +61,7 @@ final class Actions {
                 || duty instanceof Duty.Send;
     }
 
-    /** Whether what is stored is one more failure. */
+    /** Returns whether the write records another failure. */
     static boolean isCounted(SeenVm seen, Duty.Store store) {
         return store.next().failures().size() > seen.record().failures().size();
     }
@@ -82,7 +82,7 @@ final class Actions {
         }
     }
 
-    /** Does something that cannot be taken back only if the record, read once more, still says so. */
+    /** Performs an irreversible action only after a second read of the record confirms it. */
     private void destroy(TrackedVm vm, Duty duty) {
         if (!duty.equals(vm.confirmed)) {
             vm.toConfirm = duty;
@@ -104,7 +104,7 @@ final class Actions {
         core.decide(decision(vm, id, kind, grace));
     }
 
-    /** Turns a guest off at once, whatever call about it is under way. */
+    /** Turns a guest off immediately, even if another call for it is in progress. */
     void cut(TrackedVm vm) {
         long id = core.nextId();
         vm.cut = PendingAction.call(id, PendingAction.Kind.TURN_OFF, "", core.in(NodeCore.CALL_PATIENCE));
@@ -135,7 +135,7 @@ final class Actions {
     /**
      * Writes a record.
      *
-     * @param what to be told once it is stored; empty if it is told already
+     * @param what the message to report once it is stored; empty if already reported
      */
     void store(TrackedVm vm, SeenVm seen, Duty.Store store, String what) {
         PendingAction action = PendingAction.store(core.nextId(), seen, store, what, core.in(NodeCore.PATIENCE));
@@ -149,8 +149,8 @@ final class Actions {
     }
 
     private void write(TrackedVm vm, PendingAction action, SeenVm seen, VmRecord next) {
-        // Off until it is first started here, or perhaps by the lease: its next start is no restart, whatever is
-        // answered.
+        // The guest is off because it has not started here yet, or possibly because of self-fencing. Whatever the
+        // write's outcome, its next start is not a restart.
         boolean isNew = seen.record().phase() instanceof Phase.Assigned || (vm.isOff() && core.lease.wasEverMarked());
         if (isNew && core.isClaim(seen, next)) {
             vm.memory = vm.memory.withStartable(true);
@@ -159,7 +159,7 @@ final class Actions {
         core.decide(new NodeDecision.Commit(vm.id, action.id(), seen, next));
     }
 
-    /** Goes on after the write of a recovery. */
+    /** Continues a recovery after its write. */
     void recovered(TrackedVm vm, PendingAction action) {
         recoveries.written(vm, action);
     }

@@ -11,21 +11,18 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which guests of this host are the cluster's, as the node's own disk says: a host may have guests that were never given
- * to the cluster, and an agent that has neither lease nor records, and the guard, must hold the one kind and leave the
- * other alone.
+ * Tracks on local disk which of this host's guests are clustered. A host may also have unmanaged guests. The guard, and
+ * an agent with neither lease nor records, must pause the clustered guests and leave the others alone.
  *
- * <p>A guest is on the list before its record is acted upon for the first time, so before it is started or received here;
- * one that runs already when it is put into the cluster, before it has a record. It leaves the list when a record is looked
- * for and there is none. What has been lost is not guessed: while there is no list,
- * every guest counts as the cluster's.
+ * <p>A guest is listed before its record is first acted on, and therefore before it is started or received here. A
+ * guest that is already running when added to the cluster is listed before it has a record. A guest is removed when a
+ * lookup finds no record. A lost list is never guessed at: without one, every guest counts as clustered.
  */
 final class ClusteredGuests {
     private static final long FIRST_INCARNATION = 1;
 
     /**
-     * For how long a guest that is about to have a record stays on the list without one. No coordinator takes so long to
-     * write what it has decided.
+     * How long a guest stays listed while its record is expected. No coordinator takes this long to write a decision.
      */
     private static final Duration EXPECTED = Duration.ofMinutes(1);
 
@@ -38,10 +35,10 @@ final class ClusteredGuests {
     }
 
     /**
-     * Takes what is on the disk.
+     * Loads the list saved on disk.
      *
-     * @param kept the list; empty: there is none, so it is lost, or this node is taken in for the first time, and nothing
-     *     here can be the cluster's
+     * @param kept empty if the list was lost, or if this node is joining for the first time and so has no clustered
+     *     guests
      */
     void start(Optional<SortedSet<VmId>> kept) {
         kept.ifPresent(list -> listed = new TreeSet<>(list));
@@ -51,37 +48,37 @@ final class ClusteredGuests {
         }
     }
 
-    /** Whether a guest is known not to be the cluster's, or to be none that another node could be given. */
+    /** Returns whether a guest is known to be unmanaged, or to be one that no other node could be given. */
     boolean isOfOthers(TrackedVm vm) {
         return vm.isForeign || (vm.record == null && listed != null && !listed.contains(vm.id));
     }
 
-    /** Its record has been read or written, or it is about to be received or sent. */
+    /** Lists a guest whose record was read or written, or that is about to be received or sent. */
     void found(VmId vm) {
         if (listed != null && listed.add(vm)) {
             keep(listed);
         }
     }
 
-    /** It is about to have a record. */
+    /** Lists a guest that is about to get a record. */
     void expect(TrackedVm vm) {
         expected.put(vm.id, core.in(EXPECTED));
         vm.isForeign = false;
         found(vm.id);
     }
 
-    /** Whether it is about to have a record, so that there being none says nothing. */
+    /** Returns whether the guest is about to get a record, so that a missing record means nothing. */
     boolean isExpected(VmId vm) {
         return core.now.isBefore(expected.getOrDefault(vm, Instant.MIN));
     }
 
-    /** The same, and for long enough that its record can be written on the strength of that. */
+    /** Returns whether the guest will stay expected long enough for its record to be written safely. */
     boolean isExpectedForLong(VmId vm) {
         Instant until = expected.get(vm);
         return until != null && core.now.plus(EXPECTED.dividedBy(2)).isBefore(until);
     }
 
-    /** It has no record. */
+    /** Removes a guest that has no record. */
     void absent(VmId vm) {
         expected.remove(vm);
         if (listed != null && listed.remove(vm)) {
@@ -89,7 +86,7 @@ final class ClusteredGuests {
         }
     }
 
-    /** Makes a list where there is none, as soon as it is known of every guest whose it is. */
+    /** Rebuilds a missing list once every guest is known to be either clustered or unmanaged. */
     void listIfKnown() {
         if (listed != null || !core.isFollowing || core.lastLook == 0) {
             return;

@@ -19,7 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What the parts of a {@link NodeCore} share: what is known, the time of the present event, and what it leads to. */
+/** State shared by the parts of a {@link NodeCore}, including the current event's time and decisions. */
 final class CoreState {
     final NodeId self;
     final long incarnation;
@@ -33,9 +33,9 @@ final class CoreState {
     Instant now = Instant.MIN;
     /** Whether the assignments have been read. */
     boolean isFollowing;
-    /** Until when calls may take effect that an earlier process has made, of which this node has lost all memory. */
+    /** Until this time, calls by an earlier process whose state this node has lost may still take effect. */
     Instant forgottenCallsUntil = Instant.MIN;
-    /** Id of the last look that was answered; 0 before. */
+    /** Id of the last answered poll; 0 if none. */
     long lastLook;
 
     private final Deque<TrackedVm> changed = new ArrayDeque<>();
@@ -62,7 +62,7 @@ final class CoreState {
         decisions.add(decision);
     }
 
-    /** Paused guests are held by the lease from now on, and not by a person. */
+    /** Sets the hold mark: paused guests now count as paused by the lease, not by an operator. */
     void markHold() {
         if (!lease.isMarked()) {
             lease.mark(true, lastId);
@@ -70,7 +70,7 @@ final class CoreState {
         }
     }
 
-    /** Drover is about to hold guests. Those that are paused already were paused by a person. */
+    /** Records, just before Drover pauses guests, which ones an operator has already paused. */
     void noteThosePausedByPersons() {
         if (lease.isMarked()) {
             return;
@@ -96,7 +96,7 @@ final class CoreState {
         decide(new NodeDecision.Tell(Reason.of(severity, topic, subject, text)));
     }
 
-    /** What has been decided since the last time. */
+    /** Returns and clears the decisions made since the last call. */
     List<NodeDecision> take() {
         if (decisions.isEmpty()) {
             return List.of();
@@ -117,7 +117,7 @@ final class CoreState {
         return vms.computeIfAbsent(vm, TrackedVm::new);
     }
 
-    /** What is to be done about a VM has to be asked again. */
+    /** Queues a VM to be evaluated again. */
     void changed(TrackedVm vm) {
         if (!vm.isChanged) {
             vm.isChanged = true;
@@ -138,24 +138,24 @@ final class CoreState {
         return next;
     }
 
-    /** What was seen of the guest before now is out of date. */
+    /** Marks all earlier observations of the guest as stale. */
     void touch(TrackedVm vm) {
         vm.touched = lastId;
     }
 
-    /** Whether nothing has been seen of the guest since it was last touched. */
+    /** Returns whether the guest has not been observed since it was last touched. */
     boolean isBlind(TrackedVm vm) {
         return lastLook <= vm.touched;
     }
 
-    /** Whether the record gives the VM to this very incarnation. */
+    /** Returns whether the record places the VM on this incarnation. */
     boolean isPlacedHere(SeenVm seen) {
         return seen.record().phase() instanceof Phase.Placed placed
                 && placed.owner().equals(self)
                 && placed.incarnation() == incarnation;
     }
 
-    /** Whether a write gives the VM to this incarnation, which it did not have before. */
+    /** Returns whether a write makes this incarnation the VM's new owner. */
     boolean isClaim(SeenVm seen, VmRecord next) {
         return next.phase() instanceof Phase.Placed && !isPlacedHere(seen);
     }

@@ -16,22 +16,23 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Derives from a VM's record and from what the hypervisor says what this node has to do next. Level-triggered: it is
- * asked again after every change, and answers the same to the same.
+ * Derives this node's next duty from a VM's record and its state in the hypervisor. Level-triggered: it runs again
+ * after every change, and the same input gives the same result.
  *
- * <p>Its rules keep the first promise, never two:
+ * <p>These rules guarantee that a VM never runs twice:
  *
  * <ul>
- *   <li>a guest is started, resumed or restored only under {@link Phase.Placed} of this node and this incarnation, so
- *       only after a compare-and-set of this very process has put that there;
- *   <li>a copy that executes while the record places the VM on another node is turned off at once;
- *   <li>under {@link Phase.Migrating}, and on copies that a migration has left, nothing is done here but by the
- *       migration's own session or its recovery;
- *   <li>the saved memory of a guest that has been placed on another node since is removed, for its disks have changed.
+ *   <li>a guest is started, resumed or restored only when {@link Phase.Placed} on this node and incarnation, which
+ *       takes a compare-and-set by this process;
+ *   <li>a running copy is turned off immediately if the record places the VM on another node;
+ *   <li>during {@link Phase.Migrating}, and on copies left by a migration, only the migration's session or its recovery
+ *       may act;
+ *   <li>a guest's saved memory is deleted if the VM has since been placed on another node, because its disks have
+ *       changed.
  * </ul>
  */
 public final class Duties {
-    /** Copies that only a migration makes: what becomes of them, only its rules of recovery say. */
+    /** States that only a migration produces. Only the recovery rules decide what happens to such copies. */
     private static final Set<GuestState> LEFT_BY_MIGRATION =
             Set.of(GuestState.INCOMING, GuestState.ARRIVED, GuestState.DEPARTED);
 
@@ -40,9 +41,9 @@ public final class Duties {
     private final boolean savedMayLeave;
 
     /**
-     * For one node in one incarnation.
+     * Creates the rules for one incarnation of a node.
      *
-     * @param savedMayLeave whether a guest that is saved can be handed over to another node
+     * @param savedMayLeave whether a saved guest can be handed over to another node
      */
     public Duties(NodeId self, long incarnation, boolean savedMayLeave) {
         this.self = self;
@@ -51,12 +52,10 @@ public final class Duties {
     }
 
     /**
-     * What is to be done next; empty if nothing is.
+     * Returns the next duty, if any.
      *
-     * @param record the VM's record, read after the last write of this node about it
-     * @param guest what is known of its guest here
-     * @param settings of the cluster
-     * @param now by the agent's clock
+     * @param record the VM's record, read after this node last wrote it
+     * @param now the time on the agent's clock
      */
     public Optional<Duty> next(VmRecord record, LocalGuest guest, ClusterSettings settings, Instant now) {
         if (guest.hasSession() || isOfLaterIncarnation(record)) {
@@ -71,7 +70,7 @@ public final class Duties {
         }
         if (record.phase() instanceof Phase.Assigned assigned
                 && assigned.owner().equals(self)) {
-            // Another node may have had it since: its disks have changed then. What that one has saved comes after the
+            // Another node may have run the VM since and changed its disks. Any state that node saved arrives after the
             // claim.
             return guest.state().equals(Optional.of(GuestState.SAVED))
                     ? Optional.of(new Duty.Forget())
@@ -84,8 +83,8 @@ public final class Duties {
     }
 
     /**
-     * What the record of a VM that this node has and runs does not say, and its hypervisor does: by what identifier it is known, and where
-     * its definition is. Another host needs that when this one is dead, and then nobody can be asked.
+     * Returns a duty to record the hypervisor id and definition path of a VM that this node owns and runs, if the
+     * record lacks them. Another host needs them when this one is dead and can no longer be asked.
      */
     public static Optional<Duty> identify(VmRecord record, GuestStatus guest) {
         VmSpec known = record.spec().knownAs(guest.hypervisorId(), guest.definition());
@@ -95,11 +94,12 @@ public final class Duties {
     }
 
     /**
-     * Where a host's registration of a VM keeps others from starting it: that this one is to be handed over to the node that
-     * the record gives the VM to; empty if it stays. What is registered there already is for the hypervisors to find out.
+     * Returns a duty to hand the VM's registration over to its new owner, or empty if it stays. Applies where one
+     * host's registration keeps others from starting the VM. The hypervisors check what the new owner already has
+     * registered.
      *
-     * @param isLastHere whether this process knows that no node had the VM between this one and that one: only then does
-     *     saved memory still fit its disks
+     * @param isLastHere whether this process knows that no node had the VM between this one and the new owner; only
+     *     then does saved memory still match the disks
      */
     public Optional<Duty> handOver(VmRecord record, LocalGuest guest, boolean isLastHere) {
         boolean isGiven = record.phase() instanceof Phase.Assigned || record.phase() instanceof Phase.Placed;
@@ -111,7 +111,7 @@ public final class Duties {
         return mayGo ? owner.map(Duty.HandOver::new) : Optional.empty();
     }
 
-    /** A later process of this node has it; this one is about to end. */
+    /** Returns whether a later process of this node owns the VM. If so, this one is about to exit. */
     private boolean isOfLaterIncarnation(VmRecord record) {
         return record.phase() instanceof Phase.Placed placed
                 && placed.owner().equals(self)
@@ -132,12 +132,12 @@ public final class Duties {
         return switch (guest.state().get()) {
             case SAVED -> Optional.of(new Duty.Restore());
             case RUNNING -> record.storageMove().map(Duty.MoveStorage::new);
-            // Somebody holds a paused guest on purpose: it is shown, not touched.
+            // A paused guest was paused deliberately: report it, but leave it alone.
             case PAUSED, OFF, INCOMING, ARRIVED, DEPARTED -> Optional.empty();
         };
     }
 
-    /** Whether its owner lets it execute, and does not stop it. */
+    /** Returns whether the owner should keep the VM running. */
     static boolean isToRun(VmRecord record) {
         return record.desired() == DesiredState.RUNNING && record.stopRequest().isEmpty();
     }
@@ -156,7 +156,7 @@ public final class Duties {
         return Optional.of(new Duty.Stop(turnOff ? Duration.ZERO : settings.shutdownTimeout()));
     }
 
-    /** Whether its owner is asked to save it. One that is to be off is shut down. */
+    /** Returns whether the owner is asked to save the VM. A VM that should be off is shut down instead. */
     static boolean isToBeSaved(VmRecord record) {
         return record.desired() == DesiredState.RUNNING
                 && record.stopRequest()
@@ -164,7 +164,7 @@ public final class Duties {
                         .isPresent();
     }
 
-    /** One that could not be stopped for long, and was given up for that, is not failed once it is off. */
+    /** Returns the stopped record. A VM marked failed because it would not stop loses that mark once off. */
     private VmRecord off(VmRecord record) {
         VmRecord stopped = record.stopped(self);
         return record.failed() && record.desired() == DesiredState.OFF ? stopped.withFailed(false) : stopped;
@@ -183,24 +183,24 @@ public final class Duties {
                     "was shut down from inside or at its host, and stays off"));
         }
         if (!settings.failover().isArmed(now)) {
-            // Whoever disarmed the cluster may have turned it off by hand.
+            // The operator who disarmed the cluster may have turned the guest off manually.
             return Optional.empty();
         }
         return Optional.of(failed(record, "was found not running", settings, now));
     }
 
-    /** Records a failure by the default settings: see the other. */
+    /** Records a failure using the default settings. */
     public Duty.Store failed(VmRecord record, String why, Instant now) {
         return failed(record, why, ClusterSettings.DEFAULTS, now);
     }
 
     /**
-     * Records a failure: the VM is started again here, or given back after too many during its stay here. What becomes of
-     * it then the coordinator decides, who can give it to another node.
+     * Records a failure. The VM is restarted here, or released after too many failures in this placement. The
+     * coordinator then decides what happens, and may assign it to another node.
      */
     public Duty.Store failed(VmRecord record, String why, ClusterSettings settings, Instant now) {
         VmRecord counted = record.withFailure(new VmFailure(now, self, why, record.generation()));
-        // A record keeps so many failures and no more: a higher limit would never be reached.
+        // A record keeps only this many failures, so a higher limit would never be reached.
         int most = Math.min(record.spec().maxRestarts(), VmRecord.FAILURES_KEPT - 1);
         long failures = ofThisStay(counted, settings.failover().restartWindow(), now);
         if (failures > most) {
@@ -227,9 +227,9 @@ public final class Duties {
     }
 
     /**
-     * What executes here of a VM that is off by its record is what a call has left that took effect long after it was made:
-     * if it is to be off and another node had it after this one, or if a start of it here has failed a short while ago. Else
-     * a person may have started it here by hand.
+     * Returns whether a guest running here, although its record says stopped, results from a call that took effect
+     * late. That is assumed if the VM should be off and another node had it after this one, or if a start here failed
+     * recently. Otherwise an operator may have started it manually.
      */
     private boolean isLeftOver(VmRecord record, LocalGuest guest, Instant now) {
         boolean mayComeLate = guest.lateStartUntil().filter(now::isBefore).isPresent();
@@ -258,15 +258,15 @@ public final class Duties {
                         ? Optional.of(new Duty.TurnOffCopy("the record places it on "
                                 + record.phase().nodes().stream().sorted().toList()))
                         : Optional.empty();
-            // Once it has run elsewhere its memory no longer fits its disks; before that it may be wanted again.
+            // Once the VM has run elsewhere, its saved memory no longer matches its disks. Until then it may be needed.
             case SAVED -> others || wasElsewhere(record) ? Optional.of(new Duty.Forget()) : Optional.empty();
             case OFF, INCOMING, ARRIVED, DEPARTED -> Optional.empty();
         };
     }
 
     /**
-     * Whether a VM is nobody's, wanted to run, and was here last. If it executes here all the same, a start that hung has come
-     * through, of which an earlier process knew, or a person has started it: nobody else starts it while it does.
+     * Returns whether the VM has no owner, should run, and was last here. If it is running here anyway, either an
+     * earlier process's hung start has completed or an operator started it. No other node starts it while it runs.
      */
     private boolean isBack(VmRecord record) {
         return record.phase() instanceof Phase.Stopped stopped
@@ -276,7 +276,7 @@ public final class Duties {
                 && !record.failed();
     }
 
-    /** Whether the VM is off, and another node had it last. */
+    /** Returns whether the VM is off and its last owner was another node. */
     private boolean wasElsewhere(VmRecord record) {
         return record.phase() instanceof Phase.Stopped stopped
                 && stopped.lastOwner().filter(last -> !last.equals(self)).isPresent();

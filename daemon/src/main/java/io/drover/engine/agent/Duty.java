@@ -7,43 +7,43 @@ import io.drover.model.VmRecord;
 import java.time.Duration;
 
 /**
- * The one thing that an agent should do next about a VM. A duty that writes compares with the record that it was derived
- * from; one that touches the hypervisor comes only from a record that allows it.
+ * An agent's next action for a VM. A write is a compare-and-set against the record it was derived from. A hypervisor
+ * action is derived only from a record that allows it.
  */
 public sealed interface Duty {
-    /** Store this record: a claim, an adoption, the end of a stop, a failure. */
+    /** Store this record: a claim, an adoption, a completed stop or a failure. */
     record Store(VmRecord next, String why) implements Duty {}
 
     /** Start the guest. */
     record Start() implements Duty {}
 
-    /** Bring the guest back from its saved state. */
+    /** Restore the guest from its saved state. */
     record Restore() implements Duty {}
 
-    /** Let a guest go on that was paused for the end of the lease. */
+    /** Resume a guest that was paused because the lease was expiring. */
     record Resume() implements Duty {}
 
-    /** Ask the guest to shut down, then turn it off. Zero: turn it off at once. */
+    /** Ask the guest to shut down, then turn it off. With zero grace, turn it off immediately. */
     record Stop(Duration grace) implements Duty {}
 
-    /** Save the guest's memory and end it, for another node to go on from. */
+    /** Save the guest's memory and stop it, so that another node can restore it. */
     record Save() implements Duty {}
 
-    /** Turn off a copy that the record gives to somebody else. */
+    /** Turn off a copy of a VM that another node owns. */
     record TurnOffCopy(String why) implements Duty {}
 
-    /** Remove the saved memory of a guest that belongs to somebody else now. */
+    /** Delete the saved memory of a guest that another node now owns. */
     record Forget() implements Duty {}
 
-    /** Hand the registration of a guest that is off or saved over to the node that the record gives it to. */
+    /** Hand the registration of a guest that is off or saved over to its new owner. */
     record HandOver(NodeId owner) implements Duty {}
 
-    /** Begin to send the guest. */
+    /** Start sending the guest. */
     record Send(Phase.Migrating migration) implements Duty {}
 
-    /** Begin to move the guest's files; nothing if that is under way. */
+    /** Start moving the guest's files, unless the move is already in progress. */
     record MoveStorage(StorageMove move) implements Duty {}
 
-    /** A migration, or what one has left here, without a session: decide by the rules of recovery. */
+    /** Apply the recovery rules to a migration that has no session, or to its leftovers. */
     record Recover() implements Duty {}
 }

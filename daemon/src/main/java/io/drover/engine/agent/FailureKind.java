@@ -1,11 +1,11 @@
 package io.drover.engine.agent;
 
-/** Why a hypervisor did not do what it was asked, as far as a node decides by it. */
+/** The causes of a failed hypervisor call that a node handles differently. */
 public enum FailureKind {
-    /** Another host has a disk of the guest open: no fault of the VM. */
+    /** Another host has one of the guest's disks open. This is not the VM's fault. */
     STORAGE_LOCKED,
 
-    /** The node's lease ended before the call was made, so that it was not made. */
+    /** The call was not made because the node's lease had expired. */
     NO_LEASE,
 
     /** Anything else. */

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Looks at the hypervisor: regularly, and after each deed. One look at a time. */
+/** Polls the hypervisor periodically and after each action, one poll at a time. */
 final class GuestPolls {
     private static final Duration POLL = Duration.ofSeconds(1);
 
@@ -75,7 +75,7 @@ final class GuestPolls {
             core.tracked(guest.vm());
         }
         for (TrackedVm vm : core.vms.values()) {
-            // What was seen before the end of a call says nothing about the time after it.
+            // An observation made before a call ended says nothing about the state after it.
             if (vm.call != null || vm.cut != null || vm.touched >= id) {
                 continue;
             }
@@ -104,7 +104,7 @@ final class GuestPolls {
         boolean isOfForgotten = isNew && core.now.isBefore(core.forgottenCallsUntil);
         if (vm.is(GuestState.PAUSED) && isOfForgotten) {
             vm.isHeldByUnknown = true;
-            // The next process of this agent will remember something, and must not take a person for the cause.
+            // The next agent process will find saved state, and must not attribute this pause to an operator.
             core.markHold();
         } else if (vm.is(GuestState.PAUSED) && vm.isAfterMigration) {
             core.pausedByMigration(vm);
@@ -116,11 +116,11 @@ final class GuestPolls {
         boolean wasThere =
                 before != null && (before.state() == GuestState.RUNNING || before.state() == GuestState.PAUSED);
         if (wasThere && vm.isOff() && (core.lease.isMarked() || !core.lease.isHeld())) {
-            // The guard has turned it off, or somebody in its place: that is no failure of the VM.
+            // The guard, or someone acting in its place, turned the guest off. This is not a VM failure.
             vm.memory = vm.memory.withStartable(true);
         }
         if (vm.lockedTries > 0 && (vm.is(GuestState.OFF) || vm.is(GuestState.SAVED))) {
-            // What it waited for, its registration, has come.
+            // The registration it was waiting for has arrived.
             vm.lockedTries = 0;
             vm.memory = vm.memory.withNotBefore(core.now);
         }
@@ -133,7 +133,7 @@ final class GuestPolls {
         }
     }
 
-    /** When something about it is due. */
+    /** Returns when the next poll or timeout is due. */
     Instant dueAt() {
         return TimeOrder.earlier(givenUpAt, nextAt);
     }

@@ -3,11 +3,11 @@ package io.drover.engine.agent;
 import java.time.Instant;
 
 /**
- * What is left of the lease of this node's process, or incarnation, before this one. Guests that it left executing may
- * go on for a while, so that an agent that is merely restarted pauses nothing; nothing may begin to execute by it.
+ * The remainder of the lease held by this node's previous process or incarnation. Guests left running may continue for
+ * a while, so a plain agent restart pauses nothing. No guest may start running under it.
  *
- * @param pausesAt when they have to be paused
- * @param endsAt when nothing may execute any more
- * @param givesUpAt when the paused ones are turned off
+ * @param pausesAt when guests must be paused
+ * @param endsAt when no guest may run any longer
+ * @param givesUpAt when paused guests are saved or turned off
  */
 public record InheritedLease(Instant pausesAt, Instant endsAt, Instant givesUpAt) {}

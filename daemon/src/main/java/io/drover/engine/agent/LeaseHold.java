@@ -4,7 +4,7 @@ import io.drover.model.LeaseState;
 import java.time.Instant;
 import java.util.Optional;
 
-/** How a node stands to its lease, and what that allows. */
+/** A node's lease state and what it permits. */
 final class LeaseHold {
     private LeaseState state = LeaseState.NONE;
     private Optional<InheritedLease> inherited = Optional.empty();
@@ -17,10 +17,10 @@ final class LeaseHold {
     private Instant markStaysUntil = Instant.MIN;
 
     /**
-     * Begins.
+     * Sets the initial state.
      *
-     * @param lateCallsUntil until when a call may still take effect that an earlier process has made: a pause among them
-     *     is the lease's, not a person's, so a mark that was found stays until then
+     * @param lateCallsUntil until when an earlier process's calls may still take effect; an existing hold mark stays
+     *     until then, so that a late pause is attributed to the lease and not to an operator
      */
     void start(boolean isHoldMarkSet, Optional<InheritedLease> found, Instant lateCallsUntil) {
         isMarked = isHoldMarkSet;
@@ -32,10 +32,10 @@ final class LeaseHold {
     }
 
     /**
-     * Takes the state of now.
+     * Updates the lease state.
      *
-     * @param lastId the last id that was given out: what was asked before the lease is held again says nothing about
-     *     who owns what from then on
+     * @param lastId the last id issued; requests made before the lease is regained say nothing about ownership
+     *     afterwards
      */
     void become(LeaseState next, long lastId) {
         if (next == LeaseState.HELD && state != LeaseState.HELD) {
@@ -56,18 +56,18 @@ final class LeaseHold {
         return state == LeaseState.HELD;
     }
 
-    /** Whether a guest may begin to execute, a record be claimed, or a migration be begun. */
+    /** Returns whether the node may set a guest running, claim a record or begin a migration. */
     boolean mayBegin() {
         return isHeld() && !isLeaving;
     }
 
-    /** Whether guests that execute may go on. */
+    /** Returns whether running guests may keep running. */
     boolean mayExecute(Instant now) {
         return isHeld()
                 || (isInherited() && now.isBefore(inherited.orElseThrow().pausesAt()));
     }
 
-    /** Whether nothing may execute any more: what does, is turned off. */
+    /** Returns whether the lease has expired, so that any guest still running is turned off. */
     boolean hasEnded(Instant now) {
         if (isInherited()) {
             return !now.isBefore(inherited.orElseThrow().endsAt());
@@ -75,7 +75,7 @@ final class LeaseHold {
         return state == LeaseState.NONE || state == LeaseState.GIVEN_UP;
     }
 
-    /** Whether paused copies are turned off. */
+    /** Returns whether paused copies must be saved or turned off. */
     boolean hasGivenUp(Instant now) {
         if (isInherited()) {
             return !now.isBefore(inherited.orElseThrow().givesUpAt());
@@ -87,7 +87,7 @@ final class LeaseHold {
         return state == LeaseState.NONE && !wasEverHeld && inherited.isPresent();
     }
 
-    /** When the standing changes by itself; {@link Instant#MAX} if it does not. */
+    /** Returns the inherited lease's next deadline, or {@link Instant#MAX} if there is none. */
     Instant changesAt(Instant now) {
         if (!isInherited()) {
             return Instant.MAX;
@@ -101,47 +101,47 @@ final class LeaseHold {
         return now.isBefore(left.givesUpAt()) ? left.givesUpAt() : Instant.MAX;
     }
 
-    /** Whether a record that was asked for under an id was read, or written, while the lease has been held. */
+    /** Returns whether the read or write with this id was issued since the lease was last regained. */
     boolean isFresh(long id) {
         return id > heldFrom;
     }
 
-    /** Whether paused guests are held by the lease and not by a person. */
+    /** Returns whether paused guests count as paused by the lease rather than by an operator. */
     boolean isMarked() {
         return isMarked;
     }
 
-    /** Takes the mark of now; the last id that was given out, as above. */
+    /** Updates the hold mark. {@code lastId} is the last id issued. */
     void mark(boolean isSet, long lastId) {
         isMarked = isSet;
         marksFrom = lastId;
         wasEverMarked |= isSet;
     }
 
-    /** Keeps the mark at least until then, if it is set: a pause of the lease may still take effect. */
+    /** Keeps a set mark until at least this time, because a self-fencing pause may still take effect. */
     void keepMark(Instant until) {
         markStaysUntil = until.isAfter(markStaysUntil) ? until : markStaysUntil;
     }
 
-    /** Whether the mark can be judged by a look with an id: it began after the mark was set and the lease held. */
+    /** Returns whether a poll can justify clearing the mark: it began with the mark set and the lease held. */
     boolean canJudgeMark(long look, Instant now) {
         return isMarked && isHeld() && look > marksFrom && !now.isBefore(markStaysUntil);
     }
 
     /**
-     * Whether nothing is left of what an earlier process may have known: the host was started since, or the node has lost
-     * what it kept. Who paused a guest, nobody can say then.
+     * Returns whether no state from an earlier process survives, because the host rebooted or the node lost its saved
+     * state. There is then no way to tell who paused a guest.
      */
     boolean remembersNothing() {
         return inherited.isEmpty() && !wasEverMarked;
     }
 
-    /** Whether the mark was set at some time of this incarnation: a guest that it found off may be off by the lease. */
+    /** Returns whether the mark was ever set in this incarnation, so a guest found off may have been fenced. */
     boolean wasEverMarked() {
         return wasEverMarked;
     }
 
-    /** The node joins anew: nothing begins any more. */
+    /** Notes that the node is rejoining and must not begin anything new. */
     void leave() {
         isLeaving = true;
     }

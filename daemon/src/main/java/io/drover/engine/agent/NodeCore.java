@@ -19,37 +19,37 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What one node does with its own VMs, for one incarnation: events in, decisions out. Production and the simulator run
- * the same one. Not safe for several threads; knows no clock but the time that comes with each event.
+ * Manages one node's VMs for one incarnation: events in, decisions out. The same code runs in production and in the
+ * simulator. Not thread-safe. Its only clock is the time passed with each event.
  *
- * <p>For each VM of its assignments, and each guest that the hypervisor has, it compares the record with the guest and
- * does the one thing that {@link Duties} says is next. It keeps the first promise, never two, by these rules:
+ * <p>For each assigned VM and each guest in the hypervisor, it compares the record with the guest and performs the next
+ * action from {@link Duties}. These rules guarantee that a VM never runs twice:
  *
  * <ul>
- *   <li>Nothing is started, resumed, restored, sent or claimed unless the lease is held; what executes when it is not is
- *       let go as {@link SelfFencing} says.
- *   <li>When the lease comes back after a loss, a record counts only once it has been read or written since.
- *   <li>What was seen of a guest before the end of a call or a migration says nothing about it any more.
- *   <li>What destroys is done only if the record, read once more, still says so.
+ *   <li>Nothing is started, resumed, restored, sent or claimed without the lease. Guests running without it are handled
+ *       by {@link SelfFencing}.
+ *   <li>After a lost lease is regained, a record is trusted only once it has been read or written again.
+ *   <li>Observations of a guest made before a call or migration ended are stale.
+ *   <li>A destructive action runs only after a second read of the record confirms it.
  * </ul>
  */
 public final class NodeCore {
-    /** An answer that has not come by then is given up: what it was about is read or looked at again. */
+    /** Timeout for a response. After it, the record is read or the hypervisor polled again. */
     public static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    /** The same for calls of the hypervisor, a guest's time to shut down added: they count as failed then. */
+    /** Timeout for a hypervisor call, on top of any shutdown grace period. The call then counts as failed. */
     public static final Duration CALL_PATIENCE = Duration.ofMinutes(5);
 
-    /** A guest that is saved since its lease has been gone for long is saved by then: others may wait for its storage. */
+    /** Time limit for saving a guest once the lease is long expired. Others may be waiting for its storage. */
     public static final Duration SAVING = Duration.ofSeconds(20);
 
     /**
-     * A process that takes over from another takes no guest for off before this has passed: a start that its predecessor
-     * had asked for takes so long at the most, unless the hypervisor hangs.
+     * How long a process that succeeds another waits before trusting that a guest is off. A start requested by its
+     * predecessor takes at most this long, unless the hypervisor hangs.
      */
     static final Duration START_TIME = Duration.ofSeconds(5);
 
-    /** Records of guests that no assignment names are read again this often. */
+    /** How often the records of guests without an assignment are reread. */
     private static final Duration STRANGERS = Duration.ofSeconds(10);
 
     private final CoreState core;
@@ -67,11 +67,11 @@ public final class NodeCore {
     private boolean isRevoked;
 
     /**
-     * For one incarnation of one node. {@link NodeEvent.Started} comes first.
+     * Creates the core for one incarnation of a node. The first event must be {@link NodeEvent.Started}.
      *
-     * @param isAtomic whether the hypervisors let a guest run at the target of a migration by themselves
-     * @param hasRegistrations whether a host that has a VM registered keeps others from starting it while it lives, so that
-     *     the registration is handed over to whoever the record gives the VM to
+     * @param isAtomic whether the hypervisors automatically run a migrated guest on the target
+     * @param hasRegistrations whether a live host's registration of a VM keeps others from starting it, and so must be
+     *     handed over to the new owner
      */
     public NodeCore(NodeId self, long incarnation, boolean isAtomic, boolean hasRegistrations) {
         core = new CoreState(self, incarnation, isAtomic, hasRegistrations);
@@ -86,10 +86,10 @@ public final class NodeCore {
     }
 
     /**
-     * Takes an event.
+     * Handles an event.
      *
-     * @param now by the agent's clock; never before that of an earlier event
-     * @return what is to be done, in this order
+     * @param now the time on the agent's clock; never earlier than for a previous event
+     * @return the decisions to carry out, in order
      */
     public List<NodeDecision> on(NodeEvent event, Instant now) {
         if (event instanceof NodeEvent.Tick && now.isBefore(wakeAt)) {
@@ -134,7 +134,7 @@ public final class NodeCore {
                     .ifPresent(vm -> results.failed(vm, failed.id(), failed.kind(), failed.text(), failed.remedy()));
         } else if (event instanceof NodeEvent.MigrationBegan began) {
             core.tracked(began.vm()).hasSession = true;
-            // What arrives may run before its record has been read here.
+            // An incoming guest may run before its record has been read here.
             core.clustered.found(began.vm());
         } else if (event instanceof NodeEvent.MigrationEnded ended) {
             migrationEnded(core.tracked(ended.vm()));
@@ -220,7 +220,7 @@ public final class NodeCore {
         standingChanged();
     }
 
-    /** What the lease asks of each guest may be something else from now on. */
+    /** Reevaluates every guest after the lease state has changed. */
     private void standingChanged() {
         for (TrackedVm vm : core.vms.values()) {
             vm.letGoAgainAt = Instant.MIN;
@@ -230,16 +230,16 @@ public final class NodeCore {
     }
 
     /**
-     * This incarnation can get no lease any more, or is about to lose what it has. Without a lease, and unless a voter
-     * has said so, a new one would get none either, and would only put off the moment at which others have its VMs.
+     * Rejoins if this incarnation can no longer get a lease or is about to lose it. A node without a lease waits for a
+     * voter to say so: otherwise a new incarnation would get none either, and would only delay the failover of its VMs.
      */
     private void rejoinIfLost() {
         if (core.lease.isLeaving() || node.isEmpty() || node.get().incarnation() < core.incarnation) {
             return;
         }
         if (node.get().incarnation() > core.incarnation) {
-            // It may be this node's own next one, which ends this core in a moment: that does not take as long as a
-            // lease. Whoever is revoked has no lease to wait for, and may never have had one.
+            // This may be the node's own next incarnation, which will replace this core in less than a lease period. A
+            // revoked incarnation has no lease to wait out, and may never have had one.
             if (isRevoked || core.lease.hasGivenUp(core.now)) {
                 core.lease.leave();
                 core.decide(new NodeDecision.Rejoin("another agent has joined as " + core.self + " since"));
@@ -304,17 +304,17 @@ public final class NodeCore {
 
     // ---- what is known
 
-    /** When {@link NodeEvent.Tick} is due next; empty if nothing waits for time to pass. */
+    /** Returns when the next {@link NodeEvent.Tick} is due, or empty if no timer is pending. */
     public Optional<Instant> wakeAt() {
         return wakeAt.equals(Instant.MAX) ? Optional.empty() : Optional.of(wakeAt);
     }
 
-    /** How the node stands to its lease, as last told. */
+    /** Returns the last reported lease state. */
     public LeaseState lease() {
         return core.lease.state();
     }
 
-    /** Why the node may not receive a guest now; empty if it may. */
+    /** Returns why the node cannot receive a guest now, or empty if it can. */
     public Optional<String> notReceiving() {
         if (!core.isFollowing) {
             return Optional.of("it has not read yet what it owns");
@@ -322,25 +322,25 @@ public final class NodeCore {
         return core.lease.isLeaving() ? Optional.of("it is about to rejoin") : Optional.empty();
     }
 
-    /** Whether the hypervisor has been looked at: before that, {@link #guests} says nothing. */
+    /** Returns whether the hypervisor has been polled. Until then, {@link #guests} is meaningless. */
     public boolean hasLooked() {
         return core.lastLook != 0;
     }
 
-    /** Whether this host's own list says that a guest is the cluster's, so that the lease holds it. */
+    /** Returns whether this host lists the guest as clustered, which makes it subject to the lease. */
     public boolean isListed(VmId vm) {
         return known(vm).filter(core.clustered::isOfOthers).isEmpty();
     }
 
     /**
-     * Whether it stays on the list for long enough to write a record, though there is none. One that is there for an earlier
-     * record does not: that may be gone, which takes it off the list as soon as it is noticed.
+     * Returns whether a guest without a record stays listed long enough for one to be written. Being listed for an
+     * earlier record does not count: that record may be gone, and the guest is unlisted as soon as this is noticed.
      */
     public boolean isExpected(VmId vm) {
         return core.clustered.isExpectedForLong(vm);
     }
 
-    /** The VMs that do not execute here and may be started at any moment, by the records that have been read. */
+    /** Returns the VMs that are not running here but could start at any moment, based on the records read. */
     public List<VmId> mayStart() {
         return core.vms.values().stream()
                 .filter(vm -> !vm.is(GuestState.RUNNING))
@@ -349,7 +349,7 @@ public final class NodeCore {
                 .toList();
     }
 
-    /** What is known of each guest on this host, in the order of names. */
+    /** Returns the known status of each guest on this host, sorted by name. */
     public Collection<GuestStatus> guests() {
         List<GuestStatus> guests = new ArrayList<>(core.vms.size());
         for (TrackedVm vm : core.vms.values()) {
@@ -361,8 +361,8 @@ public final class NodeCore {
     }
 
     /**
-     * Starts that were asked for and have not been seen to take effect, each with the moment up to which it may: whoever
-     * comes after this core in the same process has to know of them.
+     * Returns the requested starts not yet seen to take effect, each with the time until which it still may. The next
+     * core in this process needs them.
      */
     public Map<VmId, Instant> lateStarts() {
         Map<VmId, Instant> late = new TreeMap<>();
@@ -375,17 +375,17 @@ public final class NodeCore {
         return late;
     }
 
-    /** The newest record of a VM that this node knows of. */
+    /** Returns the newest record of a VM known to this node. */
     public Optional<SeenVm> record(VmId vm) {
         return known(vm).map(found -> found.record);
     }
 
-    /** What is wrong with a VM here; empty if nothing is. */
+    /** Returns the VM's current problem on this node, or an empty string. */
     public String trouble(VmId vm) {
         return known(vm).map(found -> found.trouble).orElse("");
     }
 
-    /** The cluster's settings, as last read. */
+    /** Returns the cluster settings as last read. */
     public ClusterSettings settings() {
         return core.settings;
     }

@@ -13,11 +13,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Something that a {@link NodeCore} wants done. Those of one list are begun in its order. Those that carry an id are
- * answered by an event with the same id; ids grow and are never used twice.
+ * An action requested by a {@link NodeCore}. Decisions in a list are started in order. A decision with an id is
+ * answered by an event with the same id. Ids increase and are never reused.
  *
- * <p>For each VM at most one write and one call of the hypervisor are under way, with one exception: {@link Control} with
- * {@link GuestControl#PAUSE} and {@link Stop} without grace may come while a call about the same guest has not ended.
+ * <p>Each VM has at most one write and one hypervisor call in progress, with one exception: {@link Control} with
+ * {@link GuestControl#PAUSE}, and {@link Stop} without grace, may overlap another call for the same guest.
  */
 public sealed interface NodeDecision {
     // ---- answered by what was read
@@ -28,109 +28,107 @@ public sealed interface NodeDecision {
     /** Read a VM's record: {@link NodeEvent.RecordRead} or {@link NodeEvent.RecordNotRead}. */
     record ReadRecord(VmId vm, long id) implements NodeDecision {}
 
-    /** Look at the hypervisor: {@link NodeEvent.Looked} or {@link NodeEvent.LookFailed}. Ids of looks grow. */
+    /** Poll the hypervisor: {@link NodeEvent.Looked} or {@link NodeEvent.LookFailed}. Poll ids increase. */
     record Look(long id) implements NodeDecision {}
 
     // ---- answered by Committed or NotCommitted
 
     /**
-     * Write a VM's record if the store still has the version that was seen; in one transaction with the assignments.
+     * Write a VM's record, in one transaction with the assignments, if its version is unchanged.
      *
-     * @param seen the newest reading that the core has of it, {@link NodeCore#record}
+     * @param seen the core's newest copy of the record, {@link NodeCore#record}
      */
     record Commit(VmId vm, long id, SeenVm seen, VmRecord next) implements NodeDecision {}
 
     // ---- answered by Done or Failed
 
     /**
-     * Start a guest. Begun only if at the moment of the call the lease is held, and has been since this was decided;
-     * otherwise it has failed with {@link FailureKind#NO_LEASE}.
+     * Start a guest. Fails with {@link FailureKind#NO_LEASE} unless the lease was held continuously from the decision
+     * to the call.
      */
     record Start(VmId vm, long id, VmSpec spec) implements NodeDecision {}
 
-    /** Act on a guest's execution. {@code RESUME} and {@code RESTORE} are begun only by the lease, as above. */
+    /** Change a guest's run state. {@code RESUME} and {@code RESTORE} need the lease, as a start does. */
     record Control(VmId vm, long id, GuestControl action) implements NodeDecision {}
 
     /**
      * Stop a guest.
      *
-     * @param grace how long it has to shut down; zero: turn it off at once
+     * @param grace how long it has to shut down; zero turns it off immediately
      */
     record Stop(VmId vm, long id, Duration grace) implements NodeDecision {}
 
     /**
-     * A stop that is under way is not wanted any more: a guest that has not shut down yet is left as it is.
+     * Cancel a stop in progress. A guest that has not shut down yet is left as it is.
      *
-     * @param id of the stop
+     * @param id the id of the stop
      */
     record CallOff(long id) implements NodeDecision {}
 
-    /** Destroy what is left here of a guest that does not execute here. */
+    /** Destroy the local remains of a guest that is not running here. */
     record Forget(VmId vm, long id) implements NodeDecision {}
 
     /**
-     * Hand the registration of a guest that is off or saved over to another node's host, which is asked first: nothing is
-     * done if that has the VM already.
+     * Hand the registration of a guest that is off or saved over to another host. That host is checked first, and
+     * nothing happens if it already has the VM.
      *
-     * @param owner the node to which the record gives the VM
+     * @param owner the VM's owner according to its record
      */
     record HandOver(VmId vm, long id, NodeId owner, VmSpec spec) implements NodeDecision {}
 
-    /** End a sending that an earlier process began. */
+    /** Abort an outgoing migration that an earlier process began. */
     record AbandonSending(VmId vm, long id) implements NodeDecision {}
 
     // ---- not answered
 
     /**
-     * Begin a session that sends a guest. {@link NodeEvent.MigrationEnded} follows, sooner or later, even if it could not
-     * begin.
+     * Start a session that sends a guest. {@link NodeEvent.MigrationEnded} always follows eventually, even if the
+     * session cannot start.
      *
-     * @param seen the record by which it acts: in {@code Migrating}, this node the source
+     * @param seen the record to act on: {@code Migrating}, with this node as the source
      */
     record BeginSend(SeenVm seen) implements NodeDecision {}
 
     /**
-     * Begin to move a guest's files, as its record asks; repeated until the record asks no more, and nothing if that is
-     * under way. The record is written by whoever does it.
+     * Start moving a guest's files. Repeated while the record requests the move, and ignored if it is in progress. The
+     * component that moves the files updates the record.
      *
-     * @param seen the record by which it acts
+     * @param seen the record to act on
      */
     record MoveStorage(SeenVm seen) implements NodeDecision {}
 
-    /** Take no offer of this attempt any more; there is no session of it. Done before what follows in the list. */
+    /** Reject further offers for this attempt, which has no session. Completes before later decisions. */
     record VoidAttempt(VmId vm, OperationId operation, int attempt) implements NodeDecision {}
 
-    /** Tell the VM's session that the record may have changed. */
+    /** Notify the VM's session that the record may have changed. */
     record HintMigration(VmId vm) implements NodeDecision {}
 
     /**
-     * Tell every session that the lease is held, or not any more: {@code MigrationEvent.LeaseHeld} or
-     * {@code MigrationEvent.LeaseLost}.
+     * Notify every session of the lease state: {@code MigrationEvent.LeaseHeld} or {@code MigrationEvent.LeaseLost}.
      */
     record TellMigrations(boolean isLeaseHeld) implements NodeDecision {}
 
-    /** Set or clear the hold mark; durable before what follows in the list. Not told back as a change. */
+    /** Set or clear the hold mark. Durable before later decisions run, and not reported back as a change. */
     record SetHoldMark(boolean isSet) implements NodeDecision {}
 
     /**
-     * Put on the node's own disk which guests are the cluster's: the guard and the agent's next process hold no others.
-     * There before what follows in the list.
+     * Write the list of clustered guests to local disk before later decisions run. The guard and the next agent process
+     * pause only these guests.
      *
-     * @param guests all of them, in place of the list before
+     * @param guests the full list, replacing the previous one
      */
     record KeepClustered(SortedSet<VmId> guests) implements NodeDecision {
-        /** Copies the set. */
         public KeepClustered {
             guests = Collections.unmodifiableSortedSet(new TreeSet<>(guests));
         }
     }
 
     /**
-     * Join anew, as the next incarnation: this core is replaced by a new one, and no guest is touched by that. Until then
-     * it begins nothing, but still lets go of what it must.
+     * Rejoin as the next incarnation, which replaces this core without touching any guest. Until then, the core begins
+     * nothing new but still self-fences.
      */
     record Rejoin(String why) implements NodeDecision {}
 
-    /** Tell people. */
+    /** Report something to operators. */
     record Tell(Reason reason) implements NodeDecision {}
 }

@@ -13,19 +13,17 @@ import java.util.Optional;
 import java.util.SortedSet;
 
 /**
- * Something that a {@link NodeCore} is told. What answers a {@link NodeDecision} carries that decision's id; an answer
- * that comes twice, or after it was given up, is ignored. An answer that never comes is given up after
- * {@link NodeCore#PATIENCE}.
+ * An input to a {@link NodeCore}. A response to a {@link NodeDecision} carries that decision's id. Duplicate and late
+ * responses are ignored. A request times out after {@link NodeCore#PATIENCE}.
  */
 public sealed interface NodeEvent {
     /**
-     * The node has joined. The first event, and the only one of its kind.
+     * The node has joined. Sent once, as the first event.
      *
-     * @param isHoldMarkSet whether the mark is set that paused guests are held by the lease and not by a person
-     * @param inherited what is left of an earlier lease
-     * @param clustered which guests are the cluster's, by the last {@link NodeDecision.KeepClustered}; empty if that is not
-     *     known
-     * @param lateStarts {@link NodeCore#lateStarts} of the process's last core; empty for its first
+     * @param isHoldMarkSet whether paused guests are marked as paused by the lease rather than by an operator
+     * @param inherited the remainder of an earlier lease
+     * @param clustered the guests in the last {@link NodeDecision.KeepClustered}; empty if unknown
+     * @param lateStarts {@link NodeCore#lateStarts} of this process's previous core; empty for the first core
      */
     record Started(
             boolean isHoldMarkSet,
@@ -33,24 +31,23 @@ public sealed interface NodeEvent {
             Optional<SortedSet<VmId>> clustered,
             Map<VmId, Instant> lateStarts)
             implements NodeEvent {
-        /** Copies the map. */
         public Started {
             lateStarts = Map.copyOf(lateStarts);
         }
     }
 
-    /** Time has passed. Due at {@link NodeCore#wakeAt}; costs nothing before. */
+    /** Time has passed. Due at {@link NodeCore#wakeAt}; an earlier tick is a no-op. */
     record Tick() implements NodeEvent {}
 
     // ---- the lease: told in this order, and before any other event of the same moment
 
-    /** How the node stands to its lease now. At the start: {@link LeaseState#NONE}. */
+    /** The node's lease state has changed. The initial state is {@link LeaseState#NONE}. */
     record LeaseChanged(LeaseState state) implements NodeEvent {}
 
-    /** A voter grants nothing to this incarnation any more. */
+    /** A voter no longer grants anything to this incarnation. */
     record Revoked() implements NodeEvent {}
 
-    /** Somebody else, the guard, has set or cleared the hold mark. */
+    /** The guard has set or cleared the hold mark. */
     record HoldMarkChanged(boolean isSet) implements NodeEvent {}
 
     // ---- records
@@ -62,21 +59,21 @@ public sealed interface NodeEvent {
     record RecordHinted(VmId vm) implements NodeEvent {}
 
     /**
-     * These guests, which execute here, are about to be put into the cluster: the lease holds them from now on. Repeated
-     * until they have a record.
+     * These running guests are about to be added to the cluster and are now subject to the lease. Repeated until they
+     * have records.
      */
     record ToBeClustered(SortedSet<VmId> vms) implements NodeEvent {}
 
-    /** The node's assignments; empty ones if there is no record of them. */
+    /** The node's assignments, which are empty if no record exists. */
     record AssignmentsRead(long id, Assignments assignments) implements NodeEvent {}
 
-    /** The cluster's settings; the defaults if there is no record of them. */
+    /** The cluster settings, or the defaults if no record exists. */
     record SettingsRead(long id, ClusterSettings settings) implements NodeEvent {}
 
     /** The node's own record. */
     record NodeRead(long id, Optional<NodeRecord> node) implements NodeEvent {}
 
-    /** A record of that subject could not be read. */
+    /** A watched record could not be read. */
     record NotRead(long id, WatchedRecord subject, String text) implements NodeEvent {}
 
     /** A VM's record; empty if there is none. */
@@ -85,40 +82,39 @@ public sealed interface NodeEvent {
     /** A VM's record could not be read. */
     record RecordNotRead(VmId vm, long id, String text) implements NodeEvent {}
 
-    /** A write is stored. */
+    /** A write succeeded. */
     record Committed(VmId vm, long id, SeenVm written) implements NodeEvent {}
 
-    /** A write is not stored, or nobody can say whether it is. */
+    /** A write failed, or its outcome is unknown. */
     record NotCommitted(VmId vm, long id, String text) implements NodeEvent {}
 
     // ---- the hypervisor
 
-    /** Every guest of this host, as it was at some moment after the look was asked for. */
+    /** All guests on this host, as of some time after the poll was requested. */
     record Looked(long id, List<GuestStatus> guests) implements NodeEvent {
-        /** Copies the list. */
         public Looked {
             guests = List.copyOf(guests);
         }
     }
 
-    /** The hypervisor could not be looked at. */
+    /** The hypervisor could not be polled. */
     record LookFailed(long id, String text) implements NodeEvent {}
 
-    /** The hypervisor has done what it was asked. */
+    /** A hypervisor call succeeded. */
     record Done(VmId vm, long id) implements NodeEvent {}
 
     /**
-     * The hypervisor could not, or did not say that it had.
+     * A hypervisor call failed, or its success was not confirmed.
      *
-     * @param remedy what can be done about it; empty if unknown
+     * @param remedy a suggested fix; empty if unknown
      */
     record Failed(VmId vm, long id, FailureKind kind, String text, String remedy) implements NodeEvent {}
 
     // ---- migrations
 
-    /** A session deals with the VM from now on, in either role. Told at once, before anything else is decided. */
+    /** A source or target session now handles the VM. Delivered immediately, before any other decision. */
     record MigrationBegan(VmId vm) implements NodeEvent {}
 
-    /** No session deals with the VM any more. */
+    /** The VM no longer has a migration session. */
     record MigrationEnded(VmId vm) implements NodeEvent {}
 }

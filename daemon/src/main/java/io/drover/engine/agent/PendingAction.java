@@ -5,15 +5,14 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Something that has been asked for and not been answered yet.
+ * A request that is waiting for its response.
  *
- * @param id of the decision
- * @param kind what it is
- * @param what the same in words; empty if nobody needs to be told of it
- * @param givenUpAt when no answer is waited for any more
- * @param seen the record that a write compares with
- * @param store what is written, of {@link Kind#STORE}
- * @param recovery what is written, of {@link Kind#RECOVERY_WRITE}
+ * @param id the decision's id
+ * @param what a description to report; empty if none is needed
+ * @param givenUpAt when the request times out
+ * @param seen the record that a write compares against
+ * @param store the write, for {@link Kind#STORE}
+ * @param recovery the write, for {@link Kind#RECOVERY_WRITE}
  */
 record PendingAction(
         long id,
@@ -27,16 +26,16 @@ record PendingAction(
     enum Kind {
         START,
         RESTORE,
-        /** After the lease has come back. */
+        /** Resumes a guest after the lease is regained. */
         RESUME,
-        /** By the lease. */
+        /** Pauses a guest to self-fence. */
         PAUSE,
         STOP,
-        /** For another node. */
+        /** Saves a guest for another node. */
         SAVE,
-        /** By the lease. */
+        /** Turns a guest off to self-fence. */
         TURN_OFF,
-        /** By the lease: saves it, to free its storage. */
+        /** Saves a guest during self-fencing, to free its storage. */
         SET_ASIDE,
         FORGET,
         HAND_OVER,
@@ -47,34 +46,34 @@ record PendingAction(
         RECOVERY_WRITE
     }
 
-    /** A call of the hypervisor. */
+    /** Creates a pending hypervisor call. */
     static PendingAction call(long id, Kind kind, String what, Instant givenUpAt) {
         return new PendingAction(id, kind, what, givenUpAt, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    /** A write that is a duty. */
+    /** Creates a pending write for a duty. */
     static PendingAction store(long id, SeenVm seen, Duty.Store store, String what, Instant givenUpAt) {
         return new PendingAction(
                 id, Kind.STORE, what, givenUpAt, Optional.of(seen), Optional.of(store), Optional.empty());
     }
 
-    /** A write of a recovery. */
+    /** Creates a pending write for a recovery. */
     static PendingAction recovery(long id, SeenVm seen, Recovery.Write write, Instant givenUpAt) {
         return new PendingAction(
                 id, Kind.RECOVERY_WRITE, "", givenUpAt, Optional.of(seen), Optional.empty(), Optional.of(write));
     }
 
-    /** Whether the rules of recovery asked for it. */
+    /** Returns whether this call is part of a recovery. */
     boolean isOfRecovery() {
         return kind == Kind.RECOVERY_RESUME || kind == Kind.RECOVERY_DESTROY || kind == Kind.RECOVERY_ABANDON;
     }
 
-    /** Whether the guest is made to execute from its disks or its saved memory. */
+    /** Returns whether this call starts the guest from its disks or its saved memory. */
     boolean isStart() {
         return kind == Kind.START || kind == Kind.RESTORE;
     }
 
-    /** Whether the lease asked for it. */
+    /** Returns whether this call is part of self-fencing. */
     boolean isByLease() {
         return kind == Kind.PAUSE || kind == Kind.TURN_OFF || kind == Kind.SET_ASIDE;
     }

@@ -10,27 +10,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a probe's checks add up to. Immutable; each check gives the next verdict.
+ * The combined result of a probe's checks. Immutable: each check yields the next verdict.
  *
  * <ul>
- *   <li>It worsens when {@code failures} of the last {@code window} checks were worse than it, to the worst level that
- *       so many of them reach.
- *   <li>It gets better when for {@code holdOff} every check was better than it, to the worst level among these checks;
- *       the hold-off then begins anew.
- *   <li>A check that is neither enough to worsen it nor long enough to better it changes nothing: a probe that flaps
- *       moves no VM.
- * </ul>
- *
- * A probe that has not been checked yet counts as healthy, so that a restarted agent does not evacuate its node.
+ *   <li>The verdict worsens when {@code failures} of the last {@code window} checks are worse than it. It drops to the
+ *       worst level reached by that many checks.
+ *   <li>It improves when every check during {@code holdOff} is better than it. It rises to the worst level among those
+ *       checks, and the hold-off restarts.
+ *   <li>Otherwise it stays the same, so a flapping probe moves no VMs.
+ * </ul> An unchecked probe counts as healthy, so that a restarted agent does not evacuate its node.
  */
 public final class ProbeVerdict {
     private final Rule rule;
     private final ProbeStatus status;
 
-    /** Levels of the last checks, oldest first; none from before the verdict last got better. */
+    /** Levels of the most recent checks, oldest first. Cleared when the verdict improves. */
     private final List<HealthLevel> recent;
 
-    /** The checks since the last one that was not better than the verdict. */
+    /** The current streak of checks that are better than the verdict. */
     private final Optional<BetterRun> better;
 
     private ProbeVerdict(Rule rule, ProbeStatus status, List<HealthLevel> recent, Optional<BetterRun> better) {
@@ -41,18 +38,18 @@ public final class ProbeVerdict {
     }
 
     /**
-     * When a verdict changes.
+     * The thresholds for changing a verdict.
      *
-     * @param failures checks that must agree on something worse; 1 to {@code window}
-     * @param window checks looked back on
-     * @param holdOff how long every check must be better; not negative. From the first of these checks to the last: with
-     *     zero, one better check is enough
+     * @param failures how many checks must agree on a worse level; 1 to {@code window}
+     * @param window how many recent checks count
+     * @param holdOff how long every check must be better, measured from the first to the last; not negative. With zero,
+     *     one better check is enough
      */
     public record Rule(int failures, int window, Duration holdOff) {
         /**
-         * Checks the ranges.
+         * Validates the thresholds.
          *
-         * @throws IllegalArgumentException if one is left
+         * @throws IllegalArgumentException if one is out of range
          */
         public Rule {
             if (failures < 1 || failures > window) {
@@ -66,11 +63,11 @@ public final class ProbeVerdict {
     }
 
     /**
-     * Checks without a break that were all better than the verdict.
+     * Consecutive checks that were all better than the verdict.
      *
-     * @param since time of the first
+     * @param since the time of the first
      * @param worst the worst level among them
-     * @param evidence that of the latest check at that level
+     * @param evidence from the latest check at that level
      */
     private record BetterRun(Instant since, HealthLevel worst, String evidence) {
         BetterRun and(HealthLevel observed, String newEvidence, Instant at) {
@@ -82,23 +79,21 @@ public final class ProbeVerdict {
         }
     }
 
-    /** A probe that has not been checked yet. */
+    /** Returns the verdict for a probe that has not been checked yet. */
     public static ProbeVerdict unchecked(String probe, Rule rule, Instant at) {
         ProbeStatus status = new ProbeStatus(probe, HealthLevel.HEALTHY, "not checked yet", at);
         return new ProbeVerdict(rule, status, List.of(), Optional.empty());
     }
 
-    /** The verdict now. */
     public ProbeStatus status() {
         return status;
     }
 
     /**
-     * The verdict after one more check.
+     * Returns the verdict after one more check.
      *
-     * @param observed what the check found
-     * @param evidence in words
-     * @param at when it ended, by the node's clock
+     * @param evidence a description of what the check found
+     * @param at when the check ended, on the node's clock
      */
     public ProbeVerdict observe(HealthLevel observed, String evidence, Instant at) {
         List<HealthLevel> seen = lookBack(observed);
@@ -124,7 +119,7 @@ public final class ProbeVerdict {
         return seen.subList(Math.max(0, seen.size() - rule.window()), seen.size());
     }
 
-    /** The worst level that at least {@code failures} of the checks reach. */
+    /** Returns the worst level that at least {@code failures} of the checks reach. */
     private HealthLevel agreed(List<HealthLevel> seen) {
         return seen.stream()
                 .sorted(Comparator.reverseOrder())
@@ -137,7 +132,7 @@ public final class ProbeVerdict {
         return new ProbeStatus(status.name(), level, evidence, at);
     }
 
-    /** The level stays; what was found last at this level is the better evidence for it. */
+    /** Keeps the level, and updates the evidence if the latest check is at that level. */
     private ProbeStatus refreshed(HealthLevel observed, String evidence) {
         return observed == status.level()
                 ? new ProbeStatus(status.name(), status.level(), evidence, status.since())

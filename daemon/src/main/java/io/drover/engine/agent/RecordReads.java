@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Reads VMs' records, one reading at a time for each VM; a hint that comes meanwhile leads to one more. */
+/** Reads VM records, one read at a time per VM. A notification during a read triggers one more. */
 final class RecordReads {
     private static final Duration BACK_OFF = Duration.ofSeconds(2);
 
@@ -16,7 +16,7 @@ final class RecordReads {
         this.core = core;
     }
 
-    /** Takes what the node is to do. */
+    /** Applies the node's assignments. */
     void follow(Assignments assignments) {
         boolean isFirst = !core.isFollowing;
         core.isFollowing = true;
@@ -101,7 +101,7 @@ final class RecordReads {
         if (found.isEmpty()) {
             vm.record = null;
             vm.memory = LocalGuest.UNKNOWN;
-            // No lease and no migration of ours has paused it.
+            // Neither the lease nor a Drover migration paused this guest.
             vm.isHeldByUnknown = false;
             core.clustered.absent(vm.id);
             return;
@@ -112,7 +112,7 @@ final class RecordReads {
         }
     }
 
-    /** Takes a record, read or written, unless a newer one is known. */
+    /** Keeps a record that was read or written, unless a newer one is known. */
     void keep(TrackedVm vm, SeenVm found, long id) {
         if (vm.record != null && found.isOlderThan(vm.record)) {
             return;
@@ -120,7 +120,7 @@ final class RecordReads {
         vm.keep(found, core.self);
         if (vm.isMistaken()) {
             vm.seen = null;
-            core.touch(vm); // The next look tells the two apart.
+            core.touch(vm); // The next poll tells the two apart.
         }
         core.clustered.found(vm.id);
         vm.recordFrom = Math.max(vm.recordFrom, id);
@@ -131,7 +131,7 @@ final class RecordReads {
         }
     }
 
-    /** Gives up what has not been answered, and reads what is due. */
+    /** Retries a read that has timed out, or starts one that is due. */
     void tick(TrackedVm vm) {
         if (!core.now.isBefore(vm.readingGivenUpAt)) {
             ended(vm);

@@ -7,7 +7,7 @@ import io.drover.model.Severity;
 import io.drover.model.Topic;
 import java.time.Duration;
 
-/** Begins migrations, and deals by the rules of {@link Recovery} with those that have no session here. */
+/** Starts migrations, and applies the {@link Recovery} rules to those with no session here. */
 final class Recoveries {
     private final CoreState core;
     private final Actions actions;
@@ -17,10 +17,10 @@ final class Recoveries {
         this.actions = actions;
     }
 
-    /** Begins to send a guest, each attempt once. */
+    /** Starts sending a guest, at most once per attempt. */
     void send(TrackedVm vm, SeenVm seen, Phase.Migrating migration) {
         vm.memory = vm.memory.withSeen(new LocalGuest.Attempt(migration.operation(), migration.attempt()));
-        // The agent was restarted in the middle: whether this attempt had been begun, nobody can say any more.
+        // After an agent restart mid-migration, there is no way to tell whether this attempt had begun.
         boolean isOld = vm.isInherited;
         vm.isInherited = false;
         vm.attempt = new TrackedVm.Try(migration.operation(), migration.attempt(), isOld, core.now, false);
@@ -32,7 +32,7 @@ final class Recoveries {
         core.decide(new NodeDecision.BeginSend(seen));
     }
 
-    /** Decides about a migration, or what one has left here, and begins what follows. */
+    /** Decides how to recover a migration or its leftovers, and starts that action. */
     void recover(TrackedVm vm, SeenVm seen) {
         Recovery.Situation situation = situation(vm, seen);
         Recovery.Verdict verdict = Recovery.decide(core.self, core.incarnation, seen.record(), situation);
@@ -80,14 +80,14 @@ final class Recoveries {
                 vm.state(), vm.seen != null && vm.seen.isSending(), isNew, waited, core.isAtomic, hasDestroyed);
     }
 
-    /** What a recovery has decided is stored. */
+    /** Continues after a recovery's write has been stored. */
     void written(TrackedVm vm, PendingAction action) {
         Recovery.Write write = action.recovery().orElseThrow();
         tell(
                 vm,
                 Severity.WARNING,
                 "recovered after a restart of the agent: " + write.next().phase());
-        // Otherwise, and when the lease was lost meanwhile, the next look and the record say what is next.
+        // Otherwise, including when the lease was lost meanwhile, the next poll and the record decide what follows.
         if (write.isResuming()
                 && core.lease.mayBegin()
                 && core.lease.isFresh(vm.recordFrom)

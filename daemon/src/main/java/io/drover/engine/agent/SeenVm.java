@@ -2,11 +2,10 @@ package io.drover.engine.agent;
 
 import io.drover.model.VmRecord;
 
-/** A VM's record as this node read or wrote it. Whoever reads it for the core makes it, with what a write needs. */
+/** A VM's record as this node read or wrote it. The reader implements this and adds what a write needs. */
 public interface SeenVm {
-    /** What it says. */
     VmRecord record();
 
-    /** Whether this is an earlier state of the record than another one, which may have been made anew since. */
+    /** Returns whether this state predates the other, even if the record was recreated in between. */
     boolean isOlderThan(SeenVm other);
 }

@@ -11,19 +11,18 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What the lease has a node do to its guests, whatever their records say.
+ * Enforces the lease on a node's guests, regardless of their records.
  *
  * <ul>
- *   <li>Near its end: what executes is paused, and before the first pause the hold mark is set. A pause that fails is
- *       tried again.
- *   <li>At its end: what has not been paused by then is turned off, even while another call about it is under way.
- *   <li>Given up: what is paused is saved, so that its storage is free for whoever may have the VM now, and it goes on
- *       from its memory if nobody has. What cannot be saved within {@link NodeCore#SAVING} is turned off.
- *   <li>Held again: what is paused, and not by a person, goes on if its record, read since, still gives it to this
- *       incarnation; a copy whose memory may be older than its disks is turned off. Then the mark is cleared; one that an
- *       earlier process had set, only once no call of that process can take effect any more. A node that has lost what
- *       it kept cannot tell a person's pause from the lease's: what it finds paused at first goes on as well. So does
- *       what a migration has left paused.
+ *   <li>About to expire: the hold mark is set, then running guests are paused. A failed pause is retried.
+ *   <li>Expired: any guest not yet paused is turned off, even if another call for it is in progress.
+ *   <li>Given up: paused guests are saved. This frees their storage for a new owner, and lets them continue from saved
+ *       memory if there is none. A guest not saved within {@link NodeCore#SAVING} is turned off.
+ *   <li>Regained: a paused guest is resumed if no operator paused it and a fresh read of its record still places it on
+ *       this incarnation. A copy whose memory may be older than its disks is turned off. The mark is then cleared; if
+ *       an earlier process set it, only once none of that process's calls can still take effect. A node that has lost
+ *       its saved state cannot tell who paused a guest, so it also resumes those it initially finds paused. Guests left
+ *       paused by a migration are resumed too.
  * </ul>
  */
 final class SelfFencing {
@@ -35,7 +34,7 @@ final class SelfFencing {
         this.actions = actions;
     }
 
-    /** Lets a guest stop executing if it has to; whether that is all that may be done about it now. */
+    /** Self-fences a guest if necessary. Returns true if nothing else may be done to it now. */
     boolean apply(TrackedVm vm) {
         if (core.clustered.isOfOthers(vm) || core.lease.mayExecute(core.now)) {
             vm.isPauseFailed = false;
@@ -47,7 +46,7 @@ final class SelfFencing {
             return true;
         }
         if (vm.is(GuestState.PAUSED) && vm.seen != null && vm.seen.isSending() && !core.lease.hasGivenUp(core.now)) {
-            // Held for the last part of its copy: it would go on by itself if that failed.
+            // Paused for the migration's final copy, the guest would resume by itself if that failed.
             pause(vm);
             return true;
         }
@@ -107,7 +106,7 @@ final class SelfFencing {
         return true;
     }
 
-    /** Whether the lease has paused a guest here, or may have. */
+    /** Returns whether the guest was, or may have been, paused by self-fencing. */
     boolean isHeldHere(TrackedVm vm) {
         return isHeldByLease(vm) || (vm.is(GuestState.PAUSED) && vm.isHeldByUnknown);
     }
@@ -116,7 +115,7 @@ final class SelfFencing {
         return core.lease.isMarked() && vm.is(GuestState.PAUSED) && !vm.isHeldByPerson;
     }
 
-    /** What is to be done with such a guest; empty if its record asks for something else first. */
+    /** Returns the duty for a self-fenced guest, or empty if its record requires something else first. */
     Optional<Duty> duty(TrackedVm vm, SeenVm seen) {
         Phase phase = seen.record().phase();
         boolean isElsewhere = !phase.nodes().contains(core.self) || phase instanceof Phase.Assigned;
@@ -131,7 +130,7 @@ final class SelfFencing {
                 : Optional.empty();
     }
 
-    /** Clears the mark once no guest is held by it any more. */
+    /** Clears the hold mark once no guest remains paused under it. */
     void clearMarkIfOver() {
         if (!core.lease.canJudgeMark(core.lastLook, core.now)) {
             return;

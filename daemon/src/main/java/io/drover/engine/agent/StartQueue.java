@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Lets only so many of the VMs start at a time that the coordinator has given to this host, the most important first. Those
- * that wait are not claimed yet, so that they can be given to another host without proof of anything.
+ * Limits how many VMs assigned to this host start at once, most important first. Waiting VMs are not yet claimed, so
+ * they can be reassigned to another host without any proof.
  */
 final class StartQueue {
     private static final Comparator<TrackedVm> ORDER =
@@ -22,7 +22,7 @@ final class StartQueue {
 
     private final CoreState core;
 
-    /** With the moment at which each was given its slot. */
+    /** The VMs that hold a slot, and when each got it. */
     private final Map<TrackedVm, Instant> starting = new LinkedHashMap<>();
 
     private final Set<TrackedVm> waiting = new HashSet<>();
@@ -31,7 +31,7 @@ final class StartQueue {
         this.core = core;
     }
 
-    /** Whether a VM that is to be claimed and started has a slot. If not, it is evaluated again once it has. */
+    /** Returns whether a VM has a slot to be claimed and started. If not, it is reevaluated once it has one. */
     boolean hasSlot(TrackedVm vm) {
         boolean has = starting.containsKey(vm);
         if (!has) {
@@ -40,7 +40,7 @@ final class StartQueue {
         return has;
     }
 
-    /** Gives free slots to the VMs that wait for one. */
+    /** Gives free slots to waiting VMs. */
     void advance() {
         if (waiting.isEmpty()) {
             return;
@@ -80,7 +80,7 @@ final class StartQueue {
                 && assigned.owner().equals(core.self);
     }
 
-    /** When a slot becomes free at the latest; {@link Instant#MAX} if nothing waits for one. */
+    /** Returns the time by which a slot will be free, or {@link Instant#MAX} if no VM is waiting. */
     Instant dueAt() {
         return waiting.isEmpty()
                 ? Instant.MAX

@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** All that a core knows of one VM, and what it has asked for about it. */
+/** A core's state and pending requests for one VM. */
 final class TrackedVm {
     private static final BackOff HAND_OVER = new BackOff(Duration.ofSeconds(2), Duration.ofSeconds(60));
 
@@ -25,19 +25,19 @@ final class TrackedVm {
     // ---- the record
     @Nullable
     SeenVm record;
-    /** Id of the reading or write that brought the record. */
+    /** Id of the read or write that produced the record. */
     long recordFrom;
-    /** There is no record of it: it is none of ours. */
+    /** The guest has no record, so it is unmanaged. */
     boolean isForeign;
-    /** The revision that the node's assignments name; negative if they do not name it. */
+    /** The revision in the node's assignments; negative if the VM is not in them. */
     long assignedRevision = -1;
-    /** Id of the reading that is under way; 0 if none is. */
+    /** Id of the read in progress; 0 if none. */
     long reading;
 
     boolean isReadAgain;
     Instant readingGivenUpAt = Instant.MAX;
     Instant readAt = Instant.MAX;
-    /** To be done if the record, read once more, still says so. */
+    /** A duty to perform if a second read of the record confirms it. */
     @Nullable
     Duty toConfirm;
 
@@ -47,42 +47,42 @@ final class TrackedVm {
     // ---- the guest
     @Nullable
     GuestStatus seen;
-    /** Another one of its name, which is none of the cluster's, was here at the last look. */
+    /** The last poll found an unmanaged guest with the same name. */
     boolean hasNamesake;
-    /** Several here may be it: none of them is told from the others. */
+    /** Several guests here match this VM and cannot be told apart. */
     boolean isAmbiguous;
-    /** Only a look with a higher id says anything. */
+    /** Only polls with a higher id are current. */
     long touched;
-    /** Without the guest's state and session, which are kept above and below. */
+    /** Excludes the guest's state and session, which have their own fields. */
     LocalGuest memory = LocalGuest.UNKNOWN;
 
     String trouble = "";
     boolean isHeldByPerson;
-    /** It is paused, and that is more likely the work of an earlier process, or of a migration, than a person's. */
+    /** The guest was more likely paused by an earlier process or a migration than by an operator. */
     boolean isHeldByUnknown;
     /** A migration has ended since the guest was last seen. */
     boolean isAfterMigration;
 
-    /** It was asked to shut down, and that was called off: it may do so all the same until then. */
+    /** Until this time, the guest may still act on a cancelled shutdown request. */
     Instant mayShutDownUntil = Instant.MIN;
 
     boolean isPauseFailed;
-    /** Until when it is being saved for the end of the lease, or was to be; {@link Instant#MAX} if that was not tried. */
+    /** Deadline for saving the guest during self-fencing; {@link Instant#MAX} if no save was attempted. */
     Instant savingUntil = Instant.MAX;
 
     Instant letGoAgainAt = Instant.MIN;
     int lockedTries;
-    /** Generation of the newest record by which this node has the VM, or had it last; negative if none is known. */
+    /** Generation of the newest record that names this node as owner or last owner; negative if unknown. */
     private long lastHere = -1;
 
     private int handOverTries;
     private int handedOver;
-    /** Its registration is not handed over before. */
+    /** The earliest time to hand over the registration. */
     Instant handOverAt = Instant.MIN;
-    /** When what is to be done about it has to be asked again. */
+    /** When the VM must be evaluated again. */
     Instant evaluateAt = Instant.MAX;
 
-    /** It waits to be asked about. */
+    /** The VM is queued for evaluation. */
     boolean isChanged;
 
     // ---- what is under way
@@ -91,7 +91,7 @@ final class TrackedVm {
 
     @Nullable
     PendingAction call;
-    /** A turning off that did not wait for the call. */
+    /** A turn-off issued without waiting for the pending call. */
     @Nullable
     PendingAction cut;
 
@@ -104,18 +104,18 @@ final class TrackedVm {
     Try attempt;
 
     /**
-     * What is known of the present attempt at a migration.
+     * The state of the current migration attempt.
      *
-     * @param isOld it was there before this process, or has had its session
-     * @param since when this process first knew of it
-     * @param hasDestroyed this process has destroyed what it had brought here, or has had its session
+     * @param isOld the attempt predates this process, or its session has ended
+     * @param since when this process first saw it
+     * @param hasDestroyed this process destroyed the copy that the attempt brought here, or its session has ended
      */
     record Try(OperationId operation, int number, boolean isOld, Instant since, boolean hasDestroyed) {
         boolean is(Phase.Migrating migrating) {
             return migrating.operation().equals(operation) && migrating.attempt() == number;
         }
 
-        /** After its session, which leaves nothing behind that has executed, or has committed it. */
+        /** Returns the state after the session, which either commits a copy that has run or leaves none behind. */
         Try over() {
             return new Try(operation, number, true, since, true);
         }
@@ -129,14 +129,14 @@ final class TrackedVm {
         this.id = id;
     }
 
-    /** Takes the record, if it is news. */
+    /** Keeps the latest record. */
     void keep(SeenVm found, NodeId self) {
         long generation = found.record().generation();
         if (record == null || record.record().generation() != generation) {
             handOverTries = 0;
             handedOver = 0;
             handOverAt = Instant.MIN;
-            // Of the stay before.
+            // Any trouble belongs to the previous placement.
             trouble = "";
         }
         record = found;
@@ -148,9 +148,9 @@ final class TrackedVm {
     }
 
     /**
-     * Takes what the hypervisor says now: all guests that bear the name.
+     * Updates the status from all guests that the hypervisor reports under this name.
      *
-     * @return whether a namesake has turned up
+     * @return whether another guest with the same name has appeared
      */
     boolean see(List<GuestStatus> named) {
         SeenVm known = record;
@@ -164,25 +164,25 @@ final class TrackedVm {
         return hasNamesake && !had;
     }
 
-    /** Whether what was seen is by its record another VM of the same name: then nothing is known of this one. */
+    /** Returns whether the observed guest is another VM with the same name, leaving this one's state unknown. */
     boolean isMistaken() {
         return seen != null && record != null && !seen.isOf(record.record().spec());
     }
 
-    /** Whether the record gives it to the next node after this one. */
+    /** Returns whether the VM went directly from this node to its current owner. */
     boolean isLastHere() {
         return lastHere >= 0 && record != null && record.record().generation() == lastHere + 1;
     }
 
-    /** Its registration was to be handed over. If it is here all the same, that is tried again, ever more seldom. */
+    /** Notes a handover attempt. If the registration is still here, the handover is retried with backoff. */
     void triedHandOver(Instant now) {
         handOverTries++;
         handOverAt = now.plus(HAND_OVER.after(handOverTries));
     }
 
     /**
-     * It was handed over, as far as the hypervisor says. That it was so before and is here still means that the new owner's
-     * host has it as well.
+     * Notes that the hypervisor reported a successful handover. If it did so before and the registration is still here,
+     * the new owner's host has one too.
      */
     void handedOver(Instant now) {
         handedOver++;
@@ -201,12 +201,12 @@ final class TrackedVm {
         return write != null || call != null || cut != null;
     }
 
-    /** Whether the hypervisor has been told to stop it and has not answered. */
+    /** Returns whether a stop call is pending. */
     boolean isShuttingDown() {
         return call != null && call.kind() == PendingAction.Kind.STOP;
     }
 
-    /** Whether the hypervisor has been told to start it and has not answered. */
+    /** Returns whether a start call is pending. */
     boolean isStarting() {
         return call != null && call.isStart();
     }
@@ -220,8 +220,8 @@ final class TrackedVm {
     }
 
     /**
-     * Whether its record, as known here, is no older than the one that an assignment tells of. Revisions are compared
-     * within one generation only: those of a record that was made anew begin anew.
+     * Returns whether the known record is at least as new as the one in an assignment. Revisions are compared only
+     * within a generation, because they restart when a record is recreated.
      */
     boolean isAsNewAs(Assignment assignment) {
         return record != null
@@ -229,12 +229,12 @@ final class TrackedVm {
                 && record.record().revision() >= assignment.revision();
     }
 
-    /** Whether it has no process here. */
+    /** Returns whether the guest has no process here. */
     boolean isOff() {
         return seen == null || seen.state() == GuestState.OFF;
     }
 
-    /** What the hypervisor has just done to it; the next look may say more. */
+    /** Applies the result of a hypervisor call. The next poll may add detail. */
     void becomes(GuestState state) {
         if (seen != null) {
             seen = seen.in(state);
@@ -253,7 +253,7 @@ final class TrackedVm {
                 .withSession(hasSession);
     }
 
-    /** Whether nothing of it is left to know. */
+    /** Returns whether the VM no longer needs tracking. */
     boolean isOver(Instant now) {
         boolean mayComeLate = memory.lateStartUntil().filter(now::isBefore).isPresent();
         return !isAssigned()
@@ -265,7 +265,7 @@ final class TrackedVm {
                 && readAt.equals(Instant.MAX);
     }
 
-    /** When something about it is due. */
+    /** Returns the VM's next deadline. */
     Instant dueAt() {
         Instant due = TimeOrder.earlier(readingGivenUpAt, readAt);
         due = TimeOrder.earlier(due, givenUpAt(write));

@@ -28,7 +28,7 @@ final class VmReconciler {
         this.starts = starts;
     }
 
-    /** Until then a guest that looks off may still be starting, so its VM is not given up. */
+    /** Until this time, a guest that looks off may still be starting, so its VM is not released. */
     void distrustOffUntil(Instant until) {
         offIsSureFrom = until;
     }
@@ -36,7 +36,7 @@ final class VmReconciler {
     void evaluateChanged() {
         for (TrackedVm vm = core.nextChanged(); vm != null; vm = core.nextChanged()) {
             evaluate(vm);
-            // What was confirmed counts at once or not at all.
+            // A confirmation is valid only for this evaluation.
             vm.confirmed = null;
         }
     }
@@ -75,7 +75,7 @@ final class VmReconciler {
                 .ifPresent(due -> actions.perform(vm, seen, due));
     }
 
-    /** Whether a VM is claimed by it to be started. One that runs here already is claimed at once. */
+    /** Returns whether the duty claims a VM to start it. A VM already running here is claimed immediately. */
     private boolean isStartOfAssigned(TrackedVm vm, SeenVm seen, Duty duty) {
         return seen.record().phase() instanceof Phase.Assigned
                 && duty instanceof Duty.Store store
@@ -83,7 +83,7 @@ final class VmReconciler {
                 && !vm.is(GuestState.RUNNING);
     }
 
-    /** Whether a duty gives the VM up as off: anybody may start it then. */
+    /** Returns whether the duty releases the VM as stopped, after which any node may start it. */
     private static boolean saysThatItIsOff(Duty duty) {
         return duty instanceof Duty.Store store && store.next().phase() instanceof Phase.Stopped;
     }
@@ -111,7 +111,7 @@ final class VmReconciler {
         return core.isPlacedHere(seen) ? Duties.identify(seen.record(), guest) : Optional.empty();
     }
 
-    /** The record of a VM that is about to be given to some node is read often: that one waits for the registration. */
+    /** Polls the record of a VM about to be assigned, because its new owner will wait for the registration. */
     private void followIfLeaving(TrackedVm vm, SeenVm seen) {
         boolean isWaiting = seen.record().phase() instanceof Phase.Stopped
                 && seen.record().desired() == DesiredState.RUNNING

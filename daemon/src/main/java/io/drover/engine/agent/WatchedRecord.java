@@ -1,8 +1,8 @@
 package io.drover.engine.agent;
 
-/** A record other than a VM's that a node goes by. */
+/** A record that a node depends on, other than a VM's. */
 public enum WatchedRecord {
-    /** What this node has to do. */
+    /** This node's assignments. */
     ASSIGNMENTS,
 
     /** The cluster's settings. */

@@ -7,14 +7,14 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
 
-/** Reads the records other than VMs', one reading of each at a time; a hint that comes meanwhile leads to one more. */
+/** Reads the non-VM records, one read at a time for each. A notification during a read triggers one more. */
 final class WatchedRecords {
     private static final Duration BACK_OFF = Duration.ofSeconds(2);
 
     private final CoreState core;
     private final Map<WatchedRecord, Reading> reads = new EnumMap<>(WatchedRecord.class);
 
-    /** The reading of one record. */
+    /** The read state of one record. */
     private static final class Reading {
         private long id;
         private boolean isAgain;
@@ -52,7 +52,7 @@ final class WatchedRecords {
         core.decide(new NodeDecision.Read(subject, reading.id));
     }
 
-    /** Whether an answer is that to the reading under way: what it says is to be taken. */
+    /** Returns whether a response belongs to the read in progress and should be applied. */
     boolean isAnswered(WatchedRecord subject, long id) {
         Reading reading = of(subject);
         if (reading.id != id) {
@@ -75,7 +75,7 @@ final class WatchedRecords {
         }
     }
 
-    /** When something about it is due. */
+    /** Returns when the next read or timeout is due. */
     Instant dueAt() {
         Instant due = Instant.MAX;
         for (Reading reading : reads.values()) {
@@ -84,7 +84,7 @@ final class WatchedRecords {
         return due;
     }
 
-    /** Gives up what has not been answered, and reads what is due. */
+    /** Retries reads that have timed out, and starts those that are due. */
     void tick() {
         reads.forEach((subject, reading) -> {
             if (!core.now.isBefore(reading.dueAt)) {

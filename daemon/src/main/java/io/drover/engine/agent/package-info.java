@@ -1,4 +1,4 @@
-/** What one node does with its own VMs: claim, start, hand over, let go. Pure. */
+/** How a node manages its own VMs: claiming, starting, handover and self-fencing. Pure. */
 @NullMarked
 package io.drover.engine.agent;
 

@@ -14,16 +14,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A try of a move that its source is to cancel. Told with each answer to the source's reports until it has ended: the
- * wish is in the operation's record, so it outlives the coordinator.
+ * An order for the source to cancel a move attempt. It is included in every response to the source's reports until the
+ * attempt ends. The request is stored in the operation's record, so it outlives the coordinator.
  *
- * @param vm which VM
- * @param operation on whose behalf it moves
- * @param attempt which try
- * @param reason why it is to be cancelled
+ * @param operation the operation that moves the VM
  */
 public record CancelOrder(VmId vm, OperationId operation, int attempt, String reason) {
-    /** All that a node is to cancel now. */
+    /** Returns all attempts that a node must cancel now. */
     public static List<CancelOrder> forSource(VmIndex vms, Map<OperationId, Operation> operations, NodeId source) {
         List<CancelOrder> orders = new ArrayList<>();
 
@@ -55,7 +52,7 @@ public record CancelOrder(VmId vm, OperationId operation, int attempt, String re
 
     private record Try(OperationId operation, int attempt) {}
 
-    /** The move from a node, or of files on it, that is under way. */
+    /** Returns the migration from this node, or storage move on it, that is in progress. */
     private static Optional<Try> tryFrom(VmRecord vm, NodeId source) {
         if (!vm.phase().node().equals(Optional.of(source))) {
             return Optional.empty();

@@ -25,18 +25,17 @@ import io.drover.engine.coordinator.view.ClusterView;
 import java.util.List;
 
 /**
- * Decides what the cluster does next. Level-triggered: each round looks at everything and proposes what is missing, and
- * remembers nothing, so that a round may be lost, repeated, or made by another coordinator.
+ * Decides what the cluster does next. Level-triggered and stateless: each round examines everything and proposes what
+ * is missing, so a round can be lost, repeated or run by another coordinator.
  */
 public final class Coordinator {
 
     private Coordinator() {}
 
     /**
-     * One round.
+     * Runs one round.
      *
-     * @param view everything that is known
-     * @return what to store, each proposal on its own; in the order in which they should be tried
+     * @return the proposals to store, each separately, in the order to try them
      */
     public static List<Proposal> decide(ClusterView view) {
         Round round = new Round(view);
@@ -50,7 +49,7 @@ public final class Coordinator {
         round.running().forEach(operation -> Operations.advance(round, operation));
         MoveFigures.amend(round);
         Operations.closeDrains(round);
-        // Its first moves come in the next round: an operation is stored before anything is done in its name.
+        // The drain's first moves come next round: an operation is stored before anything is done for it.
         ShutdownDrain.advance(round);
         RebootFailback.advance(round);
         Evacuations.advance(round);
@@ -63,7 +62,7 @@ public final class Coordinator {
         Arming.advance(round);
         LeaseChanges.advance(round);
         ShutdownDrain.takeBack(round);
-        // Last: it must not bring forward what else the round writes about nodes.
+        // Last, so that it does not move the round's other node writes earlier.
         UnmanagedGuestNotes.advance(round);
         OperationHistory.forgetOld(round);
         return round.proposals();

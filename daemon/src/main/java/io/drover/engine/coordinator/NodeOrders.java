@@ -7,17 +7,15 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What the coordinator answers to a node's report. Repeated with each answer for as long as it is wanted.
+ * The coordinator's response to a node's report. Orders are repeated for as long as they apply.
  *
- * @param cancellations moves away from the node that are to be cancelled
- * @param listings guests that the node executes and that are about to be the cluster's: it is to write down that its lease
- *     holds them, and to say so in its next report
+ * @param cancellations outgoing moves to cancel
+ * @param listings running guests that are about to be clustered; the node must record that its lease covers them and
+ *     confirm this in its next report
  */
 public record NodeOrders(List<CancelOrder> cancellations, SortedSet<VmId> listings) {
-    /** Nothing is asked of the node. */
     public static final NodeOrders NONE = new NodeOrders(List.of(), new TreeSet<>());
 
-    /** Copies the collections. */
     public NodeOrders {
         cancellations = List.copyOf(cancellations);
         listings = Collections.unmodifiableSortedSet(new TreeSet<>(listings));

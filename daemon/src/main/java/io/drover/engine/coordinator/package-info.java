@@ -1,4 +1,4 @@
-/** What the leader decides: node states, operations, evacuation, starts. Pure. */
+/** The leader's decisions: node states, operations, evacuations and starts. Pure. */
 @NullMarked
 package io.drover.engine.coordinator;
 

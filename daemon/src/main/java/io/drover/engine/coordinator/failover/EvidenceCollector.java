@@ -25,19 +25,19 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What one coordinator finds out while it leads, and by which rules: what counts towards a proof, and what does not. The
- * shell shows it every view ({@link #seen}), does the duties that follow from the returned view ({@link FencingDuties}),
- * and tells it the answers. A new leadership begins with a new one.
+ * Collects evidence during one coordinator's term and decides what counts towards a proof. The shell passes it every
+ * view ({@link #seen}), performs the duties derived from the returned view ({@link FencingDuties}) and reports the
+ * responses. Each term starts with a new collector.
  *
- * <p>An answer counts towards a takeover only if its request was sent after this coordinator had seen the record that
- * says {@code FENCING} for that very incarnation, and while the same set of voters was stored. All moments are readings
- * of the coordinator's clock, which is monotonic. Not safe for several threads.
+ * <p>A response counts towards fencing only if its request was sent after this coordinator saw the {@code FENCING}
+ * record for that same incarnation, and while the same voter set was stored. All times come from the coordinator's
+ * monotonic clock. Not thread-safe.
  *
- * <p>Modelled by {@code io.drover.sim.model.CoordinatorRules}; docs/design/0009-formal-model.md says what breaks without
- * each rule.
+ * <p>Modelled by {@code io.drover.sim.model.CoordinatorRules}; docs/design/0009-formal-model.md explains what breaks
+ * without each rule.
  */
 public final class EvidenceCollector {
-    /** A device that still says on after this long is told again to switch off. */
+    /** The power-off command is resent if the device still reports on after this long. */
     static final Duration OFF_PATIENCE = Duration.ofSeconds(15);
 
     private final NodeId self;
@@ -56,9 +56,9 @@ public final class EvidenceCollector {
     private Optional<Instant> leaseKnownSince = Optional.empty();
     private Drift drift = new Drift(0);
 
-    /** What a voter promises nothing more to, and when the last of what it had promised has ended. */
+    /** An incarnation that a voter has revoked, and when the voter's last promise to it expires. */
     private record Revocation(long incarnation, Instant from) {
-        /** Each answer bounds the same promise; that to a later incarnation bounds all before it. */
+        /** Merges two responses. Each bounds the same promise; one for a later incarnation bounds all earlier. */
         Revocation and(Revocation other) {
             if (incarnation != other.incarnation) {
                 return incarnation > other.incarnation ? this : other;
@@ -67,16 +67,16 @@ public final class EvidenceCollector {
         }
     }
 
-    /** An incarnation of a node, and since when it has been known. */
+    /** A node's incarnation and when it was first seen. */
     private record Known(long incarnation, Instant since) {}
 
-    /** A VM that is starting where the record of a generation has given it to, and since when that has been known. */
+    /** The generation in which a VM is starting, and when the start was first seen. */
     private record Starting(long generation, Instant since) {}
 
     /**
-     * Of a coordinator that has just taken over.
+     * Creates a collector for a newly elected coordinator.
      *
-     * @param self the node on which it runs
+     * @param self the coordinator's node
      * @param fenceable nodes that have a fencing device
      */
     public EvidenceCollector(NodeId self, Collection<NodeId> fenceable) {
@@ -85,11 +85,11 @@ public final class EvidenceCollector {
     }
 
     /**
-     * Takes in what is stored now: begins takeovers of incarnations that are being fenced, and drops those whose
-     * incarnation, fencing state or set of voters is another.
+     * Processes the stored state. Starts collecting evidence for incarnations being fenced, and discards it if the
+     * incarnation, fencing state or voter set has changed.
      *
-     * @param view without findings
-     * @return the same view with all that has been found out
+     * @param view a view without findings
+     * @return the same view with all findings added
      */
     public ClusterView seen(ClusterView view) {
         drift = new Drift(view.settings().longestLease().driftPpm());
@@ -108,7 +108,7 @@ public final class EvidenceCollector {
         if (stored.version() != voters.version()) {
             takeovers.clear();
             votersKnownSince = Optional.empty();
-            // Who has lost its disk may be added by this set, and its answer may be lost: it is asked again.
+            // Ask voters that lost their disk again: this set may add them, and their response may be lost.
             votersOnDisk.values().removeIf(version -> version == 0);
         }
         voters = stored;
@@ -122,7 +122,7 @@ public final class EvidenceCollector {
         Known before = known.get(node.id());
         if (before == null || before.incarnation != record.incarnation()) {
             known.put(node.id(), new Known(record.incarnation(), now));
-            // Its process may have begun anew, and on another disk: what it has on it is asked again.
+            // The node may have restarted on a different disk, so ask again what it has stored.
             votersOnDisk.remove(node.id());
             revocations.remove(node.id());
         }
@@ -146,7 +146,7 @@ public final class EvidenceCollector {
                 .filter(heard -> heard.report().votersVersion() == 0)
                 .isPresent();
         if (isBlank && votersOnDisk.getOrDefault(node.id(), 0L) > 0) {
-            // Either the report is older than the answer, or the disk is lost: it is asked again.
+            // Either the report predates the response or the disk was lost, so ask again.
             votersOnDisk.remove(node.id());
             revocations.remove(node.id());
         }
@@ -182,7 +182,7 @@ public final class EvidenceCollector {
                 ended(now));
     }
 
-    /** By voter: what it promises nothing more to, and has promised nothing that may still live. */
+    /** Returns, by voter, the revoked incarnations whose promises have all expired. */
     private SortedMap<NodeId, SortedMap<NodeId, Long>> ended(Instant now) {
         SortedMap<NodeId, SortedMap<NodeId, Long>> ended = new TreeMap<>();
         revocations.forEach((voter, of) -> of.forEach((node, revocation) -> {
@@ -194,15 +194,14 @@ public final class EvidenceCollector {
     }
 
     /**
-     * A voter has put on its disk that it promises nothing more to an incarnation.
+     * Records that a voter has durably revoked an incarnation.
      *
-     * @param voter who answers
-     * @param node whose lease
-     * @param incarnation that the request named
+     * @param node the lease holder
+     * @param incarnation the incarnation in the request
      * @param sentAt when the request was sent
-     * @param receivedAt when the answer came
-     * @param promiseEndsIn how long after its answer the last promise ends that it ever made to this incarnation, by the
-     *     voter's clock; negative: it ended so long before
+     * @param receivedAt when the response arrived
+     * @param promiseEndsIn time from the response until the voter's last promise to this incarnation expires, on the
+     *     voter's clock; negative if it has already expired
      */
     public void revoked(
             NodeId voter, NodeId node, long incarnation, Instant sentAt, Instant receivedAt, Duration promiseEndsIn) {
@@ -223,12 +222,11 @@ public final class EvidenceCollector {
     }
 
     /**
-     * A fencing device has answered, or has not answered in time.
+     * Records a fencing device's response or timeout.
      *
-     * @param node whose device
-     * @param sentAt when it was asked
-     * @param receivedAt when the answer came
-     * @param state what it says; {@code UNKNOWN} if it does not answer
+     * @param sentAt when the request was sent
+     * @param receivedAt when the response arrived
+     * @param state the reported state; {@code UNKNOWN} if there was no response
      */
     public void power(NodeId node, Instant sentAt, Instant receivedAt, PowerState state) {
         Instant sent = offSentAt.get(node);
@@ -244,7 +242,7 @@ public final class EvidenceCollector {
         }
     }
 
-    /** A fencing device has been told to switch its node off. That it says "done" is not yet off. */
+    /** Records that a power-off command was sent. An acknowledgement does not mean that the node is off. */
     public void offSent(NodeId node, Instant at) {
         offSentAt.put(node, at);
         FencingEvidence evidence = takeovers.get(node);
@@ -255,7 +253,7 @@ public final class EvidenceCollector {
         }
     }
 
-    /** Whether a fencing device has been told to switch its node off and may still be about to. */
+    /** Returns whether a power-off command for the node was sent and may still take effect. */
     public boolean isOrderedOff(NodeId node) {
         return offSentAt.containsKey(node);
     }
@@ -273,19 +271,18 @@ public final class EvidenceCollector {
     }
 
     /**
-     * A voter has answered an announcement.
+     * Records a voter's response to an announcement.
      *
-     * @param voter who answers
      * @param asked the set that was announced
-     * @param onDisk the newest version of the set of voters that it has on its disk; 0: none, so it has lost its disk, or
-     *     does not vote
+     * @param onDisk the newest voter set version on the voter's disk; 0 if none, because it lost its disk or does not
+     *     vote
      */
     public void announced(NodeId voter, VoterSet asked, long onDisk) {
         if (onDisk == 0) {
             revocations.remove(voter);
         }
         if (onDisk == 0 && asked.version() != voters.version()) {
-            // It may have been added since, and know the present set by now.
+            // The voter may have been added since, and may know the current set by now.
             votersOnDisk.remove(voter);
         } else {
             votersOnDisk.put(voter, onDisk);

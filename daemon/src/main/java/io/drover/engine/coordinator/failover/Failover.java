@@ -20,22 +20,21 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Takes VMs from nodes that are proved gone. Such a VM is nobody's ({@code Stopped}) from then on; what should run is
- * given to another node in the same round, with all the rules of starting, and waits if there is none.
+ * Releases the VMs of nodes that are proved gone. A released VM has no owner ({@code Stopped}). If it should run, the
+ * same round assigns it to another node under the normal start rules, or it waits if there is none.
  *
- * <p>Each of these writes holds only if the records of the nodes on whose being gone it stands are still as they were
- * seen. A node that has joined anew in between keeps what it had.
+ * <p>Each write succeeds only if the records of the gone nodes it relies on are unchanged. A node that has rejoined in
+ * the meantime keeps its VMs.
  *
- * <p>Of a migration the pair is the owner. Both gone: nobody's. The source gone, the target there: nobody's once the
- * target has left its note that it holds nothing; until then the target decides, by committing or by the note. The target
- * gone, the source there: nobody knows here whether the guest left before that. The coordinator leaves the note in the
- * target's stead, as {@link MigrationResult.Outcome#LOST}: it may have run there. By that note the source takes back what
- * still executes, and gives up what has left.
+ * <p>Source and target own a migrating VM jointly. If both are gone, it is released. If only the source is gone, the
+ * target decides: it either commits or notes that it holds no copy, and the note releases the VM. If only the target is
+ * gone, the coordinator cannot tell whether the guest had left. It writes the note for the target as
+ * {@link MigrationResult.Outcome#LOST}, because the guest may have run there. The source then takes back a guest that
+ * is still running and gives up one that has left.
  */
 public final class Failover {
     private Failover() {}
 
-    /** One round. */
     public static void release(Round round) {
         ClusterView view = round.view();
         Set<NodeId> gone = new TreeSet<>();
@@ -89,7 +88,7 @@ public final class Failover {
         }
     }
 
-    /** Whether a result is the target's note that it holds nothing of this try, and never will. */
+    /** Returns whether the result is the target's note that it holds no copy from this attempt and never will. */
     private static boolean isOf(MigrationResult result, Phase.Migrating migrating) {
         return result.operation().equals(migrating.operation())
                 && result.attempt() == migrating.attempt()

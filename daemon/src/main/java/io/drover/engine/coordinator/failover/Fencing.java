@@ -21,15 +21,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Takes nodes that may be dead to the proof that they are: a suspected node's incarnation is first put on record as being
- * fenced, and only what is found out after that may prove anything ({@link EvidenceCollector}). There are two proofs: the word of
- * the node's fencing device that it has no power, and the end of the last promise of a majority of the voters. The third
- * way, an operator's word, is a request.
+ * Proves that suspected nodes are dead. The incarnation is first recorded as being fenced, and only evidence gathered
+ * after that counts ({@link EvidenceCollector}). There are two proofs: the node's fencing device reports that power is
+ * off, or the last promises of a majority of voters have expired. The third way, an operator's confirmation, is handled
+ * as a request.
  */
 public final class Fencing {
     private Fencing() {}
 
-    /** One round. */
     public static void advance(Round round) {
         ClusterView view = round.view();
         for (FencingEvidence evidence : view.takeovers().values()) {
@@ -57,7 +56,7 @@ public final class Fencing {
         return node.fencing() == FencingState.FENCING && node.incarnation() == evidence.incarnation();
     }
 
-    /** By what it is proved now that the incarnation executes nothing, in words; empty if it is not. */
+    /** Describes the proof that the incarnation runs no VMs, or returns empty if there is none yet. */
     public static Optional<String> proof(FencingEvidence evidence, ClusterView view) {
         Optional<String> power = evidence.power()
                 .filter(said -> said.state() == PowerState.OFF && !said.at().isBefore(evidence.since()))
@@ -101,7 +100,7 @@ public final class Fencing {
                         "is fenced: incarnation " + node.incarnation() + " executes nothing: " + proof));
     }
 
-    /** A node whose incarnation is proved gone. */
+    /** Returns the node's record with its incarnation marked as proved gone. */
     public static NodeRecord fenced(NodeRecord node, String proof, Instant now) {
         return node.withFencing(FencingState.FENCED, proof).departed(now);
     }

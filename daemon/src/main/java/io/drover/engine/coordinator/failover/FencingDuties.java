@@ -14,16 +14,16 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * What has to be asked of voters and fencing devices now. Level-triggered: follows from the view alone, and is empty as
- * soon as the answers are in.
+ * Derives the requests to send to voters and fencing devices. Level-triggered: the result depends only on the view, and
+ * is empty once all responses are in.
  */
 public final class FencingDuties {
     private FencingDuties() {}
 
     /**
-     * The duties of this moment.
+     * Returns the current duties.
      *
-     * @param view as {@link EvidenceCollector#seen} returned it
+     * @param view a view returned by {@link EvidenceCollector#seen}
      */
     public static List<FencingDuty> of(ClusterView view) {
         List<FencingDuty> duties = new ArrayList<>();
@@ -54,13 +54,13 @@ public final class FencingDuties {
         }
     }
 
-    /** A node is not shot at the first silence: it may still pause and come back, and it keeps its VMs if it does. */
+    /** A node is not powered off as soon as it goes silent: it may pause, come back and keep its VMs. */
     private static boolean mayBeSwitchedOff(FencingEvidence evidence, ClusterView view) {
         NodeView node = view.nodes().get(evidence.node());
         if (node == null) {
             return false;
         }
-        // Why it is being fenced is on record only if somebody asked for that: then nothing is waited for.
+        // A reason is recorded only when fencing was explicitly requested, and then there is no wait.
         boolean isAsked = !node.record().fencingProof().isEmpty();
         Duration lease = view.settings().lease().duration();
         return isAsked
@@ -68,8 +68,8 @@ public final class FencingDuties {
     }
 
     /**
-     * Power is asked for before anybody is suspected: a node that is off already need not be waited for. The same of one that is
-     * gone, for as long as guests that no lease holds may go on there.
+     * Queries power before a node is suspected, because a node that is already off needs no wait. Also queries a gone
+     * node for as long as guests not covered by a lease may be running there.
      */
     private static void watchPower(NodeView node, ClusterView view, List<FencingDuty> duties) {
         boolean isSilent = view.findings().fenceable().contains(node.id())

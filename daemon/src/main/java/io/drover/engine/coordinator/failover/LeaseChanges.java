@@ -15,13 +15,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * From when on terms of leases may count that are shorter than those before: once every node that is not gone has said that
- * it goes by them, and what was promised until then has ended.
+ * Decides when shorter lease terms take effect: once every node that is not gone reports using them, and all earlier
+ * promises have expired.
  */
 public final class LeaseChanges {
     private LeaseChanges() {}
 
-    /** Whether every node that is not gone goes by the present terms, by its own word. */
+    /** Returns whether every node that is not gone reports using the current terms. */
     static boolean isKnown(ClusterView view) {
         return view.nodes().values().stream()
                 .filter(node -> !NodeStates.isGone(node.record()))

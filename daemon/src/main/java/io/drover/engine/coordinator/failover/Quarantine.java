@@ -15,14 +15,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps nodes from owning VMs for a while that were lost again and again. Imposed when such a node is back, never on more
- * than a quarter of the nodes at once, so on none in a cluster of less than four; ended by time or by an operator, and the
- * departures that led to it count no more then.
+ * Temporarily bars repeatedly lost nodes from owning VMs. Quarantine starts when such a node returns. It covers at most
+ * a quarter of the nodes at once, so none in a cluster of fewer than four. When it expires or an operator ends it, the
+ * departures that caused it are forgotten.
  */
 public final class Quarantine {
     private Quarantine() {}
 
-    /** One round. */
     public static void advance(Round round) {
         ClusterView view = round.view();
         Instant now = view.now();

@@ -13,13 +13,13 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Records that are older than what nodes remember: the coordination service has lost its data, or was given an old backup. The
- * cluster is disarmed then, and stays so until an operator arms it.
+ * Detects records older than the nodes remember, meaning that the coordination service lost its data or was restored
+ * from an old backup. The cluster is then disarmed until an operator arms it.
  */
 public final class SafeMode {
     private SafeMode() {}
 
-    /** Disarms the cluster if its records are too old; whether it does. */
+    /** Disarms the cluster if its records are too old, and returns whether it did. */
     public static boolean advance(Round round) {
         ClusterView view = round.view();
         ClusterSettings settings = view.settings();
@@ -40,8 +40,8 @@ public final class SafeMode {
     }
 
     /**
-     * Whoever remembers the newest records, of those that remember newer ones than the present. The epochs of records that
-     * were made anew begin anew, and may have outgrown by now what is remembered.
+     * Returns the report that remembers the newest records, among those newer than the stored ones. Epochs restart when
+     * records are recreated, and may since have passed the remembered epoch.
      */
     private static Optional<NodeReport> witness(ClusterView view) {
         return view.nodes().values().stream()
@@ -51,7 +51,7 @@ public final class SafeMode {
                 .max(Comparator.comparingLong(NodeReport::highestEpoch));
     }
 
-    /** What an operator accepts who arms the cluster now. */
+    /** Returns the epoch that an operator accepts by arming the cluster now. */
     public static long accepted(ClusterView view) {
         return Math.max(
                 view.settings().failover().acceptedEpoch(),

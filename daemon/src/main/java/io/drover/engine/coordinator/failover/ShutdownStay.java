@@ -6,15 +6,15 @@ import io.drover.model.NodeRecord;
 import io.drover.model.ShutdownPolicy;
 import io.drover.model.VmRecord;
 
-/** Which VMs wait for their node while its host is shut down. */
+/** Decides which VMs wait for their node while its host is shut down. */
 final class ShutdownStay {
     private ShutdownStay() {}
 
     /**
-     * Whether a VM stays with a node that has left, to start there again when its host returns.
+     * Returns whether a VM stays with a node that has left, to restart when the host returns.
      *
-     * @param node as it is on record; fenced or left
-     * @param vm that it owns
+     * @param node the record of a node that is fenced or has left
+     * @param vm a VM that the node owns
      */
     static boolean staysWith(ClusterView view, NodeRecord node, VmRecord vm) {
         return node.fencing() == FencingState.LEFT

@@ -18,11 +18,10 @@ import io.drover.model.VmRecord;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Keeps on record which guests the nodes execute, or may start, that are nobody's, for the time when they cannot be asked. */
+/** Records the ownerless guests that each node runs or may start, for when the node is unreachable. */
 public final class UnmanagedGuestNotes {
     private UnmanagedGuestNotes() {}
 
-    /** One round. */
     public static void advance(Round round) {
         for (NodeView node : round.view().nodes().values()) {
             round.node(node.id()).filter(record -> !record.witness()).ifPresent(record -> {
@@ -59,8 +58,8 @@ public final class UnmanagedGuestNotes {
     }
 
     /**
-     * Whether its fencing device said, since the node was last heard, that it has no power: then it executes nothing, whatever
-     * is known of its lease.
+     * Returns whether the fencing device reported power off after the node was last heard from. If so, the node runs
+     * nothing, regardless of its lease.
      */
     private static boolean isWithoutPower(ClusterView view, NodeView node) {
         return Optional.ofNullable(view.findings().powers().get(node.id()))
@@ -79,7 +78,7 @@ public final class UnmanagedGuestNotes {
             return hasNoRecord(round, vm);
         }
         Phase phase = record.get().phase();
-        // Who has just stopped it may not have reported that yet.
+        // A node that has just stopped the VM may not have reported that yet.
         return phase instanceof Phase.Assigned
                 || (phase instanceof Phase.Stopped && !phase.node().equals(Optional.of(node)));
     }

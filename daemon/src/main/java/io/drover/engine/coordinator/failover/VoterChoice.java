@@ -12,23 +12,20 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Chooses who should vote: the nodes whose records wish it, at most {@link #MOST}. A member that is proved gone gives
- * its place to a living node, whatever that one's record wishes, if there is one; otherwise it keeps it as long as
- * nothing is gained by dropping it. One whose agent is expected back keeps it. A member that has lost its disk is
- * removed, and comes back as a new voter. Nobody is added or removed if the set that remains would lack a majority that
- * lives and remembers.
+ * Chooses the voters: the nodes configured to vote, up to {@link #MOST}. A member proved gone is replaced by a live
+ * node, even one not configured to vote. If there is none, the member stays unless dropping it helps. A member whose
+ * agent is expected back stays. A member that lost its disk is removed and returns as a new voter. No change is made if
+ * the resulting set would lack a majority that is alive with its state intact.
  */
 public final class VoterChoice {
-    /**
-     * Voters at most: more of them make renewals slower, and no more failures are survived that a cluster is likely to.
-     */
+    /** Maximum number of voters. More would slow renewals without covering any more likely failures. */
     public static final int MOST = 5;
 
     private VoterChoice() {}
 
     /**
-     * The next change of the present set, by one member; empty if it is as it should be. A member that has not heard yet that
-     * it votes would pass for one that has lost its disk after the next change: it is told first, or goes first.
+     * Returns the next single-member change, or empty if none is needed. A member that has not yet learned that it
+     * votes is notified or removed first, because after another change it would appear to have lost its disk.
      */
     public static Optional<Voters.Change> next(ClusterView view) {
         Optional<Voters.Change> best = best(view);
@@ -53,7 +50,7 @@ public final class VoterChoice {
             return without(view, unknown.get(), "is not a node of the cluster any more");
         }
         if (voters.members().stream().anyMatch(view::isUnreadable)) {
-            // Whether it is to vote, nobody here can tell.
+            // There is no way to tell whether that member should vote.
             return Optional.empty();
         }
         Optional<Voters.Change> handedOver = withoutLeaving(view);
@@ -75,8 +72,8 @@ public final class VoterChoice {
     }
 
     /**
-     * Who is about to leave gives its vote up first if those that stay would be no majority without it: so the last
-     * node goes on by itself. Silent members go before it, since a change needs a majority as well.
+     * Removes a voter that is about to leave if the rest would lack a majority, so that the last node can continue
+     * alone. Silent members are removed first, because a change needs a majority too.
      */
     private static Optional<Voters.Change> withoutLeaving(ClusterView view) {
         VoterSet voters = view.voters();
@@ -99,7 +96,7 @@ public final class VoterChoice {
                 .isPresent();
     }
 
-    /** How many voters there should be. */
+    /** Returns the target number of voters. */
     public static int wanted(ClusterView view) {
         long wishing = view.nodes().values().stream()
                 .map(NodeView::record)
@@ -108,9 +105,7 @@ public final class VoterChoice {
         return (int) Math.min(MOST, wishing);
     }
 
-    /**
-     * The set is full: a living node comes in where a dead one was, and one that wishes to vote for one that does not.
-     */
+    /** In a full set, replaces a dead member with a live node, or a stand-in with a configured voter. */
     private static Optional<Voters.Change> replacement(ClusterView view, NodeId candidate) {
         Optional<NodeId> dead = member(view, node -> isDead(node, view));
         if (dead.isPresent()) {
@@ -121,7 +116,7 @@ public final class VoterChoice {
         return isStandIn ? with(view, candidate) : Optional.empty();
     }
 
-    /** Without the dead fewer have to answer: of four voters with one dead, or five with two, the dead are dropped. */
+    /** Drops dead members if that shrinks the majority, as with one dead out of four or two out of five. */
     private static Optional<Voters.Change> fewer(ClusterView view) {
         VoterSet voters = view.voters();
         long dead = voters.members().stream().filter(node -> isDead(node, view)).count();
@@ -138,7 +133,7 @@ public final class VoterChoice {
         return leaving.flatMap(node -> without(view, node, "is no longer wanted as a voter"));
     }
 
-    /** A living node that does not vote: best one that wishes to. */
+    /** Returns a live non-voter, preferably one configured to vote. */
     private static Optional<NodeId> candidate(ClusterView view) {
         Optional<NodeId> wishing = outsider(view, node -> wishes(node, view));
         return wishing.or(() -> view.voters().members().isEmpty() ? Optional.empty() : outsider(view, node -> true));
@@ -188,8 +183,8 @@ public final class VoterChoice {
     }
 
     /**
-     * Who may have lost its disk does not count as somebody to rely upon: a set of such voters could never change
-     * again.
+     * Requires a reliable majority. Voters that may have lost their disk do not count, because a set of them could
+     * never change again.
      */
     private static Optional<Voters.Change> checked(ClusterView view, VoterSet next, String why) {
         long sure = next.members().stream()

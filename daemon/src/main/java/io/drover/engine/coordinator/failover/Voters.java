@@ -23,36 +23,35 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Who votes, and how that changes: one member at a time, each change known before it counts, and the next one a whole
- * lease later, by this coordinator's own count. What the members should be says {@link VoterChoice}.
+ * Changes the voter set one member at a time. Each change must be known before it counts, and the next waits a full
+ * lease period as measured by this coordinator. {@link VoterChoice} chooses the members.
  *
- * <p>A set is <em>known</em> once no majority of the set before can be found without a voter that has the new one on its
- * disk, and the added member has it too, unless that is gone and not needed to keep what has been revoked. A voter that has
- * lost its disk grants nothing, so none is found with it.
+ * <p>A set is <em>known</em> once every majority of the previous set includes a voter with the new set on disk. The
+ * added member must have it too, unless that member is gone and not needed to preserve revocations. A voter that lost
+ * its disk grants nothing, so it cannot be part of a majority.
  *
- * <p>What has been revoked must stay revoked: before a set is stored, no majority of it may be without a voter that has on
- * its disk that the incarnations of all nodes that are gone, or are being fenced, are promised nothing more. Sets that are
- * two changes apart need not share a voter. An added voter is told of them together with the set, so that a disk that is
- * lost in between takes both along.
+ * <p>Revocations must be preserved, and sets two changes apart need not share a voter. So before a set is stored, every
+ * majority of it must include a voter that has durably revoked the incarnations of all nodes that are gone or being
+ * fenced. An added voter receives the revocations together with the set, so a disk failure in between loses both.
  *
- * <p>Modelled by {@code io.drover.sim.model.VoterRules}; docs/design/0009-formal-model.md says what breaks without each
- * rule.
+ * <p>Modelled by {@code io.drover.sim.model.VoterRules}; docs/design/0009-formal-model.md explains what breaks without
+ * each rule.
  */
 public final class Voters {
     private Voters() {}
 
     /**
-     * The next set of voters.
+     * A change to the voter set.
      *
-     * @param next what is to be stored
-     * @param why what changes and why, in words
+     * @param next the set to store
+     * @param why describes the change and its reason
      */
     public record Change(VoterSet next, String why) {}
 
     /**
-     * What is to be stored of the voters now; empty if nothing changes.
+     * Returns the voter change to store now, if any.
      *
-     * @param view as {@link EvidenceCollector#seen} returned it
+     * @param view a view returned by {@link EvidenceCollector#seen}
      */
     public static Optional<Change> next(ClusterView view) {
         VoterSet voters = view.voters();
@@ -65,14 +64,14 @@ public final class Voters {
                 : Optional.empty();
     }
 
-    /** Stores what is next. */
+    /** Stores the next change, if any. */
     public static void advance(Round round) {
         next(round.view())
                 .ifPresent(change ->
                         round.put(change.next(), Reason.of(Severity.INFO, Topic.QUORUM, "voters", change.why())));
     }
 
-    /** What has to be asked of voters for the present change, or for the next one. */
+    /** Adds the voter requests needed for the current or next change. */
     static void duties(ClusterView view, List<FencingDuty> duties) {
         VoterSet voters = view.voters();
         SortedSet<NodeId> untold = new TreeSet<>(voters.members());
@@ -81,7 +80,7 @@ public final class Voters {
         if (!untold.isEmpty()) {
             duties.add(new FencingDuty.Announce(voters, revoked(view), untold));
         }
-        // Who is gone is promised nothing more, by anybody: also where the proof was another than the voters' word.
+        // Every voter revokes a gone node, even if the proof did not come from the voters.
         view.nodes().values().stream()
                 .map(NodeView::record)
                 .filter(NodeStates::isGone)
@@ -95,7 +94,7 @@ public final class Voters {
         }
     }
 
-    /** By node that is gone or being fenced: the incarnation that is promised nothing more. */
+    /** Returns the revoked incarnation of each node that is gone or being fenced. */
     private static SortedMap<NodeId, Long> revoked(ClusterView view) {
         SortedMap<NodeId, Long> revoked = new TreeMap<>();
         view.nodes().values().stream()
@@ -105,15 +104,15 @@ public final class Voters {
         return revoked;
     }
 
-    /** The change that is wanted and may come by now, before it is known whether it keeps what has been revoked. */
+    /** Returns the desired change if it is due, without checking that it preserves revocations. */
     private static Optional<Change> wanted(ClusterView view) {
         boolean isBusy =
                 view.nodes().values().stream().anyMatch(node -> node.record().fencing() == FencingState.FENCING);
-        // A change would begin the count of a node that is being fenced anew.
+        // A change would restart the count for a node that is being fenced.
         return isBusy || !hasRested(view) ? Optional.empty() : VoterChoice.next(view);
     }
 
-    /** Whether every promise that was counted by the set before this one has ended. */
+    /** Returns whether all promises counted under the previous set have expired. */
     private static boolean hasRested(ClusterView view) {
         if (view.voters().previous().isEmpty()) {
             return true;
@@ -139,25 +138,25 @@ public final class Voters {
     }
 
     /**
-     * Whether an added voter that does not answer need not be told: what has been revoked stays so without it. Otherwise
-     * nobody could be proved gone until it returns.
+     * Returns whether an unresponsive added voter can be skipped because revocations hold without it. Otherwise no node
+     * could be proved gone until that voter returned.
      */
     private static boolean isNotNeeded(NodeId added, ClusterView view) {
         return !VoterChoice.isAlive(added, view) && keepsRevocations(view.voters(), view);
     }
 
-    /** Whether a voter has told this coordinator that it has the stored set on its disk. */
+    /** Returns whether a voter has told this coordinator that it has the stored set on disk. */
     static boolean hasOnDisk(NodeId voter, ClusterView view) {
         return view.findings().votersOnDisk().getOrDefault(voter, 0L)
                 >= Math.max(1, view.voters().version());
     }
 
-    /** Whether a voter has said that it has lost what it had on its disk. */
+    /** Returns whether a voter has reported losing its saved state. */
     static boolean isLost(NodeId voter, ClusterView view) {
         return view.findings().votersOnDisk().getOrDefault(voter, 1L) == 0 && !isAdded(voter, view.voters());
     }
 
-    /** Whether a voter was added by the present set and has not said that it has that on its disk. */
+    /** Returns whether the current set added this voter and it has not confirmed having the set on disk. */
     static boolean isAddedUntold(NodeId voter, ClusterView view) {
         return isAdded(voter, view.voters()) && !hasOnDisk(voter, view);
     }
@@ -179,7 +178,7 @@ public final class Voters {
         return node.fencing() == FencingState.CLEAR || open(next, node, view).size() < next.majority();
     }
 
-    /** Who of a set has not said that it promises nothing more to a node. */
+    /** Returns the members that have not confirmed revoking the node. */
     private static SortedSet<NodeId> open(VoterSet next, NodeRecord node, ClusterView view) {
         SortedSet<NodeId> open = new TreeSet<>(next.members());
         open.removeIf(voter -> view.findings().isRevoked(voter, node.id(), node.incarnation()));

@@ -1,4 +1,4 @@
-/** Which node is dead, why that is certain, and whose votes count. */
+/** Detects dead nodes, proves that they are dead, and manages the voter set. */
 @NullMarked
 package io.drover.engine.coordinator.failover;
 

@@ -19,12 +19,12 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
-/** Whether the cluster acts by itself: switched off for planned work, and on again when asked or when the time has come. */
+/** Turns automatic action off for planned work, and back on by request or after a set time. */
 public final class Arming {
 
     private Arming() {}
 
-    /** Writes down that the time of being disarmed is over. */
+    /** Records that the disarm period has ended. */
     public static void advance(Round round) {
         FailoverPolicy policy = round.view().settings().failover();
         if (!policy.armed() && policy.isArmed(round.view().now())) {

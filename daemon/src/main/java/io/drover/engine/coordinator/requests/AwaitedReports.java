@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Requests that would be refused now for the want of a host's word, and need not be, for it is about to come. */
+/** Identifies requests that would be refused only for lack of a host report that is about to arrive. */
 public final class AwaitedReports {
     private AwaitedReports() {}
 
-    /** Whether a request is better decided upon a moment later. */
+    /** Returns whether to defer a request briefly. */
     public static boolean isAwaited(ClusterView view, Request request) {
         return whereabouts(view, request).filter(Whereabouts::isPassing).isPresent()
                 || (request instanceof Request.RemoveVm remove
@@ -24,7 +24,7 @@ public final class AwaitedReports {
                                 .isPresent());
     }
 
-    /** The guests of a node that such requests are about, and that the node is to write down as the cluster's. */
+    /** Returns the guests in deferred requests that the node must list as clustered. */
     public static SortedSet<VmId> listings(ClusterView view, Collection<Request> waiting, NodeId node) {
         TreeSet<VmId> vms = new TreeSet<>();
         for (Request request : waiting) {
@@ -38,7 +38,7 @@ public final class AwaitedReports {
         return vms;
     }
 
-    /** What is known of the VM that a request puts into the cluster, or starts; empty if it does something else. */
+    /** Returns the whereabouts of the VM that a request adds or starts, or empty for other requests. */
     private static Optional<Whereabouts> whereabouts(ClusterView view, Request request) {
         Optional<VmId> vm = vm(request).filter(id -> !view.isUnreadable(id));
         Optional<Phase> phase = vm.flatMap(id -> view.vm(id)).map(VmRecord::phase);

@@ -13,7 +13,7 @@ import io.drover.model.StepState;
 import io.drover.model.Topic;
 import java.util.Optional;
 
-/** Requests to cancel what is under way. */
+/** Handles requests to cancel work in progress. */
 final class CancelRequests {
     private CancelRequests() {}
 
@@ -45,7 +45,7 @@ final class CancelRequests {
         return Verdicts.accepted(round, operation, Plan.EMPTY);
     }
 
-    /** Only a move can be cancelled, and in an operation on a node only one that is under way. */
+    /** Only moves can be cancelled. In a node operation, the move must be in progress. */
     private static Optional<Verdict> refusal(Operation operation, Request.CancelVm request) {
         String what = "VM '" + request.vm() + "' is not cancelled";
         if (operation.kind() == OperationKind.START || operation.kind() == OperationKind.STOP) {
@@ -63,7 +63,7 @@ final class CancelRequests {
                 "drover op cancel " + operation.id()));
     }
 
-    /** A start or stop changes what is wanted of the VM: that is not cancelled but asked for otherwise. */
+    /** Refuses to cancel a start or stop: it changes the desired state, so the opposite request undoes it. */
     private static Verdict power(String what, Operation operation) {
         boolean starts = operation.kind() == OperationKind.START;
         return Verdicts.refused(
@@ -72,7 +72,7 @@ final class CancelRequests {
                 "drover vm " + (starts ? "stop " : "start ") + operation.vm().orElseThrow());
     }
 
-    /** In an operation on a node only this try is cancelled: the operation goes on, to another target. */
+    /** Cancels only this attempt. The node operation continues with another target. */
     private static Operation cancelStep(Operation operation, Request.CancelVm request) {
         return operation.withStep(operation.step(request.vm()).orElseThrow().cancelling());
     }

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Requests about nodes that are dead, or are to be: fence, confirm-dead, clear-quarantine. */
+/** Handles the fence, confirm-dead and clear-quarantine requests. */
 final class FencingRequests {
     private FencingRequests() {}
 
@@ -116,7 +116,7 @@ final class FencingRequests {
         Duration lease = view.settings().lease().duration();
         Duration age = Duration.between(SignsOfLife.lastOrKnown(node, view), view.now());
         if (age.compareTo(lease) < 0) {
-            // Not even by force: an incarnation that has just joined may be starting VMs now.
+            // Refused even with force: an incarnation that has just joined may be starting VMs now.
             String sign = SignsOfLife.last(node, view).isPresent()
                     ? "it is alive: it reported or renewed its lease "
                     : "it rejoined, or this coordinator took over, ";
@@ -133,7 +133,7 @@ final class FencingRequests {
                 .map(why -> Verdicts.refused(what, why, "make sure again that it is off, and add --force"));
     }
 
-    /** Why it cannot be seen here that the node shows no sign of life. */
+    /** Returns why the coordinator cannot verify that the node shows no sign of life. */
     private static Optional<String> doubt(ClusterView view, NodeView node) {
         Duration lease = view.settings().lease().duration();
         if (SignsOfLife.silence(node, view).compareTo(lease) < 0) {

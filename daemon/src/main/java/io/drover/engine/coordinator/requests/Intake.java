@@ -7,16 +7,11 @@ import io.drover.model.Operation;
 import java.util.List;
 import java.util.Optional;
 
-/** Answers operators: checks a request against everything known, and says what it becomes or why it may not be. */
+/** Checks an operator's request against the cluster view, and returns its effect or why it is refused. */
 public final class Intake {
     private Intake() {}
 
-    /**
-     * Answers one request.
-     *
-     * @param view everything known
-     * @param request what is asked
-     */
+    /** Answers one request. */
     public static Verdict answer(ClusterView view, Request request) {
         Optional<Operation> same = repeated(view, request);
         if (same.isPresent()) {
@@ -72,7 +67,7 @@ public final class Intake {
         throw new AssertionError("unhandled request: " + request);
     }
 
-    /** The operation that an earlier copy of the same request became: its answer may have been lost. */
+    /** Returns the operation created by an earlier copy of this request, whose response may have been lost. */
     private static Optional<Operation> repeated(ClusterView view, Request request) {
         String id = request.context().requestId();
         return view.operations().values().stream()

@@ -20,7 +20,7 @@ import io.drover.model.VoterSet;
 import java.util.List;
 import java.util.Optional;
 
-/** Requests about who belongs to the cluster and who votes: remove, add-voter, remove-voter. */
+/** Handles membership requests: remove, add-voter and remove-voter. */
 final class MembershipRequests {
     private MembershipRequests() {}
 
@@ -144,7 +144,7 @@ final class MembershipRequests {
                         "will stop voting, as requested" + Verdicts.because(request.context())));
     }
 
-    /** How quorum would be lost without a voter, with figures; empty if it would not. */
+    /** Describes, with counts, how removing a voter would lose quorum. Empty if it would not. */
     private static Optional<String> loss(ClusterView view, NodeId node) {
         VoterSet rest = view.voters().without(node);
         long alive = rest.members().stream()

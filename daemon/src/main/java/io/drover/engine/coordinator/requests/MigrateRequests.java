@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Requests to move a VM. The VMs that enforced rules keep together with it move too, or nothing does. */
+/** Handles requests to move a VM. VMs tied to it by enforced affinity rules move too, or none move. */
 final class MigrateRequests {
     private MigrateRequests() {}
 
@@ -73,7 +73,7 @@ final class MigrateRequests {
     private static Verdict begin(Round round, Operation operation, Plan plan) {
         round.put(operation);
         if (operation.steps().size() > 1) {
-            // One transaction touches one VM: the moves begin in the next round.
+            // A transaction touches only one VM, so the moves begin in the next round.
             return Verdicts.accepted(round, operation, plan);
         }
         // The first step begins in the same round: its records are stored together with the operation.
@@ -82,7 +82,7 @@ final class MigrateRequests {
         return Verdicts.accepted(round, begun, plan);
     }
 
-    /** Whether the VM stays, and only its files move. */
+    /** Returns whether only the VM's files move. */
     private static boolean isStorageOnly(Request.MigrateVm request, NodeId source) {
         return !request.storage().isEmpty()
                 && request.target().map(source::equals).orElse(true);
@@ -92,13 +92,13 @@ final class MigrateRequests {
         return "VM '" + vm.id() + "' is not migrated";
     }
 
-    /** How a VM moves: those that only come along move live if they can. */
+    /** Returns how a VM moves. Accompanying VMs migrate live if they can. */
     private static MoveKind kind(Request.MigrateVm request, VmRecord vm) {
         boolean alongside = !vm.id().equals(request.vm());
         return alongside && vm.spec().liveMigratable() ? MoveKind.LIVE : request.kind();
     }
 
-    /** The node that was asked for; for a group the one that suits all of it, so that they all go to the same. */
+    /** Returns the requested node or, failing that, a single node that suits the VM's whole group. */
     private static Optional<NodeId> target(Round round, VmRecord vm, NodeId source, Optional<NodeId> wanted) {
         if (wanted.isPresent() || !round.affinity().isGrouped(vm.id())) {
             return wanted;
@@ -109,7 +109,7 @@ final class MigrateRequests {
                 : Optional.empty();
     }
 
-    /** The VM, and those of its group that are not at the target. */
+    /** Returns the VM and the members of its group that are not on the target. */
     private static List<VmRecord> movers(Round round, VmRecord vm, Optional<NodeId> target) {
         List<VmRecord> movers = new ArrayList<>();
         for (VmId name : round.affinity().group(vm.id())) {
@@ -145,7 +145,7 @@ final class MigrateRequests {
                 : Optional.empty();
     }
 
-    /** Why a VM cannot be moved now; empty if it can. */
+    /** Returns why a VM cannot move now, or empty if it can. */
     private static Optional<String> immovable(ClusterView view, Request.MigrateVm request, VmRecord vm) {
         if (!(vm.phase() instanceof Phase.Placed placed)) {
             return Optional.of(
@@ -186,7 +186,7 @@ final class MigrateRequests {
                                 : "drover node show " + placed.owner());
     }
 
-    /** Why the group cannot move, since one of its members cannot. */
+    /** Refuses the group's move if this member cannot move. */
     private static Optional<Verdict> tied(ClusterView view, Request.MigrateVm request, VmRecord member) {
         return immovable(view, request, member)
                 .map(why -> Verdicts.refused(

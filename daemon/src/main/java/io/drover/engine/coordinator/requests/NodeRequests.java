@@ -26,7 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Requests about nodes: drain, resume, evacuate. */
+/** Handles node requests: drain, resume and evacuate. */
 final class NodeRequests {
     private NodeRequests() {}
 

@@ -16,49 +16,46 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** What an operator asks of the coordinator. */
+/** An operator's request to the coordinator. */
 public sealed interface Request {
-    /** Who asks, and how. */
     Context context();
 
     /**
-     * Who asks, and how.
+     * The fields common to all requests.
      *
-     * @param actor the account that asks
-     * @param reason why; empty if not given
-     * @param dryRun answer what would happen, and change nothing
-     * @param requestId repeats of one request carry the same; empty: every call is a new request
+     * @param actor the requesting account
+     * @param reason empty if not given
+     * @param dryRun report what would happen without changing anything
+     * @param requestId the same for all retries of a request; if empty, every call is a new request
      */
     record Context(String actor, String reason, boolean dryRun, String requestId) {}
 
-    /** Pause a node and empty it. */
+    /** Pause a node and move its VMs away. */
     record Drain(Context context, NodeId node, Optional<NodeId> target, Optional<Duration> deadline, boolean force)
             implements Request {}
 
-    /** Take a node back into service. */
+    /** Return a node to service. */
     record Resume(Context context, NodeId node, FailbackMode failback) implements Request {}
 
-    /** Empty a node without pausing it, as far as the others can hold its VMs. */
+    /** Move as many of a node's VMs as fit on other nodes, without pausing it. */
     record Evacuate(Context context, NodeId node) implements Request {}
 
     /**
-     * Make a VM clustered.
+     * Add a VM to the cluster.
      *
-     * @param context who asks
-     * @param spec what it is made of
-     * @param node where it is to start; empty: placement chooses
-     * @param desired whether it is to run
-     * @param isConfirmedOff whoever asks has made sure that no host executes it that cannot be asked now
+     * @param node where to start it; if empty, placement chooses
+     * @param desired whether it should run
+     * @param isConfirmedOff the requester has verified that no unreachable host is running it
      */
     record AddVm(Context context, VmSpec spec, Optional<NodeId> node, DesiredState desired, boolean isConfirmedOff)
             implements Request {
-        /** Nobody has made sure of anything. */
+        /** Creates a request without confirming that the VM is off. */
         public AddVm(Context context, VmSpec spec, Optional<NodeId> node, DesiredState desired) {
             this(context, spec, node, desired, false);
         }
     }
 
-    /** Forget a VM and leave its guest as it is. */
+    /** Remove a VM from the cluster and leave its guest as it is. */
     record RemoveVm(Context context, VmId vm) implements Request {}
 
     /** Start a VM. */
@@ -68,78 +65,71 @@ public sealed interface Request {
     record StopVm(Context context, VmId vm, boolean turnOff) implements Request {}
 
     /**
-     * Move a VM, and the VMs that must be with it.
+     * Move a VM and the VMs that must stay with it.
      *
-     * @param context who asks
-     * @param vm which VM
-     * @param target empty: placement chooses, or with {@code storage} the node on which it is
-     * @param kind how
-     * @param storage where its files go; those of the VMs that move along stay where they are
+     * @param target if empty, placement chooses; with {@code storage}, empty means the current node
+     * @param storage where its files go; the files of accompanying VMs do not move
      */
     record MigrateVm(Context context, VmId vm, Optional<NodeId> target, MoveKind kind, StoragePlan storage)
             implements Request {
-        /** Its files stay where they are. */
+        /** Creates a move that leaves the files in place. */
         public MigrateVm(Context context, VmId vm, Optional<NodeId> target, MoveKind kind) {
             this(context, vm, target, kind, StoragePlan.NONE);
         }
 
-        /** A live move. */
+        /** Creates a live migration. */
         public MigrateVm(Context context, VmId vm, Optional<NodeId> target) {
             this(context, vm, target, MoveKind.LIVE);
         }
     }
 
     /**
-     * Change how a VM is treated.
+     * Change a VM's settings.
      *
-     * @param context who asks
-     * @param vm which VM
-     * @param values by the name of the setting, see {@link VmSettings}
+     * @param values keyed by setting name; see {@link VmSettings}
      */
     record SetVm(Context context, VmId vm, SortedMap<String, String> values) implements Request {
-        /** Copies the map. */
         public SetVm {
             values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
         }
     }
 
     /**
-     * Change the cluster's settings.
+     * Change the cluster settings.
      *
-     * @param context who asks
-     * @param change makes the new settings of the present ones; throws {@link IllegalArgumentException} if they would not
-     *     be right
-     * @param what is changed, in words
+     * @param change derives the new settings from the current ones; throws {@link IllegalArgumentException} if they are
+     *     invalid
+     * @param what describes the change
      */
     record Configure(Context context, UnaryOperator<ClusterSettings> change, String what) implements Request {}
 
-    /** Let the cluster act by itself again. */
+    /** Turn automatic action back on. */
     record Arm(Context context) implements Request {}
 
-    /** Keep the cluster from acting by itself, until it is armed or for so long. */
+    /** Turn automatic action off until the cluster is armed, or for the given time. */
     record Disarm(Context context, Optional<Duration> length) implements Request {}
 
-    /** Cancel the move of a VM that is under way. */
+    /** Cancel a VM's move in progress. */
     record CancelVm(Context context, VmId vm) implements Request {}
 
     /** Cancel an operation. */
     record CancelOperation(Context context, OperationId operation) implements Request {}
 
-    /** Prove that a node executes nothing, whatever it looks like, and fail its VMs over. */
+    /** Fence a node, whatever its apparent state, and fail its VMs over. */
     record Fence(Context context, NodeId node) implements Request {}
 
-    /** Somebody has made sure that a node executes nothing: its VMs fail over at once. Needs a reason. */
+    /** Confirm that a node runs nothing, so its VMs fail over immediately. Requires a reason. */
     record ConfirmDead(Context context, NodeId node, boolean force) implements Request {}
 
     /** End a node's quarantine. */
     record ClearQuarantine(Context context, NodeId node) implements Request {}
 
-    /** Forget a node that is gone and owns nothing. */
+    /** Remove a node that is gone and owns no VMs. */
     record RemoveNode(Context context, NodeId node) implements Request {}
 
-    /** Have a node vote. */
+    /** Make a node a voter. */
     record AddVoter(Context context, NodeId node) implements Request {}
 
-    /** Have a node vote no more. */
+    /** Remove a node from the voters. */
     record RemoveVoter(Context context, NodeId node, boolean force) implements Request {}
 }

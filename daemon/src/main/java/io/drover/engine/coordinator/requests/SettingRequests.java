@@ -18,12 +18,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Changes of the cluster's settings.
+ * Handles changes to the cluster settings.
  *
- * <p>The length of leases may be changed at any time to a longer one: a node counts the shorter of what it goes by and of
- * what its voter says it promises, and the voter counts what it has promised. A shorter one is refused while somebody may
- * not learn of it, or while a wait is under way that is counted in leases: those who go by the longer one would hold on
- * for longer than others wait.
+ * <p>Leases can be lengthened at any time: a node uses the shorter of its own setting and the promise its voter
+ * reports, and the voter uses what it promised. Shortening is refused while a node might miss the change, or during a
+ * wait measured in lease periods, because nodes on the longer lease would keep running for longer than the others wait.
  */
 final class SettingRequests {
     private SettingRequests() {}

@@ -9,17 +9,17 @@ import java.util.Optional;
 /** The answer to a {@link Request}. */
 public sealed interface Verdict {
     /**
-     * It will be done once the proposal is stored.
+     * The request takes effect once the proposal is stored.
      *
-     * @param proposal what is to be stored; without puts if there is nothing to change
-     * @param operation the operation that it became, if it became one
-     * @param plan what it is about to do
+     * @param proposal the changes to store; has no puts if nothing changes
+     * @param operation the resulting operation, if any
+     * @param plan what the request will do
      */
     record Accepted(Proposal proposal, Optional<OperationId> operation, Plan plan) implements Verdict {}
 
-    /** Nothing is changed: a dry run's plan. */
+    /** The plan from a dry run. Nothing changes. */
     record Planned(Plan plan) implements Verdict {}
 
-    /** Nothing is changed. */
+    /** The request is refused. Nothing changes. */
     record Refused(Problem problem) implements Verdict {}
 }

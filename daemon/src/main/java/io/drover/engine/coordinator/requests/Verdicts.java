@@ -33,7 +33,7 @@ final class Verdicts {
                 "drover node list"));
     }
 
-    /** What cannot be read is left alone. */
+    /** Refuses to act on an unreadable record. */
     static Verdict unreadable(String what) {
         return refused("cannot act on " + what, ClusterView.TOO_OLD, "update Drover on all nodes", "drover status");
     }
@@ -63,7 +63,7 @@ final class Verdicts {
         return new Verdict.Accepted(round.together(Optional.of(operation.id())), Optional.of(operation.id()), plan);
     }
 
-    /** What a request about one node's record becomes. */
+    /** Returns the verdict for a request that updates one node record. */
     static Verdict put(ClusterView view, Request.Context context, NodeRecord next, Reason reason) {
         if (context.dryRun()) {
             return new Verdict.Planned(Plan.EMPTY);

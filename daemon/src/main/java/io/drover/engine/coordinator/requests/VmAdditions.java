@@ -24,11 +24,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Requests to put a VM into the cluster. One that runs already belongs to the node that runs it from its first record on. One
- * that may run on a node that cannot be asked is refused, unless somebody has made sure that it does not.
+ * Handles requests to add a VM to the cluster. A VM that is already running is owned by its node from the first record.
+ * A VM that may be running on an unreachable node is refused, unless an operator confirms that it is not.
  */
 final class VmAdditions {
-    /** More than an epoch has milliseconds: it would have to last for 31 years. */
+    /** Exceeds the milliseconds in any epoch shorter than 31 years. */
     private static final long GENERATIONS_PER_EPOCH = 1_000_000_000_000L;
 
     private VmAdditions() {}
@@ -84,7 +84,7 @@ final class VmAdditions {
         return addOff(view, request, what, isConfirmed);
     }
 
-    /** Adds a VM that no host executes. */
+    /** Adds a VM that no host is running. */
     private static Verdict addOff(ClusterView view, Request.AddVm request, String what, boolean isConfirmed) {
         Round round = new Round(view);
         VmRecord vm = first(view, request);
@@ -114,8 +114,8 @@ final class VmAdditions {
     }
 
     /**
-     * Its first record. A VM of that name may have been in the cluster before, and nodes may remember it: its generations
-     * begin above all that it can have had then, for no owner changes within a millisecond.
+     * Returns the VM's first record. Nodes may remember an earlier VM with this name, so the generation starts above
+     * any that VM could have reached. This holds because ownership never changes within a millisecond.
      */
     private static VmRecord first(ClusterView view, Request.AddVm request) {
         long sinceElection = Duration.between(view.since(), view.now()).toMillis();
@@ -124,7 +124,7 @@ final class VmAdditions {
                 .build();
     }
 
-    /** Whoever ran it when last heard does not any more, as somebody says. */
+    /** Removes a VM that an operator confirmed off from the nodes that last reported running it. */
     private static void forgetStranger(Round round, VmId vm) {
         round.view().nodes().values().stream()
                 .map(NodeView::record)

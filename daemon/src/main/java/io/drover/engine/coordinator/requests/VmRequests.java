@@ -34,7 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Requests about VMs of the cluster: remove, start, stop. */
+/** Handles VM requests: remove, start and stop. */
 final class VmRequests {
     private VmRequests() {}
 
@@ -80,9 +80,9 @@ final class VmRequests {
     }
 
     /**
-     * The node that has a VM and does not say that it runs: it may be starting it, or hold it for the end of its lease. Without
-     * a record nobody would know of that. The VM could be put in again and started elsewhere before the guest shows, or stay
-     * paused for ever.
+     * Returns the VM's owner if it does not report the VM running. The owner may be starting the VM or may have paused
+     * it to self-fence, and only the record would show that. Without it, the VM could be added again and started
+     * elsewhere before the guest appears, or stay paused forever.
      */
     static Optional<NodeView> unsettled(ClusterView view, VmRecord vm) {
         return vm.phase() instanceof Phase.Placed placed
@@ -92,7 +92,7 @@ final class VmRequests {
                 : Optional.empty();
     }
 
-    /** Why a VM is not taken from such a node; empty if the node cannot be asked, or a person has paused the guest. */
+    /** Returns why an unsettled VM cannot be removed. Empty if its owner is unreachable or an operator paused it. */
     private static Optional<String> hindrance(ClusterView view, NodeView owner, VmId vm) {
         boolean isPaused = Reports.guest(view, vm, owner.id())
                 .filter(guest -> guest.state() == GuestState.PAUSED)
@@ -109,7 +109,7 @@ final class VmRequests {
                         : "it is being started or stopped on node " + owner.id());
     }
 
-    /** The record of the owner of a VM that is taken out: its guest may go on there, and the lease does not hold it any more. */
+    /** Returns the owner's record with the removed VM noted as unmanaged: it may keep running without a lease. */
     private static Optional<NodeRecord> runsOnAsStranger(ClusterView view, VmRecord vm) {
         return vm.phase() instanceof Phase.Placed placed
                 ? view.node(placed.owner())
@@ -164,7 +164,7 @@ final class VmRequests {
         return Verdicts.accepted(round, operation, Plan.EMPTY);
     }
 
-    /** Where a VM that is off is to run: where it was last, unless it prefers others or does not fit there. */
+    /** Chooses a node for a stopped VM: its last one, unless it prefers others or does not fit there. */
     private static Choice place(Round round, VmRecord vm, Optional<NodeId> last) {
         if (last.filter(node -> Reports.isRunningOn(round.view(), vm.id(), node))
                 .isPresent()) {
@@ -195,7 +195,7 @@ final class VmRequests {
             if (!(Whereabouts.of(view, vm.id(), Optional.empty()) instanceof Whereabouts.Runs runs)) {
                 return Verdicts.refused(what, "it is off", "drover vm show " + vm.id());
             }
-            // Somebody has started it there by hand, or a start came through long after it was asked for.
+            // An operator started it there manually, or a start took effect long after it was requested.
             vm = Starts.ownedBy(vm, runs);
             standsOn = Set.of(runs.node());
         }
@@ -210,7 +210,7 @@ final class VmRequests {
         VmRecord unwanted = vm.withDesired(DesiredState.OFF);
         VmRecord next = unwanted;
         if (vm.phase() instanceof Phase.Assigned assigned) {
-            // Nobody has claimed it, so nobody executes it: the coordinator may take it back by itself.
+            // An unclaimed VM is not running, so the coordinator can take it back directly.
             next = unwanted.stopped(assigned.owner());
         } else if (vm.phase() instanceof Phase.Placed) {
             next = unwanted.withStopRequest(StopRequest.of(operation.id(), request.turnOff()));
@@ -226,7 +226,7 @@ final class VmRequests {
         return Verdicts.accepted(round, operation, Plan.EMPTY);
     }
 
-    /** A start ends a stop that is under way, and the other way round; steps of node operations end by themselves. */
+    /** A start cancels a stop in progress, and vice versa. Steps of node operations end on their own. */
     private static void cancelOthers(Round round, VmRecord vm) {
         round.operationOn(vm.id())
                 .filter(operation -> operation.vm().isPresent())

@@ -24,19 +24,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How a VM is treated, changed while it runs:
+ * The VM settings that can be changed while it runs:
  *
  * <ul>
  *   <li>{@code priority}: high, medium, low or no-auto-start
- *   <li>{@code preferredOwners}, {@code possibleOwners}: names of nodes with commas between them, best first; empty: any.
- *       A node may be named before it has ever joined.
- *   <li>{@code maxRestarts}, {@code maxRelocates}: numbers from 0
+ *   <li>{@code preferredOwners}, {@code possibleOwners}: comma-separated node names, best first; empty means any. A
+ *       node may be listed before it has joined.
+ *   <li>{@code maxRestarts}, {@code maxRelocates}: 0 or more
  *   <li>{@code failback}: immediate, policy or none
  *   <li>{@code liveMigratable}, {@code restartAfterShutdown}: true or false
  * </ul>
  */
 public final class VmSettings {
-    /** The settings that there are. */
+    /** The names of all settings. */
     public static final List<String> NAMES = List.of(
             "failback",
             "liveMigratable",

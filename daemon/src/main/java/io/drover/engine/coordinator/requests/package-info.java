@@ -1,4 +1,4 @@
-/** What operators ask for: each request is refused, previewed or accepted. */
+/** Operator requests. Each is refused, previewed or accepted. */
 @NullMarked
 package io.drover.engine.coordinator.requests;
 

@@ -29,8 +29,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each node has, is about to have, and is busy with, while a round decides. Counted once, when it is first asked for;
- * from then on a change costs what it changes. Used by one thread, for one round.
+ * Tracks each node's current VMs, incoming VMs and work in progress during a round. Computed on first use, then updated
+ * incrementally. Used by one thread, for one round.
  */
 final class Occupancy {
     private final ClusterView view;
@@ -47,18 +47,18 @@ final class Occupancy {
     private int migrations;
     private boolean isCounted;
 
-    /** The nodes that are being emptied, as the hosts were described last. */
+    /** The nodes that were being evacuated when the host list was last built. */
     private Set<NodeId> emptied = Set.of();
 
-    /** All hosts, as long as none has changed. */
+    /** The cached host list; null after any change. */
     private @Nullable List<Host> hosts;
 
-    /** One node's share. */
+    /** The load on one node. */
     private static final class Load {
         private PersistentSet<VmId> here;
         private PersistentSet<VmId> leaving = PersistentSet.empty();
 
-        /** Bytes for VMs that the node's report does not count yet. */
+        /** Bytes reserved for VMs that the node's report does not include yet. */
         private long promised;
 
         private int migrations;
@@ -72,10 +72,10 @@ final class Occupancy {
     }
 
     /**
-     * Of a round that has just begun.
+     * Creates the state for a new round.
      *
-     * @param nodes those that the round has changed; {@link #nodeChanged} is told of changes
-     * @param evacuated the nodes that are being emptied
+     * @param nodes the node records the round has changed; report changes through {@link #nodeChanged}
+     * @param evacuated the nodes being evacuated
      */
     Occupancy(ClusterView view, Map<NodeId, NodeRecord> nodes, Supplier<Set<NodeId>> evacuated) {
         this.view = view;
@@ -88,23 +88,23 @@ final class Occupancy {
         return vms;
     }
 
-    /** The round gives a VM another record. */
+    /** Replaces a VM's record. */
     void put(VmRecord next) {
         changedVms.add(next.id());
         change(next.id(), () -> vms = vms.with(next));
     }
 
-    /** Memory is kept on a node for a VM that is stopped elsewhere to be started there. */
+    /** Reserves memory on a node for a VM that is being stopped elsewhere to restart there. */
     void keep(VmId vm, NodeId target) {
         change(vm, () -> kept.put(vm, target));
     }
 
-    /** A VM counts as one of the node to which it is about to move, too. */
+    /** Also counts a VM on the node it is about to move to. */
     void plan(VmId vm, NodeId target) {
         change(vm, () -> planned.put(vm, target));
     }
 
-    /** A VM counts only where it is; returns to where it was about to move. */
+    /** Counts a VM only on its current node, and returns the planned target. */
     Optional<NodeId> unplan(VmId vm) {
         Optional<NodeId> target = Optional.ofNullable(planned.get(vm));
         if (target.isPresent()) {
@@ -126,7 +126,7 @@ final class Occupancy {
         }
     }
 
-    /** A VM that simply runs on its owner only adds its name there, and the index has that. The others are counted here. */
+    /** Counts every VM not simply running on its owner. The rest only add a name, which the index has. */
     private void countAll() {
         if (isCounted) {
             return;
@@ -146,35 +146,35 @@ final class Occupancy {
         }
     }
 
-    /** Where memory is kept for a VM. */
+    /** Returns the node where memory is reserved for a VM. */
     Optional<NodeId> kept(VmId vm) {
         return Optional.ofNullable(kept.get(vm));
     }
 
-    /** The round has given a node another record. */
+    /** Notes that the round has changed a node's record. */
     void nodeChanged(NodeId node) {
         var unused = changed(node);
     }
 
-    /** Migrations under way in the cluster. */
+    /** Returns the number of migrations in progress in the cluster. */
     int migrations() {
         countAll();
         return migrations;
     }
 
-    /** Migrations under way that a node takes part in. */
+    /** Returns the number of migrations in progress that involve a node. */
     int migrationsOf(NodeId node) {
         countAll();
         return load(node).migrations;
     }
 
-    /** The nodes on which so many VMs hold a slot for starting, or more. */
+    /** Returns the nodes on which at least this many VMs hold a start slot. */
     Set<NodeId> starting(int least) {
         countAll();
         return having(load -> load.starts >= least);
     }
 
-    /** The nodes that have not claimed all VMs yet that were given to them. */
+    /** Returns the nodes that have not yet claimed all their assigned VMs. */
     Set<NodeId> withUnclaimed() {
         countAll();
         return having(load -> load.unclaimed > 0);
@@ -190,7 +190,7 @@ final class Occupancy {
         return found;
     }
 
-    /** The nodes as placement sees them, with everything that is on its way taken off their memory. */
+    /** Returns the hosts for placement, with the memory of incoming VMs deducted. */
     List<Host> hosts() {
         countAll();
         Set<NodeId> now = evacuated.get();
@@ -278,13 +278,13 @@ final class Occupancy {
         return stored == null ? Set.of() : stored.phase().nodes();
     }
 
-    /** A move that this round ends goes on as long as that is not stored: its slot is not free yet. */
+    /** A migration that this round ends keeps its slot until that change is stored. */
     private Phase moving(VmRecord vm) {
         VmRecord before = view.vms().get(vm.id());
         return before != null && before.phase() instanceof Phase.Migrating ? before.phase() : vm.phase();
     }
 
-    /** Where a VM takes memory, or will: a VM that is to be moved or restarted elsewhere does so on both nodes. */
+    /** Returns the nodes where a VM uses or will use memory. A planned move or restart counts on both. */
     private Set<NodeId> destinations(VmRecord vm) {
         if (vm.phase() instanceof Phase.Migrating migrating) {
             return Set.of(migrating.target());
@@ -303,7 +303,7 @@ final class Occupancy {
         return both;
     }
 
-    /** What this round takes from a node may not get stored: until it is, the VM may execute there. */
+    /** Returns the nodes a VM is leaving. It may run there until this round's write, which can fail, is stored. */
     private Set<NodeId> leaving(VmRecord vm, Set<NodeId> destinations) {
         Set<NodeId> before = storedNodes(vm.id());
         boolean isMoving = vm.phase() instanceof Phase.Migrating;
@@ -318,7 +318,7 @@ final class Occupancy {
         return left;
     }
 
-    /** Whether the free memory that a node reports has the VM taken off already. */
+    /** Returns whether the node's reported free memory already accounts for the VM. */
     private boolean isReported(VmId vm, NodeId node) {
         return Reports.guest(view, vm, node).filter(GuestReport::isInMemory).isPresent();
     }

@@ -11,20 +11,20 @@ import java.util.Set;
 
 /** Numbers new operations and deletes old ones. */
 public final class OperationHistory {
-    /** Finished operations that are kept at most, whatever their age. */
+    /** Maximum number of finished operations to keep, regardless of age. */
     public static final int OPERATIONS_KEPT = 500;
 
-    /** Steps of finished operations that are kept at most: some twenty drains of the largest node. */
+    /** Maximum number of steps to keep across finished operations: about 20 drains of the largest node. */
     public static final int STEPS_KEPT = 20_000;
 
     private OperationHistory() {}
 
-    /** The name of this coordinator's next operation. */
+    /** Returns the id for this coordinator's next operation. */
     public static OperationId nextOperation(ClusterView view) {
         return nextOperation(view.epoch(), view.operations().keySet());
     }
 
-    /** The same, beside these operations. */
+    /** Returns the next id in an epoch, given the existing operations. */
     public static OperationId nextOperation(long epoch, Set<OperationId> operations) {
         return new OperationId(epoch + "-" + (lastNumber(epoch, operations) + 1));
     }
@@ -41,7 +41,7 @@ public final class OperationHistory {
                 .orElse(0);
     }
 
-    /** Deletes finished operations that are too old or too many. */
+    /** Deletes finished operations that exceed the age or count limits. */
     public static void forgetOld(Round round) {
         List<Operation> finished = new ArrayList<>(round.operations().stream()
                 .filter(operation -> operation.state().isFinal())
@@ -62,7 +62,7 @@ public final class OperationHistory {
         return operation.finishedAt().orElse(operation.createdAt());
     }
 
-    /** The newest of this coordinator is kept whatever its age, for its number must not be given again. */
+    /** This coordinator's newest operation is always kept, so that its number is not reused. */
     private static boolean isNewest(Round round, Operation operation) {
         ClusterView view = round.view();
         return operation

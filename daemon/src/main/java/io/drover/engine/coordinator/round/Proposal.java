@@ -13,29 +13,27 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Changes that the coordinator wants to make together. They hold only if every record is still as the view had it; the
- * reasons are told once they are stored.
+ * Changes that the coordinator wants to make atomically. They apply only if every record still matches the view. The
+ * reasons are reported once the changes are stored.
  *
- * @param operation on whose behalf
- * @param puts what is to be stored; at most one VM
- * @param reasons why
+ * @param operation the operation they belong to
+ * @param puts the records to store; at most one VM
  */
 public record Proposal(Optional<OperationId> operation, List<Put> puts, List<Reason> reasons) {
-    /** Copies the lists. */
     public Proposal {
         puts = List.copyOf(puts);
         reasons = List.copyOf(reasons);
     }
 
-    /** One record that is to be stored or removed. */
+    /** A record to store or remove. */
     public sealed interface Put {
         /** A VM's record, new or changed. */
         record Vm(VmRecord next) implements Put {}
 
-        /** A VM that the cluster forgets. */
+        /** Removes a VM from the cluster. */
         record ForgetVm(VmId vm) implements Put {}
 
-        /** A node's record that must still be as the view had it, and stays so: what is decided stands on it. */
+        /** Checks, without writing it, that a node record the decision relies on still matches the view. */
         record Unchanged(NodeId node) implements Put {}
 
         /** The voters. */
@@ -44,7 +42,7 @@ public record Proposal(Optional<OperationId> operation, List<Put> puts, List<Rea
         /** The cluster's settings. */
         record Settings(ClusterSettings next) implements Put {}
 
-        /** A node that the cluster forgets. */
+        /** Removes a node from the cluster. */
         record ForgetNode(NodeId node) implements Put {}
 
         /** A node's record. */

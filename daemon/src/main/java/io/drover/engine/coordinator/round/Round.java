@@ -35,8 +35,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One round of deciding: the view, with what the round has already decided laid over it, so that later decisions of the
- * round see the earlier ones. Used by one thread, for one round.
+ * One decision round. It overlays its decisions on the view, so that later decisions see earlier ones. Used by one
+ * thread, for one round.
  */
 public final class Round {
     private final ClusterView view;
@@ -49,10 +49,10 @@ public final class Round {
     private final Map<Object, Pending> pending = new LinkedHashMap<>();
     private @Nullable Affinity affinity;
 
-    /** What is under way, in the order in which it was asked for, as long as that has not changed. */
+    /** Cached running operations, in request order; null after any change. */
     private @Nullable List<Operation> running;
 
-    /** By VM: the first of these that has it in hand. */
+    /** The first running operation that handles each VM. */
     private @Nullable Map<VmId, Operation> operationOn;
 
     public Round(ClusterView view) {
@@ -80,7 +80,7 @@ public final class Round {
         return view;
     }
 
-    /** The rules of the cluster. */
+    /** Returns the cluster's affinity rules. */
     public Affinity affinity() {
         if (affinity == null) {
             affinity = Affinity.of(view.settings().rules());
@@ -88,17 +88,17 @@ public final class Round {
         return affinity;
     }
 
-    /** The name of the next operation, those of this round counted. */
+    /** Returns the id for the next operation, counting those created in this round. */
     public OperationId nextOperation() {
         return OperationHistory.nextOperation(view.epoch(), operations.keySet());
     }
 
-    /** Whether the cluster may act by itself. */
+    /** Returns whether automatic action is enabled. */
     public boolean isArmed() {
         return view.settings().failover().isArmed(view.now());
     }
 
-    /** The VMs with what the round has decided so far. Later decisions do not change the returned index. */
+    /** Returns a snapshot of the VMs that includes the round's decisions so far. */
     public VmIndex vms() {
         return occupancy.vms();
     }
@@ -111,7 +111,7 @@ public final class Round {
         return Optional.ofNullable(nodes.get(id)).or(() -> view.node(id).map(NodeView::record));
     }
 
-    /** What is under way, in the order in which it was asked for. */
+    /** Returns the running operations, in request order. */
     public List<Operation> running() {
         List<Operation> known = running;
         if (known == null) {
@@ -132,7 +132,7 @@ public final class Round {
         return List.copyOf(operations.values());
     }
 
-    /** The running operation that has the VM in hand, if any. */
+    /** Returns the running operation that handles the VM, if any. */
     public Optional<Operation> operationOn(VmId vm) {
         Map<VmId, Operation> known = operationOn;
         if (known == null) {
@@ -159,7 +159,7 @@ public final class Round {
         remember(next.id(), new Proposal.Put.Vm(next), reasons);
     }
 
-    /** The same, but only if the records of some nodes are still as the view has them. */
+    /** Stores a VM record only if the given nodes' records still match the view. */
     public void put(VmRecord next, Set<NodeId> standsOn, Reason... reasons) {
         put(next, reasons);
         change(next.id()).standsOn.addAll(standsOn);
@@ -188,7 +188,7 @@ public final class Round {
         remember(ClusterSettings.class, new Proposal.Put.Settings(next), reasons);
     }
 
-    /** A node and an operation that are stored in one: neither makes sense without the other. */
+    /** Stores a node and an operation atomically, because each depends on the other. */
     public void putTogether(NodeRecord node, Operation operation, Reason... reasons) {
         nodes.put(node.id(), node);
         occupancy.nodeChanged(node.id());
@@ -205,7 +205,7 @@ public final class Round {
         remember(operation, new Proposal.Put.ForgetOp(operation));
     }
 
-    /** What the round decided, one proposal for each record. */
+    /** Returns the round's decisions as one proposal per record. */
     public List<Proposal> proposals() {
         List<Proposal> proposals = new ArrayList<>();
         pending.forEach((key, change) -> proposals.add(new Proposal(
@@ -217,7 +217,7 @@ public final class Round {
         return proposals;
     }
 
-    /** What the round decided, all in one proposal. */
+    /** Returns the round's decisions as a single proposal. */
     public Proposal together(Optional<OperationId> operation) {
         List<Proposal.Put> puts = new ArrayList<>();
         List<Reason> reasons = new ArrayList<>();
@@ -238,47 +238,47 @@ public final class Round {
         return Optional.ofNullable(pending.get(key)).orElseThrow();
     }
 
-    /** Migrations under way that a node takes part in. */
+    /** Returns the number of migrations in progress that involve a node. */
     public int migrationsOf(NodeId node) {
         return occupancy.migrationsOf(node);
     }
 
-    /** Whether a node may take part in one more migration. */
+    /** Returns whether a node may take part in another migration. */
     public boolean hasSlot(NodeId node) {
         return migrationsOf(node) < view.settings().migrationsPerNode();
     }
 
-    /** Keeps memory on a node for a VM that is stopped elsewhere to be started there. */
+    /** Reserves memory on a node for a VM that is being stopped elsewhere to restart there. */
     public void keepMemory(VmId vm, NodeId target) {
         occupancy.keep(vm, target);
     }
 
-    /** Counts a VM as one of the node to which it is about to move, so that nobody else is planned to be in its way. */
+    /** Counts a VM on the node it is about to move to, so that no conflicting VM is planned there. */
     public void plan(VmId vm, NodeId target) {
         occupancy.plan(vm, target);
     }
 
-    /** Counts a VM only where it is; returns to where it was about to move. */
+    /** Counts a VM only on its current node, and returns the planned target. */
     public Optional<NodeId> unplan(VmId vm) {
         return occupancy.unplan(vm);
     }
 
-    /** Where memory is kept for a VM. */
+    /** Returns the node where memory is reserved for a VM. */
     public Optional<NodeId> memoryKept(VmId vm) {
         return occupancy.kept(vm);
     }
 
-    /** Migrations under way in the cluster. */
+    /** Returns the number of migrations in progress in the cluster. */
     public int migrations() {
         return occupancy.migrations();
     }
 
-    /** The nodes on which as many VMs are starting as may, or more are to. */
+    /** Returns the nodes whose current and pending starts have reached the limit. */
     public Set<NodeId> busy() {
         return occupancy.starting(view.settings().failover().startsPerNode());
     }
 
-    /** Those of them that would start another VM at once, and not when there is a slot for it. */
+    /** Returns the busy nodes that would start another VM immediately instead of queueing it. */
     public Set<NodeId> overloaded() {
         Set<NodeId> found = busy();
         found.removeIf(node -> Optional.ofNullable(view.nodes().get(node))
@@ -288,12 +288,12 @@ public final class Round {
         return found;
     }
 
-    /** The nodes that have not claimed all VMs yet that were given to them. */
+    /** Returns the nodes that have not yet claimed all their assigned VMs. */
     public Set<NodeId> behind() {
         return occupancy.withUnclaimed();
     }
 
-    /** The nodes as placement sees them, with everything that is on its way taken off their memory. */
+    /** Returns the hosts for placement, with the memory of incoming VMs deducted. */
     public List<Host> hosts() {
         return occupancy.hosts();
     }
@@ -305,7 +305,7 @@ public final class Round {
                 .collect(Collectors.toSet());
     }
 
-    /** Keys of records of which there is one. */
+    /** Keys for singleton records. */
     private enum RecordOf {
         VOTERS
     }

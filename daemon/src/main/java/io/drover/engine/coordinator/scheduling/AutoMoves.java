@@ -27,25 +27,25 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Live moves that nobody asked for: each an operation of its own, few at a time, and rarer the more often they fail. */
+/** Automatic live migrations. Each is its own operation; only a few run at once, and failures back off. */
 public final class AutoMoves {
-    /** After a move that failed nothing is moved unasked for this long; doubles with each further failure. */
+    /** How long automatic moves pause after one fails. Doubles with each further failure. */
     static final Duration REST = Duration.ofMinutes(1);
 
-    /** The longest of these rests. */
+    /** The maximum backoff. */
     static final Duration LONGEST_REST = Duration.ofHours(1);
 
-    /** A node to which a VM could not be moved is not chosen for it unasked for this long. */
+    /** How long automatic moves of a VM avoid a node that it could not be moved to. */
     private static final Duration BARRED = Duration.ofMinutes(10);
 
     private AutoMoves() {}
 
     /**
-     * Begins to move VMs to one node, if there are slots for that now.
+     * Starts moving VMs to one node, if migration slots are free.
      *
-     * @param moves in the order in which they are tried
-     * @param topic under which it is told
-     * @param why it is done, as a part of a sentence
+     * @param moves in the order to try them
+     * @param topic the topic to report under
+     * @param why the reason, as a sentence fragment
      */
     static void begin(Round round, List<PlanChecker.Move> moves, Topic topic, String why) {
         NodeId target = moves.get(0).target();
@@ -93,7 +93,7 @@ public final class AutoMoves {
         return round.migrationsOf(node) + planned < round.view().settings().migrationsPerNode();
     }
 
-    /** Steps of such operations that have not begun. */
+    /** Counts the steps of automatic moves that have not begun. */
     private static long waiting(Round round) {
         return round.running().stream()
                 .filter(AutoMoves::isUnasked)
@@ -118,7 +118,7 @@ public final class AutoMoves {
         return operation.kind() == OperationKind.MIGRATE && operation.actor().equals(Operation.SELF);
     }
 
-    /** Whether one of the VMs was moved unasked lately and that failed, so that it is left alone for a while. */
+    /** Returns whether any of the VMs is backing off after a failed automatic move. */
     public static boolean rest(Round round, Collection<VmId> vms) {
         List<Operation> tries = round.operations().stream()
                 .filter(operation ->
@@ -140,7 +140,7 @@ public final class AutoMoves {
         return Duration.between(last, round.view().now()).compareTo(length) < 0;
     }
 
-    /** Whether a VM can be moved live now, so that a move may be planned: it runs, is reported, and nobody has it in hand. */
+    /** Returns whether a VM can migrate live now: it is running, reported, and not part of an operation. */
     static boolean isSteady(Round round, VmRecord vm) {
         return vm.phase() instanceof Phase.Placed placed
                 && vm.desired() == io.drover.model.DesiredState.RUNNING
@@ -156,7 +156,7 @@ public final class AutoMoves {
                 && round.operationOn(vm.id()).isEmpty();
     }
 
-    /** Nodes to which a VM could not be moved lately. */
+    /** Returns the nodes that a VM recently could not be moved to. */
     static Set<NodeId> barred(Round round, VmRecord vm) {
         Set<NodeId> barred = new HashSet<>();
         vm.lastMigration()

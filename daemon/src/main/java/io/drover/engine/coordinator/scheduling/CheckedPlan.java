@@ -10,15 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Lets a plan out only after the independent checker has seen it. */
+/** Passes plans through the independent checker before they are used. */
 public final class CheckedPlan {
-    /** What an operator can do about a plan that the checker does not agree with. */
+    /** The remedy shown to an operator when the checker rejects a plan. */
     public static final String DISAGREEMENT =
             "this is a bug in Drover: report it with the output of 'drover status -o json'";
 
     private CheckedPlan() {}
 
-    /** The plan, with moves that the checker vetoes shown as blocked. */
+    /** Returns the plan, with vetoed moves shown as blocked. */
     static Plan of(Round round, List<Plan.Move> moves, List<Plan.Blocked> blocked) {
         List<PlanChecker.Move> intended = moves.stream()
                 .map(move ->
@@ -41,7 +41,7 @@ public final class CheckedPlan {
         return new Plan(sound, all);
     }
 
-    /** What the independent checker has against a single move. Of a group it sees only the first of several. */
+    /** Returns the checker's objection to a single move. For a group, it sees only the first of the moves. */
     static Optional<String> veto(Round round, List<Host> hosts, VmRecord vm, NodeId source, NodeId target) {
         List<AffinityRule> rules = round.view().settings().rules().stream()
                 .filter(rule -> rule.kind() == AffinityRule.Kind.SEPARATE)

@@ -28,16 +28,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 
-/** Where VMs go, with what the rules of the cluster ask for: a VM of a group goes where its group is or can be. */
+/** Chooses nodes for VMs under the affinity rules. A grouped VM goes where its group is or can fit. */
 public final class Destinations {
     private Destinations() {}
 
     /**
-     * Where a VM that is nobody's may start: beside its group if that runs, else where the whole group finds room, else
-     * where it fits itself. Nodes on which it failed lately are taken only if there is no other.
+     * Chooses where to start a VM with no owner: with its group if that is running, otherwise where the whole group
+     * fits, otherwise where the VM alone fits. Nodes where it recently failed are a last resort.
      *
-     * @param barred nodes that must not have it
-     * @param wanted the only node that will do; empty: any
+     * @param barred nodes to exclude
+     * @param wanted the only acceptable node; empty for any
      */
     public static Choice toStart(Round round, VmRecord vm, Set<NodeId> barred, Optional<NodeId> wanted) {
         Set<NodeId> failed = new HashSet<>(barred);
@@ -85,7 +85,7 @@ public final class Destinations {
                 : Placement.choose(Party.of(vm.spec()), hosts, round.affinity(), barred, wanted);
     }
 
-    /** All others are closed for a VM whose group runs already. */
+    /** Closes all hosts except those where the VM's group already runs. */
     private static List<Host> besides(Round round, List<Host> hosts, VmRecord vm, Map<NodeId, VmId> anchors) {
         Map.Entry<NodeId, VmId> one =
                 anchors.entrySet().stream().min(Map.Entry.comparingByKey()).orElseThrow();
@@ -96,7 +96,7 @@ public final class Destinations {
                 .toList();
     }
 
-    /** The VMs of a VM's group that the cluster has, itself included. */
+    /** Returns the members of a VM's group that are in the cluster, including the VM. */
     private static List<VmRecord> group(Round round, VmRecord vm) {
         List<VmRecord> members = new ArrayList<>();
         for (VmId member : round.affinity().group(vm.id())) {
@@ -109,7 +109,7 @@ public final class Destinations {
         return members;
     }
 
-    /** The node that a VM is on or goes to; empty if it is nobody's, or will have to go elsewhere. */
+    /** Returns the node a VM is on or moving to. Empty if it has no owner or will have to go elsewhere. */
     private static Optional<NodeId> placeOf(Round round, List<Host> hosts, VmRecord vm) {
         return hosts.stream()
                 .filter(host -> host.vms().contains(vm.id()))
@@ -118,7 +118,7 @@ public final class Destinations {
                 .findFirst();
     }
 
-    /** What nobody has claimed on a node that takes nothing will go elsewhere, as will what a dead node had. */
+    /** A VM will go elsewhere if its node is dead, or is closed and has not claimed it. */
     private static boolean isAlive(Round round, VmRecord vm, NodeId node) {
         NodeView known = round.view().nodes().get(node);
         if (known == null || NodeStates.of(known, round.view()) == NodeState.DOWN) {
@@ -130,13 +130,12 @@ public final class Destinations {
     }
 
     /**
-     * Where a VM goes that leaves its node: where those of its group are that have gone before, if they all left for one
-     * node and it has room for the rest; else where the whole group finds room.
+     * Chooses a target for a VM leaving its node. It follows the group members that already left, if they all went to
+     * one node with room for the rest. Otherwise it goes where the whole group fits.
      *
-     * @param hosts all hosts, as they are or as they are planned to be; those that will not do now are closed
-     * @param source the node that it leaves
-     * @param refusedBy nodes that refused it or its group for good: taken only if there is no other
-     * @param wanted the only node that will do; empty: any
+     * @param hosts all hosts, current or as planned, with unsuitable ones closed
+     * @param refusedBy nodes that permanently refused the VM or its group; used only as a last resort
+     * @param wanted the only acceptable node; empty for any
      */
     public static Choice toMove(
             Round round,
@@ -189,7 +188,7 @@ public final class Destinations {
         return Placement.choose(new Party(movers, Set.of()), others, round.affinity(), barred, wanted);
     }
 
-    /** Why a VM cannot leave its node without its group being torn; empty if it can. */
+    /** Returns why a VM cannot leave its node without splitting its group, or empty if it can. */
     static Optional<String> tied(Round round, VmRecord vm, NodeId source, boolean force) {
         if (force || !round.affinity().isGrouped(vm.id())) {
             return Optional.empty();
@@ -203,7 +202,7 @@ public final class Destinations {
                 .findFirst();
     }
 
-    /** The nodes that refused any of a VM's group for good, on behalf of one operation. */
+    /** Returns the nodes that permanently refused any member of a VM's group during this operation. */
     static Set<NodeId> refusedBy(Round round, Operation operation, OperationStep step) {
         Set<NodeId> refused = new HashSet<>(step.refusedBy());
         if (round.affinity().isGrouped(step.vm())) {

@@ -25,23 +25,22 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Empties ill nodes by live migration without having been asked for it, for as long as they are ill. */
+/** Automatically evacuates unhealthy nodes by live migration, for as long as they stay unhealthy. */
 public final class Evacuations {
-    /** A node that reports and has had no session for this long is emptied: it may not come back by itself. */
+    /** A node that reports but has had no session for this long is evacuated: it may not recover by itself. */
     static final Duration ISOLATION = Duration.ofSeconds(60);
 
-    /** A node that could not be emptied is tried again after this long. */
+    /** Delay before retrying a node that could not be evacuated. */
     public static final Duration PAUSE = Duration.ofSeconds(60);
 
-    /** What happened longer ago says nothing about what is wrong at present. */
+    /** Evacuations older than this are irrelevant to the current fault. */
     private static final Duration MEMORY = Duration.ofHours(1);
 
-    /** The pause doubles so often at most: to 16 minutes. */
+    /** The delay doubles at most this many times, to 16 minutes. */
     private static final int DOUBLINGS = 4;
 
     private Evacuations() {}
 
-    /** One round. */
     public static void advance(Round round) {
         ClusterView view = round.view();
         if (!round.isArmed() || NodeStates.isSettling(view)) {
@@ -69,7 +68,7 @@ public final class Evacuations {
                         .in(evacuation.id()));
     }
 
-    /** Whoever is well again keeps what it still has. */
+    /** Cancels the automatic evacuation of a recovered node, which keeps its remaining VMs. */
     private static void end(Round round, NodeId node) {
         for (Operation operation : round.running()) {
             boolean isMeant = operation.kind() == OperationKind.EVACUATE
@@ -101,8 +100,8 @@ public final class Evacuations {
     }
 
     /**
-     * After an evacuation: rests a while, and goes on only if something could move now. The more often VMs were moved within
-     * an hour, the longer: a fault that comes and goes is not to send them to and fro.
+     * Returns whether to hold off after an evacuation: for a delay, and then until some VM can move. The delay grows
+     * with the number of times the VMs moved in the last hour, so an intermittent fault does not bounce them around.
      */
     private static boolean rests(Round round, NodeId node, List<VmRecord> here) {
         Instant now = round.view().now();
@@ -144,14 +143,14 @@ public final class Evacuations {
                 .isPresent();
     }
 
-    /** Whether a node says that nothing is wrong with it for which it would be emptied. */
+    /** Returns whether a node reports no problem that calls for evacuation. */
     private static boolean isWell(NodeView node, ClusterView view) {
         NodeState state = NodeStates.of(node, view);
         return (state == NodeState.UP || state == NodeState.PAUSED)
                 && node.health().compareTo(HealthLevel.CRITICAL) < 0;
     }
 
-    /** Why a node is to be emptied, in words; empty if it is not, or if it cannot be asked to send anything. */
+    /** Returns why a node must be evacuated. Empty if it need not be, or cannot be asked to send VMs. */
     private static Optional<String> cause(NodeView node, ClusterView view) {
         if (node.record().witness()) {
             return Optional.empty();

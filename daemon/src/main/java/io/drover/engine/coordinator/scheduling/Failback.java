@@ -27,23 +27,23 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Moves VMs to a more preferred owner as soon as one can have them, if their policy says so. A group moves as one, to a
- * node that suits all of it better: the sum of the ranks falls with each such move, so that it comes to an end.
+ * Moves VMs to a more preferred owner as soon as one can take them, if their policy says so. A group moves together, to
+ * a node that suits it better overall. Each move lowers the sum of the ranks, so failback terminates.
  */
 public final class Failback {
-    /** A node that was emptied is not filled again at once. */
+    /** Delay before VMs return to an evacuated node. */
     private static final Duration PAUSE = Evacuations.PAUSE;
 
     private Failback() {}
 
-    /** What a VM does: its own policy, or the cluster's if it leaves it to that. */
+    /** Returns the VM's own failback mode, or the cluster's if the VM defers to it. */
     static FailbackMode effective(ClusterView view, VmRecord vm) {
         return vm.spec().failback() == FailbackMode.POLICY
                 ? view.settings().failover().failback()
                 : vm.spec().failback();
     }
 
-    /** Begins the moves that there are slots for. */
+    /** Starts as many moves as the free slots allow. */
     public static void advance(Round round) {
         if (NodeStates.isSettling(round.view()) || !round.isArmed()) {
             return;
@@ -92,7 +92,7 @@ public final class Failback {
         Set<NodeId> barred = new HashSet<>();
         members.forEach(member -> barred.addAll(AutoMoves.barred(round, member)));
         List<NodeId> targets = new ArrayList<>(better);
-        // A node that refused one of them is asked again only after the others.
+        // Try nodes that refused a member last.
         targets.sort(Comparator.comparing(barred::contains));
         for (NodeId target : targets) {
             Choice choice = Destinations.toMove(round, hosts, first, owner, List.of(), Optional.of(target));
@@ -106,7 +106,7 @@ public final class Failback {
         }
     }
 
-    /** Whether a node is well, takes VMs, and was not emptied a moment ago. */
+    /** Returns whether a node is healthy, accepts VMs, and was not just evacuated. */
     private static boolean isInviting(Round round, NodeView node) {
         return NodeStates.of(node, round.view()) == NodeState.UP
                 && node.health() == HealthLevel.HEALTHY

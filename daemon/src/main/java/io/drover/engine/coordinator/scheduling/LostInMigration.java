@@ -14,20 +14,19 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * VMs that were lost in a move: neither of its two nodes had the guest in the end, so that it was started anew from its
- * disks. Another try could cost it another start, and nobody knows which of the two nodes was to blame. So the step ends
- * with it, whatever tries it had left; and for a while nothing that nobody asked for moves the VM live. Whoever asks for
- * a move again, by hand or by draining its node, gets it.
+ * Handles VMs lost in a migration: neither node ended up with the guest, so it was restarted from its disks. A retry
+ * could cost another restart, and it is unknown which node was at fault. The step therefore ends even if it has
+ * attempts left, and automatic live migration skips the VM for a while. An explicit move or drain is still honoured.
  */
 public final class LostInMigration {
-    /** For so long after its start the VM is not moved live unasked. */
+    /** How long after its restart the VM is excluded from automatic live migration. */
     public static final Duration REMEMBERED = Duration.ofHours(24);
 
     private static final String REMEDY = "see what both hosts log about it before it is moved again";
 
     private LostInMigration() {}
 
-    /** Ends the step of the move in which the VM was lost, unless its node has got rid of it by that. */
+    /** Ends the step in which the VM was lost, unless the loss took it off the node being emptied. */
     static OperationStep settle(
             Round round, Operation operation, OperationStep step, VmRecord vm, MigrationResult ended) {
         Optional<NodeId> owner =
@@ -36,8 +35,8 @@ public final class LostInMigration {
                 + " and restarts from its disks: " + ended.reason();
         String remedy = ended.remedy().isEmpty() ? REMEDY : ended.remedy();
         if (ShutdownDrain.isOfShutdown(operation) && !operation.cancelRequested()) {
-            // Its host goes in any case. Stopped here it starts elsewhere, which is no more than another such move may
-            // cost.
+            // The host is going down anyway. Restarting the VM elsewhere costs no more than another lost migration
+            // would.
             return step.by(MoveKind.RESTART).retry(step.target(), round.view().now(), text, remedy);
         }
         boolean hasLeft = Operations.leaves(operation) && !owner.equals(operation.node());
@@ -46,7 +45,7 @@ public final class LostInMigration {
                 : step.ended(StepState.FAILED, round.view().now(), text, remedy, Optional.empty());
     }
 
-    /** Whether its owner has started it anew since it was lost, a short while ago. */
+    /** Returns whether the VM's owner recently restarted it after it was lost. */
     public static boolean isRecent(ClusterView view, VmRecord vm) {
         return vm.lastMigration()
                 .filter(last -> last.outcome() == MigrationResult.Outcome.LOST && !last.retryable())
@@ -59,7 +58,7 @@ public final class LostInMigration {
                 .isPresent();
     }
 
-    /** The step of a move that nobody asked for, of a VM that was lost lately. */
+    /** Refuses an automatic live migration of a recently lost VM. */
     static OperationStep refuse(
             Round round, Operation operation, OperationStep step, VmRecord vm, Phase.Placed placed) {
         if (ShutdownDrain.isOfShutdown(operation)) {

@@ -11,11 +11,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Brings the figures of finished moves up to date. The target commits with what it knows, so that the move is not held up;
- * the source, which alone saw the whole blackout, writes the full figures into the VM's record a moment later.
+ * Updates the statistics of finished migrations. The target commits with partial figures to avoid delaying the move.
+ * Only the source sees the whole blackout, and it writes the full figures to the VM's record shortly afterwards.
  */
 public final class MoveFigures {
-    /** Figures that come later than this are not waited for. */
+    /** Figures that arrive later than this are ignored. */
     private static final Duration LATE = Duration.ofMinutes(1);
 
     private MoveFigures() {}

@@ -43,7 +43,7 @@ public final class MovePlanner {
 
     /** The VM has to wait. */
     record Blocked(Obstacle obstacle, String reason) implements Decision {
-        /** Records the reason in the step, where the status finds it. */
+        /** Records the reason in the step, for status output. */
         OperationStep applyTo(OperationStep step) {
             return step.waitingFor(obstacle.prefix + ": " + reason, obstacle.remedy);
         }
@@ -154,12 +154,12 @@ public final class MovePlanner {
         return new Blocked(Obstacle.SLOT, slots + " of " + slots + " " + where + " are in use");
     }
 
-    /** The only node to which the operation may move its VMs; empty: any. */
+    /** Returns the only node that the operation may move VMs to, or empty for any. */
     static Optional<NodeId> wanted(Operation operation) {
         return operation.kind() == OperationKind.RESUME ? operation.node() : operation.target();
     }
 
-    /** VMs in the order in which they are moved, those that belong together one after the other. */
+    /** Sorts VMs into move order, keeping the members of each group adjacent. */
     public static List<VmRecord> inOrder(Round round, List<VmRecord> vms) {
         List<VmRecord> sorted = inOrder(vms);
         if (round.affinity().isFree()) {
@@ -173,7 +173,7 @@ public final class MovePlanner {
         return groups.values().stream().flatMap(List::stream).toList();
     }
 
-    /** VMs in the order in which they are moved: by priority, the longest move first, then by name. */
+    /** Sorts VMs into move order: by priority, then longest move first, then by name. */
     public static List<VmRecord> inOrder(List<VmRecord> vms) {
         List<VmRecord> sorted = new ArrayList<>(vms);
         sorted.sort(Comparator.comparing(VmRecord::spec, VmSpec.MOST_IMPORTANT_FIRST));
@@ -192,14 +192,14 @@ public final class MovePlanner {
                 .filter(vm -> !steps.containsKey(vm.id()))
                 .distinct()
                 .toList();
-        // One that has come since is waited for as long as those that were there.
+        // A VM that arrived later gets the same waiting time as those already there.
         boolean isLate = now.isAfter(operation.createdAt().plus(MoveSteps.NEXT_REPORT));
         for (VmRecord vm : inOrder(round, newcomers)) {
             OperationStep first = firstStep(round.view(), vm, operation);
             steps.put(vm.id(), isLate && !first.state().isFinal() ? first.from(now) : first);
         }
         for (VmRecord vm : round.vms().placedOn(node)) {
-            // Its tries are counted on: no two tries of an operation may have the same number.
+            // Keep the attempt count: attempt numbers must not repeat within an operation.
             steps.computeIfPresent(
                     vm.id(),
                     (id, step) -> step.state() == StepState.DONE
@@ -209,7 +209,7 @@ public final class MovePlanner {
         return operation.withSteps(List.copyOf(steps.values()));
     }
 
-    /** The first step for a VM that is to leave the node. */
+    /** Returns the first step for a VM that must leave the node. */
     private static OperationStep firstStep(ClusterView view, VmRecord vm, Operation operation) {
         Optional<NodeId> source = operation.node();
         if (ShutdownDrain.isOfShutdown(operation)) {
@@ -230,7 +230,7 @@ public final class MovePlanner {
                         Optional.empty());
     }
 
-    /** Steps for the VMs that return to a node, in order. */
+    /** Returns the steps for the VMs that fail back to a node, in order. */
     public static List<OperationStep> returning(Round round, NodeId node, FailbackMode mode) {
         List<VmRecord> back = round.vms().values().stream()
                 .filter(vm -> returns(vm, node, mode))
@@ -244,7 +244,7 @@ public final class MovePlanner {
                 .toList();
     }
 
-    /** Where a VM is, or will be once its move has ended well. */
+    /** Returns the node that a VM is on, or will be on if its migration succeeds. */
     private static Optional<NodeId> destination(Phase phase) {
         return phase instanceof Phase.Migrating migrating ? Optional.of(migrating.target()) : phase.node();
     }

@@ -24,13 +24,12 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Carries out the moves of an operation: starts waiting steps as slots and memory allow, and reads from the VMs' records
- * how the running ones ended. Nothing is remembered between rounds but what is in the records, so that the next
- * coordinator goes on where this one stopped.
+ * Carries out an operation's moves. Starts waiting steps as slots and memory allow, and reads the outcome of running
+ * steps from the VM records. All state is in the records, so the next coordinator continues where this one stopped.
  */
 public final class MoveSteps {
 
-    /** A node reports more often. */
+    /** Longer than the interval between a node's reports. */
     static final Duration NEXT_REPORT = Duration.ofSeconds(1);
 
     private MoveSteps() {}
@@ -56,8 +55,8 @@ public final class MoveSteps {
     }
 
     /**
-     * A waiting step whose next try is in the VM's record already: the VM was stored, the operation was not, because
-     * its write was lost or its coordinator ended between the two.
+     * Marks a waiting step as begun if its next attempt is already in the VM's record. This happens when the VM was
+     * stored but the operation was not, because the write was lost or the coordinator stopped in between.
      */
     private static OperationStep adopted(Operation operation, OperationStep step, VmRecord vm, Instant now) {
         int next = step.attempts() + 1;
@@ -100,7 +99,7 @@ public final class MoveSteps {
         };
     }
 
-    /** What is asked to leave its node goes on to another target; a move of its own ends with the cancel. */
+    /** Handles a cancelled attempt. A VM that must leave its node tries another target; a standalone move ends. */
     private static OperationStep cancelled(
             Round round, Operation operation, OperationStep step, MigrationResult result) {
         if (!operation.cancelRequested() && !step.cancelRequested()) {
@@ -121,7 +120,7 @@ public final class MoveSteps {
         return step.ended(StepState.CANCELLED, round.view().now(), "cancelled; it runs on", "", Optional.empty());
     }
 
-    /** A try that did not move the VM: another follows, or the step has failed. */
+    /** Retries or fails the step after an attempt that did not move the VM. */
     static OperationStep again(
             Round round, Operation operation, OperationStep step, String why, String remedy, boolean retryable) {
         ClusterSettings settings = round.view().settings();
@@ -129,7 +128,7 @@ public final class MoveSteps {
         boolean exhausted = step.attempts() >= settings.attemptsPerStep()
                 && operation.deadline().isEmpty();
         if (ShutdownDrain.isOfShutdown(operation) && !operation.cancelRequested()) {
-            // Its host will not wait: what does not move live is started elsewhere.
+            // The host will not wait, so a VM that fails to migrate live is restarted elsewhere.
             OperationStep next = exhausted ? step.by(MoveKind.RESTART) : step;
             return next.retry(step.target(), now.plus(settings.delayAfter(step.attempts())), why, remedy);
         }
@@ -141,7 +140,7 @@ public final class MoveSteps {
         return step.retry(step.target(), now.plus(settings.delayAfter(step.attempts())), why, remedy);
     }
 
-    /** Starts what can be started of an operation's waiting steps, and says of the others what they wait for. */
+    /** Starts the waiting steps that can start, and records what the others are waiting for. */
     public static Operation start(Round round, Operation operation) {
         return operation.mapSteps(step -> {
             if (step.state() != StepState.WAITING || !isDue(round, step)) {
@@ -200,7 +199,7 @@ public final class MoveSteps {
                 : RestartSteps.start(round, operation, step, vm, placed);
     }
 
-    /** Whether nothing is left to do, since the VM is where it should be or no longer where it should not. */
+    /** Returns a message if no move is needed: the VM is on its target, or off the node it had to leave. */
     private static Optional<String> isThere(
             Operation operation, OperationStep step, Phase.Placed placed, Optional<NodeId> wanted) {
         if (wanted.equals(Optional.of(placed.owner()))) {
@@ -243,7 +242,7 @@ public final class MoveSteps {
         return begun;
     }
 
-    /** A pause that is longer than there can be was written by a clock that was ahead. */
+    /** Returns whether the retry delay is over. An impossibly long one came from a clock that was ahead. */
     private static boolean isDue(Round round, OperationStep step) {
         Instant now = round.view().now();
         Instant latest = now.plus(round.view().settings().delayAfter(step.attempts()));
@@ -252,7 +251,7 @@ public final class MoveSteps {
                 .isEmpty();
     }
 
-    /** Whether a VM that its owner does not report as running has only just come there. */
+    /** Returns whether a VM that its owner does not report as running has only just arrived. */
     private static boolean isArriving(Round round, OperationStep step, NodeId owner) {
         Instant since = step.notBefore().orElse(Instant.MIN);
         return Reports.guest(round.view(), step.vm(), owner)
@@ -260,14 +259,14 @@ public final class MoveSteps {
                 .orElse(round.view().now().isBefore(since.plus(NEXT_REPORT)));
     }
 
-    /** Whether the owner's present incarnation has claimed it; another would refuse to send it. */
+    /** Returns whether the owner's current incarnation has claimed the VM. If not, it would refuse to send it. */
     private static boolean isAdopted(Round round, Phase.Placed placed) {
         return round.node(placed.owner())
                 .filter(node -> node.incarnation() == placed.incarnation())
                 .isPresent();
     }
 
-    /** Where a VM returns to: the first of the nodes that drains took it from and that are not back yet. */
+    /** Returns the VM's failback node: the first it was drained from that is not back in service. */
     static Optional<NodeId> home(Round round, Operation operation, VmRecord vm, NodeId owner) {
         if (operation.kind() != OperationKind.DRAIN) {
             return Optional.empty();
@@ -279,7 +278,7 @@ public final class MoveSteps {
         return Optional.of(first.orElse(owner));
     }
 
-    /** Whether a waiting step will go on by itself, once moves have ended that are under way and in contact. */
+    /** Returns whether a waiting step will proceed once the current moves between reachable nodes end. */
     static boolean isQueued(Round round, Operation operation, OperationStep step) {
         Optional<VmRecord> vm = round.vm(step.vm());
         if (vm.isEmpty() || round.vms().unsettled().stream().noneMatch(other -> moves(round, other))) {
@@ -292,7 +291,7 @@ public final class MoveSteps {
         if (!Reports.isHeard(round.view(), owner) || !Reports.isRunningOn(round.view(), step.vm(), owner)) {
             return false;
         }
-        // A restart needs no slot, but it may need the memory that the moves in those slots set free.
+        // A restart needs no slot, but it may need the memory freed by the moves in those slots.
         return MovePlanner.next(round, operation, step.by(MoveKind.LIVE), vm.get(), owner)
                         instanceof MovePlanner.Blocked blocked
                 && blocked.obstacle() == MovePlanner.Obstacle.SLOT;

@@ -17,16 +17,16 @@ import java.util.stream.Collectors;
 
 /** Computes an operation's final state from its steps. */
 final class OperationResults {
-    /** Characters of reasons in the last sentence. The steps have all of them. */
+    /** Maximum characters of reasons in the summary. The steps keep the full reasons. */
     private static final int LONGEST = 2_000;
 
     private OperationResults() {}
 
     /**
-     * The operation with its final state and one sentence about it.
+     * Returns the operation with its final state and a one-sentence summary.
      *
-     * @param onTheirWay VMs that have not settled on or off the node that it was to empty
-     * @param unreadable VMs that stay there, for their records cannot be read
+     * @param onTheirWay VMs still in transit to or from the node being emptied
+     * @param unreadable VMs that stay on that node because their records are unreadable
      */
     static Operation of(Operation operation, List<VmId> onTheirWay, List<VmId> unreadable, Instant now) {
         List<OperationStep> left = operation.steps().stream()

@@ -28,27 +28,27 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Carries operations from their acceptance to their end. */
+/** Drives operations from acceptance to completion. */
 public final class Operations {
-    /** An operation that can start nothing and has nothing under way ends after this long. */
+    /** An operation with nothing running and nothing it can start ends after this long. */
     public static final Duration PATIENCE = Duration.ofSeconds(15);
 
-    /** What a step says before anything has been tried for it. */
+    /** A step's message before its first attempt. */
     static final String ITS_TURN = "waiting for its turn";
 
-    /** What to do about a deadline that was too early. */
+    /** The remedy for a missed deadline. */
     static final String LATE = "ask again, with a longer deadline";
 
     private static final Set<OperationKind> LEAVING = Set.of(OperationKind.DRAIN, OperationKind.EVACUATE);
 
     private Operations() {}
 
-    /** Whether an operation empties a node. */
+    /** Returns whether an operation empties a node. */
     static boolean leaves(Operation operation) {
         return LEAVING.contains(operation.kind());
     }
 
-    /** One round for one operation. */
+    /** Advances an operation by one round. */
     public static void advance(Round round, Operation operation) {
         Operation current = operation;
         if (leaves(current) && !current.cancelRequested()) {
@@ -70,7 +70,7 @@ public final class Operations {
 
     private static OperationStep settle(Round round, Operation operation, OperationStep step) {
         if (!step.state().isFinal() && round.view().isUnreadable(step.vm())) {
-            // It has not been removed, and nobody here can say what becomes of it.
+            // The VM has not been removed, but this coordinator cannot tell what happens to it.
             return step.ended(
                     StepState.FAILED, round.view().now(), ClusterView.TOO_OLD, "drover status", Optional.empty());
         }
@@ -88,12 +88,11 @@ public final class Operations {
         };
     }
 
-    /** Whether its deadline has come. */
     static boolean isPastDeadline(Operation operation, Instant now) {
         return operation.deadline().filter(deadline -> !now.isBefore(deadline)).isPresent();
     }
 
-    /** Nothing runs, nothing can start, and it has been so for long enough that waiting on would be no plan. */
+    /** Returns whether nothing has been running or able to start for long enough to give up. */
     private static boolean isStuck(Round round, Operation operation) {
         if (operation.deadline().isPresent() || operation.kind() == OperationKind.START) {
             return false;
@@ -117,7 +116,7 @@ public final class Operations {
                 && waiting.stream().noneMatch(step -> goesOn(round, operation, step));
     }
 
-    /** Whether a waiting step waits for something that ends by itself: other moves, or the VM's being stopped. */
+    /** Returns whether a step is waiting for something that ends by itself: other moves, or the VM's stop. */
     private static boolean goesOn(Round round, Operation operation, OperationStep step) {
         if (operation.kind() == OperationKind.STOP) {
             return false;
@@ -128,7 +127,7 @@ public final class Operations {
         return stops || MoveSteps.isQueued(round, operation, step);
     }
 
-    /** Waiting steps fail with what they waited for; running ones are cancelled and awaited. */
+    /** Fails waiting steps with their wait reason. Cancels running steps and waits for them. */
     private static Operation giveUp(Round round, Operation operation, String why) {
         String remedy = why.isEmpty() ? "drover op show " + operation.id() : LATE;
         return operation.mapSteps(step -> {
@@ -153,7 +152,7 @@ public final class Operations {
         });
     }
 
-    /** A running step is cancelled and awaited, but not for a node of which nobody knows when it will answer. */
+    /** Cancels a running step and waits for it to end, unless one of its nodes is out of contact. */
     private static OperationStep cancelled(Round round, OperationStep step, StepState end, String why) {
         if (step.state() != StepState.RUNNING) {
             return step;
@@ -182,8 +181,8 @@ public final class Operations {
     }
 
     /**
-     * VMs that are on a node, or may be, and that nobody here can move, for their records cannot be read. One that is off there
-     * may start again as soon as its record can be read.
+     * Returns the VMs that are or may be on a node but cannot be moved because their records are unreadable. A VM that
+     * is off counts too: it may start again once its record is readable.
      */
     private static List<VmId> unreadable(ClusterView view, NodeId node) {
         Optional<NodeView> known =
@@ -223,7 +222,7 @@ public final class Operations {
                         .by(ended.actor()));
     }
 
-    /** VMs assigned to the node, coming to it or leaving it keep a drain open: it is emptied once they have settled. */
+    /** Returns the VMs assigned to, arriving at or leaving the node. A drain stays open until they settle. */
     private static List<VmId> onTheirWay(Round round, Operation operation) {
         NodeId node = operation.node().orElseThrow();
         return round.vms().on(node).stream()
@@ -240,8 +239,8 @@ public final class Operations {
     }
 
     /**
-     * Writes the end of drains to their nodes. Not together with the end of the operation, for each record is stored by
-     * itself: whichever of the two is lost, the next round writes it.
+     * Writes the outcome of finished drains to the node records. The node and the operation are stored separately; if
+     * either write is lost, the next round repeats it.
      */
     public static void closeDrains(Round round) {
         for (NodeId id : round.view().nodes().keySet()) {

@@ -10,16 +10,16 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Moves that should have ended: their hosts were told to end them when the time for a move was over, and do not. They are
- * followed all the same, however long it takes, for the VM may still leave; and they say so.
+ * Flags migrations that their hosts were told to abort on timeout but have not. They are still tracked for as long as
+ * they take, because the VM may yet leave.
  */
 public final class OverdueMoves {
-    /** For the offer before a move, and for its being ended in an orderly way and then at once. */
+    /** Extra time for the offer before a migration, and for a clean abort followed by a forced one. */
     public static final Duration MARGIN = Duration.ofMinutes(1);
 
     private OverdueMoves() {}
 
-    /** A step under way, which says so once it is overdue. */
+    /** Returns the running step, with a message added if it is overdue. */
     static OperationStep told(ClusterView view, OperationStep step, Phase.Migrating migrating) {
         Duration limit = view.settings().migrationTimeout();
         Optional<Instant> due = step.startedAt().map(began -> began.plus(limit).plus(MARGIN));
@@ -34,7 +34,7 @@ public final class OverdueMoves {
                         + " before this move has ended");
     }
 
-    /** What the step of a VM's present move says. */
+    /** Returns the message of the step for a VM's current migration. */
     public static Optional<String> word(VmRecord vm, Phase.Migrating migrating, ClusterView view) {
         return Optional.ofNullable(view.operations().get(migrating.operation()))
                 .flatMap(operation -> operation.step(vm.id()))

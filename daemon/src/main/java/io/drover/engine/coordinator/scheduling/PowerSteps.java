@@ -15,7 +15,7 @@ import java.util.Optional;
 final class PowerSteps {
     private PowerSteps() {}
 
-    /** Done once the owner reports it running. */
+    /** Completes the step once the owner reports the VM running. */
     static OperationStep settleStart(Round round, OperationStep step) {
         Instant now = round.view().now();
         Optional<VmRecord> found = round.vm(step.vm());
@@ -46,7 +46,7 @@ final class PowerSteps {
         return step.waitingFor("starting", "");
     }
 
-    /** Done once nobody may execute it. */
+    /** Completes the step once no node may run the VM. */
     static OperationStep settleStop(Round round, OperationStep step) {
         Instant now = round.view().now();
         Optional<VmRecord> found = round.vm(step.vm());

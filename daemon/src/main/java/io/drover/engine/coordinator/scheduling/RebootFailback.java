@@ -23,13 +23,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What becomes of VMs when the node is back whose host was shut down. Those that were moved away return once, live, as
- * far as their policy of failback says; those that were shut down with their host start there first.
+ * Handles VMs when their node returns from a host shutdown. VMs that were moved away migrate back live, once, if their
+ * failback policy allows. VMs that were shut down with the host try to start there first.
  */
 public final class RebootFailback {
     private RebootFailback() {}
 
-    /** Brings the VMs of nodes back that take part again. */
+    /** Moves VMs back to nodes that have returned to service. */
     public static void advance(Round round) {
         if (NodeStates.isSettling(round.view()) || !round.isArmed()) {
             return;
@@ -85,7 +85,7 @@ public final class RebootFailback {
                 .build();
     }
 
-    /** The node with which a VM was shut down, if that is where it starts first. */
+    /** Returns the node that a VM was shut down with, if the VM should try it first. */
     static Optional<NodeId> first(Round round, VmRecord vm) {
         return wasShutDownWith(vm)
                 .filter(node -> Optional.ofNullable(round.view().nodes().get(node))
@@ -93,7 +93,7 @@ public final class RebootFailback {
                         .isPresent());
     }
 
-    /** Why a VM does not start anywhere before the node is back with which it was shut down; empty if it may. */
+    /** Returns why a VM must wait for the node it was shut down with, or empty if it may start. */
     static Optional<String> awaited(Round round, VmRecord vm) {
         if (ShutdownDrain.policy(round.view()) != ShutdownPolicy.FREEZE) {
             return Optional.empty();

@@ -20,14 +20,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Moves of VMs that do not move live: stopped or saved here, started or restored there. */
+/** Non-live moves: the VM is stopped or saved on the source, then started or restored on the target. */
 final class RestartSteps {
     private RestartSteps() {}
 
-    /** Writing a VM's memory to its disks and reading it again takes minutes where it is large. */
+    /** Saving and restoring a large VM's memory takes minutes. */
     private static final Duration SAVING = Duration.ofMinutes(20);
 
-    /** Asks the owner to stop or save the VM; the memory for it is kept on the target until it runs there. */
+    /** Asks the owner to stop or save the VM, and reserves memory on the target until it runs there. */
     static OperationStep start(Round round, Operation operation, OperationStep step, VmRecord vm, Phase.Placed placed) {
         NodeId owner = placed.owner();
         MovePlanner.Decision decision = MovePlanner.next(round, operation, step, vm, owner);
@@ -78,7 +78,7 @@ final class RestartSteps {
         return blocked.applyTo(step);
     }
 
-    /** The VM goes down with its host. */
+    /** Shuts the VM down with its host. */
     static OperationStep shutDown(
             Round round,
             Operation operation,
@@ -133,12 +133,12 @@ final class RestartSteps {
         if (operation.cancelRequested()) {
             return step.ended(StepState.CANCELLED, now, "cancelled; it runs on", "", Optional.empty());
         }
-        // The request was not stored, or it could not be saved, or an operator started it here again.
+        // The request was not stored, the save failed, or an operator restarted the VM here.
         String what = step.kind() == MoveKind.QUICK ? "it was not saved" : "it was not stopped";
         return MoveSteps.again(round, operation, step, what, "drover vm show " + vm.id(), true);
     }
 
-    /** How long a VM may take to get from one node to the other while its node is in contact. */
+    /** Returns whether the move has taken too long. Applies only while the VM's node is in contact. */
     private static boolean isOverdue(Round round, OperationStep step, VmRecord vm) {
         Optional<NodeId> node = vm.phase() instanceof Phase.Stopped
                 ? Optional.empty()

@@ -26,9 +26,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Brings VMs that run against an enforced rule, or on a node that may not own them, back in line by live moves. Each round
- * looks anew; of VMs that rules link with each other only one set moves at a time, so that the next look sees what came
- * of it. Nothing is ever stopped for a rule.
+ * Live-migrates VMs that violate an enforced rule or run on a node that may not own them. Each round reevaluates from
+ * scratch. Among VMs linked by rules, only one set moves at a time, so the next evaluation sees the result. No VM is
+ * ever stopped to satisfy a rule.
  */
 public final class RuleRepair {
     private RuleRepair() {}
@@ -49,7 +49,7 @@ public final class RuleRepair {
         }
     }
 
-    /** VMs with which something is wrong; found without the work of describing all hosts, for mostly there are none. */
+    /** Returns the VMs that need repair. Avoids building the host list, because there are usually none. */
     private static Set<VmId> concerned(Round round) {
         Set<VmId> found = new HashSet<>();
         for (VmRecord vm : round.vms().misplaced()) {
@@ -91,7 +91,7 @@ public final class RuleRepair {
         return named;
     }
 
-    /** Groups VMs by the node that they are on or move to. */
+    /** Groups VMs by the node they are on or moving to. */
     private static Collection<List<VmId>> byNode(Round round, Collection<VmId> vms) {
         Map<NodeId, List<VmId>> found = new HashMap<>();
         for (VmId vm : vms) {
@@ -118,7 +118,7 @@ public final class RuleRepair {
                 && RebootFailback.awaited(round, vm).isEmpty();
     }
 
-    /** Returns the VMs that run or wait, among the given ones and those that rules name. */
+    /** Returns the running or waiting VMs among those given and those named in rules. */
     private static Collection<VmId> linked(Round round, Set<VmId> given) {
         Set<VmId> found = named(round.affinity());
         found.addAll(given);
@@ -135,7 +135,7 @@ public final class RuleRepair {
         }
     }
 
-    /** The moves that would help; none while any of the VMs is on its way or in hand. */
+    /** Returns the moves that would help. Empty while any of the VMs is in transit or part of an operation. */
     private static List<Repair.Step> steps(Round round, List<Host> hosts, SortedSet<VmId> component) {
         List<Repair.Piece> pieces = new ArrayList<>();
         for (VmId name : component) {
@@ -151,22 +151,22 @@ public final class RuleRepair {
         if (!steps.isEmpty() || pieces.stream().allMatch(piece -> piece.barred().isEmpty())) {
             return steps;
         }
-        // If there is no other way, a node that refused one of them is asked again.
+        // As a last resort, retry nodes that refused one of the VMs.
         List<Repair.Piece> anywhere = pieces.stream()
                 .map(piece -> new Repair.Piece(piece.vm(), piece.at(), piece.movable(), Set.of()))
                 .toList();
         return Repair.find(hosts, anywhere, round.affinity()).steps();
     }
 
-    /** Whether VMs that rules link with one that finds no node would move for it. */
+    /** Returns whether VMs linked by rules would move to make room for a VM that fits nowhere. */
     public static boolean makesRoom(ClusterView view, VmRecord vm) {
         Round round = new Round(view);
-        // Whatever its priority, somebody asks for it now.
+        // This start was explicitly requested, so ignore the VM's priority.
         round.put(vm.withSpec(vm.spec().withPriority(Priority.MEDIUM)));
         return round.isArmed() && !NodeStates.isSettling(view) && hasAnswer(round, round.hosts(), Set.of(vm.id()));
     }
 
-    /** Whether anything can be done for VMs that one rule names. */
+    /** Returns whether any move would help the VMs named in a rule. */
     public static boolean hasAnswer(Round round, List<Host> hosts, Set<VmId> named) {
         return Repair.components(linked(round, named), round.affinity()).stream()
                 .filter(component -> component.stream().anyMatch(named::contains))

@@ -24,26 +24,26 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Empties nodes whose hosts shut down. The host goes whatever becomes of its VMs, so nothing is left behind: what cannot
- * move live is stopped here and started elsewhere, and what nobody else can hold is shut down. Asked for by whoever shuts
- * the host down, so it happens in a disarmed cluster too.
+ * Drains nodes whose hosts are shutting down. The host goes down regardless, so no VM is left behind: one that cannot
+ * migrate live is restarted elsewhere, and one that fits nowhere else is shut down. Shutting down a host counts as an
+ * explicit request, so this also runs in a disarmed cluster.
  */
 public final class ShutdownDrain {
-    /** A drain of a leaving node that ended with something left is followed by another after this long. */
+    /** Delay before draining a leaving node again if the last drain left VMs behind. */
     private static final Duration PAUSE = Duration.ofSeconds(15);
 
     private static final String WHY = "its host shuts down";
 
     private ShutdownDrain() {}
 
-    /** Begins to empty nodes that say that they leave. */
+    /** Starts draining the nodes that report they are leaving. */
     public static void advance(Round round) {
         heard(round.view(), true).forEach(node -> begin(round, node.id()));
     }
 
     /**
-     * Takes nodes back that do not leave any more. After all that gives VMs to nodes: it may not get stored, and then they are
-     * closed still.
+     * Returns nodes to service that are no longer leaving. Runs after all VM assignments, because this write may fail
+     * and leave the nodes closed.
      */
     public static void takeBack(Round round) {
         heard(round.view(), false).forEach(node -> {
@@ -112,7 +112,7 @@ public final class ShutdownDrain {
                 .build();
     }
 
-    /** Whoever does not shut down, or is back, need not be emptied. */
+    /** Cancels the shutdown drain of a node that is staying up or has returned. */
     private static void callOff(Round round, NodeId node) {
         round.running().stream()
                 .filter(operation -> isOfShutdown(operation)
@@ -121,21 +121,21 @@ public final class ShutdownDrain {
                 .forEach(operation -> round.put(operation.cancelling()));
     }
 
-    /** The shutdown was called off: in service again, and what has gone comes back as after a reboot. */
+    /** Returns a node to service after a cancelled shutdown. Its VMs come back as after a reboot. */
     private static void stays(Round round, NodeRecord node) {
         round.put(
                 node.withMode(NodeMode.ACTIVE, node.drainStatus(), node.drainOperation(), "", ""),
                 Reason.of(Severity.INFO, Topic.NODE, node.id(), "does not shut down after all"));
     }
 
-    /** Whether an operation empties a node whose host shuts down. */
+    /** Returns whether an operation drains a node whose host is shutting down. */
     static boolean isOfShutdown(Operation operation) {
         return operation.kind() == OperationKind.DRAIN
                 && operation.force()
                 && operation.actor().equals(Operation.SELF);
     }
 
-    /** Whether the VMs are to be shut down with the host, and to stay with it. */
+    /** Returns whether the VMs must shut down with the host and stay on it. */
     static boolean freezes(Round round, Operation operation) {
         return isOfShutdown(operation) && policy(round.view()) == ShutdownPolicy.FREEZE;
     }
@@ -144,7 +144,7 @@ public final class ShutdownDrain {
         return view.settings().failover().shutdownPolicy();
     }
 
-    /** How a VM leaves a node whose host shuts down. */
+    /** Returns how a VM leaves a node whose host is shutting down. */
     static MoveKind kind(ClusterView view, VmRecord vm) {
         return vm.spec().liveMigratable() && policy(view) == ShutdownPolicy.DRAIN ? MoveKind.LIVE : MoveKind.RESTART;
     }

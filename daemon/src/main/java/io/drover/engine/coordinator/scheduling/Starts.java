@@ -28,25 +28,25 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Gives VMs that should run and are nobody's to nodes, the highest priority first. Each node starts so many of them at a time;
- * it is given all at once, unless it is too old to wait.
+ * Assigns VMs that should run but have no owner, highest priority first. Each node limits its concurrent starts, so it
+ * gets all its VMs at once, unless its version is too old to queue them.
  */
 public final class Starts {
     private Starts() {}
 
-    /** What keeps a VM that should run from being given to a node. */
+    /** The placement decision for a VM that should run. */
     public sealed interface Answer {
-        /** Nothing: it goes there. */
+        /** The VM goes to the chosen node. */
         record Place(Choice.Chosen choice) implements Answer {}
 
-        /** Nothing: a node executes it already, and becomes its owner. */
+        /** A node is already running the VM and becomes its owner. */
         record Stay(Whereabouts.Runs where) implements Answer {}
 
-        /** This, in words that begin with {@code waiting}. */
+        /** The VM must wait. The reason begins with {@code waiting}. */
         record Waits(String why) implements Answer {}
     }
 
-    /** Gives every VM that should run and is nobody's to a node, or gives it up after too many failures. */
+    /** Assigns every VM that should run but has no owner, or marks it failed after too many failures. */
     public static void whatShouldRun(Round round) {
         if (NodeStates.isSettling(round.view())) {
             return;
@@ -81,8 +81,8 @@ public final class Starts {
     }
 
     /**
-     * The VM with the node that executes it as its owner. Nobody else may have it from this very record on, unless that node
-     * is proved gone; it holds only while the node's record is as it was.
+     * Makes the node that is running a VM its owner. From this record on, no other node may take the VM unless the
+     * owner is proved gone. Valid only if the node's record is unchanged.
      */
     public static VmRecord ownedBy(VmRecord vm, Whereabouts.Runs where) {
         return vm.assignedTo(where.node()).claimedBy(where.node(), where.incarnation());
@@ -106,7 +106,7 @@ public final class Starts {
         return operation.map(reason::in).orElse(reason);
     }
 
-    /** Where a VM that should run and is nobody's goes now, or for what it waits. */
+    /** Returns where an ownerless VM that should run goes now, or what it is waiting for. */
     public static Answer answer(Round round, VmRecord vm) {
         Optional<NodeId> last = vm.phase().node();
         Whereabouts found = Whereabouts.of(round.view(), vm.id(), last);
@@ -117,7 +117,7 @@ public final class Starts {
         }
         Optional<NodeId> behind = last.filter(node -> isBehind(round.view(), vm.id(), node));
         if (behind.isPresent()) {
-            // Its owner wrote that it is off: its last report is older than that, or somebody started it by hand.
+            // The owner recorded the VM as off. Either its last report is older, or someone started the VM manually.
             return new Answer.Waits("waiting for " + behind.get() + ", which wrote that it is off, to report that too");
         }
         boolean asked = isAskedFor(round, vm.id());
@@ -143,14 +143,14 @@ public final class Starts {
         return reason.isEmpty() ? "" : " (" + reason + ")";
     }
 
-    /** Whether an operator or a move wants it started, so that nobody has to decide that. */
+    /** Returns whether an operator or a move has requested the start, so no automatic decision is needed. */
     private static boolean isAskedFor(Round round, VmId vm) {
         return round.operationOn(vm)
                 .filter(operation -> operation.kind() != OperationKind.STOP)
                 .isPresent();
     }
 
-    /** Whether it is started without anybody's asking as soon as there is a place. */
+    /** Returns whether the VM starts automatically as soon as there is room. */
     static boolean startsByItself(Round round, VmRecord vm) {
         return vm.desired() == DesiredState.RUNNING
                 && !vm.failed()
@@ -170,7 +170,7 @@ public final class Starts {
         return new Answer.Waits(WaitReasons.forRoom(round.view(), vm, (Choice.Nowhere) choice));
     }
 
-    /** As many VMs are starting on a node as may. */
+    /** Returns the wait message for a node whose start slots are all in use. */
     public static String forSlot(ClusterView view, NodeId node) {
         int most = view.settings().failover().startsPerNode();
         return "waiting for a slot: " + most + " of " + most + " start slots are in use on " + node;
@@ -178,7 +178,7 @@ public final class Starts {
 
     private static Choice place(Round round, VmRecord vm, Set<NodeId> barred, Optional<NodeId> intended) {
         Choice choice = Destinations.toStart(round, vm, barred, intended);
-        // Better elsewhere than nowhere, even if an operator wanted it there.
+        // Starting elsewhere is better than not starting, even if an operator chose that node.
         return intended.isPresent() && choice instanceof Choice.Nowhere
                 ? Destinations.toStart(round, vm, barred, Optional.empty())
                 : choice;
@@ -193,8 +193,8 @@ public final class Starts {
     }
 
     /**
-     * A VM that its owner has not claimed belongs to nobody yet: it may go elsewhere without proof of anything, because that
-     * node takes no VMs any more, or because it starts those that it has so slowly.
+     * Reassigns unclaimed VMs whose node no longer accepts VMs or is starting them too slowly. An unclaimed VM has no
+     * owner yet, so no proof is needed.
      */
     public static void reassignUnclaimed(Round round) {
         if (NodeStates.isSettling(round.view()) || !round.isArmed()) {
@@ -228,14 +228,14 @@ public final class Starts {
         }
     }
 
-    /** Whether its owner has not begun to start it for so long that another one may be faster. */
+    /** Returns whether the VM has waited so long for its start that another node may be faster. */
     private static boolean isOverdue(VmRecord vm, ClusterView view) {
         Instant since = view.findings().startingSince().get(vm.id());
         return since != null && !since.isAfter(view.now().minus(FailoverPolicy.START_PATIENCE));
     }
 
     private static void reassign(Round round, VmRecord vm, NodeId owner, Set<NodeId> barred, String why) {
-        // Older coordinators assign a VM that runs already to its host, which may run it unclaimed.
+        // Older coordinators assign an already running VM to its host, which may run it unclaimed.
         if (!(Whereabouts.of(round.view(), vm.id(), Optional.empty()) instanceof Whereabouts.Off)) {
             return;
         }
