@@ -6,11 +6,11 @@ import io.drover.node.lease.VoterAccess;
 import io.drover.node.port.Disk;
 
 /**
- * Everything of a node that has to do with leases. It begins before the rest of the node, and goes on when that is busy.
+ * A node's lease components. They start before the rest of the node and keep running while it is busy.
  *
- * @param desk this node as a voter
- * @param access to all voters
- * @param keeper of this node's own lease
- * @param disk on which it lasts
+ * @param desk this node's voter
+ * @param access reaches all voters
+ * @param keeper renews this node's own lease
+ * @param disk persists their state
  */
 public record LeaseParts(LocalVoter desk, VoterAccess access, LeaseKeeper keeper, Disk disk) {}

@@ -24,7 +24,7 @@ final class LocalMoveHost implements MoveHost {
         this.node = node;
     }
 
-    /** The node has joined, and this keeper has its guests from now on. */
+    /** Sets the keeper that manages the guests now that the node has joined. */
     void keeperIs(GuestKeeper next) {
         keeper = next;
     }

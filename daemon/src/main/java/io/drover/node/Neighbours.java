@@ -19,11 +19,11 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Where the other agents are reached, and which of them coordinates; as last read from the records. Hints only. Changes
- * run on the node's loop, questions may come from any thread.
+ * Caches the other agents' addresses and the current coordinator from the records. The values are advisory. Updates run
+ * on the node's loop; any thread may read.
  */
 public final class Neighbours {
-    /** The live records are read again this often: a watch on them would grow with the cluster. */
+    /** How often the live records are polled. A watch on them would grow with the cluster. */
     private static final Duration REFRESH = Duration.ofSeconds(2);
 
     private final Loop loop;
@@ -37,9 +37,9 @@ public final class Neighbours {
     private boolean isReading;
 
     /**
-     * Of a node that has just started.
+     * Creates an empty cache.
      *
-     * @param epoch told the present coordinator's whenever it may have changed
+     * @param epoch receives the current coordinator's epoch whenever it may have changed
      */
     Neighbours(Loop loop, RecordStore store, Log log, Consumer<Epoch> epoch) {
         this.loop = loop;
@@ -58,7 +58,7 @@ public final class Neighbours {
         readLive();
     }
 
-    /** Calls back on the loop when something may be otherwise. */
+    /** Adds a listener that runs on the loop when something may have changed. */
     void onChange(Runnable listener) {
         listeners.add(listener);
     }
@@ -81,17 +81,17 @@ public final class Neighbours {
         });
     }
 
-    /** The node that coordinates, as far as is known. */
+    /** Returns the last known coordinator. */
     public Optional<NodeId> coordinator() {
         return coordinator;
     }
 
-    /** host:port of a node's agent; empty if it has no session. */
+    /** Returns the host:port of a node's agent, or empty if it has no session. */
     public Optional<String> address(NodeId node) {
         return Optional.ofNullable(addresses.get(node));
     }
 
-    /** host:port of the agents that have a session, this one's included. */
+    /** Returns the host:port of every agent that has a session, including this one. */
     public SortedMap<NodeId, String> addresses() {
         return addresses;
     }

@@ -41,8 +41,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One life of a node's agent: joins, keeps its guests, reports, and takes part in the election. On the node's loop, but for
- * what says otherwise.
+ * One run of a node's agent: it joins, manages its guests, reports, and takes part in the election. Runs on the node's
+ * loop unless noted otherwise.
  */
 public final class Node {
     private static final Duration ASK_HYPERVISOR = Duration.ofSeconds(1);
@@ -73,12 +73,12 @@ public final class Node {
     private volatile long incarnation;
 
     /**
-     * A node that has not joined yet.
+     * Creates a node that has not joined yet.
      *
-     * @param lease its lease, and itself as a voter, which do not wait for it
+     * @param lease the node's lease and voter, which do not wait for the node
      * @param decide the engine: {@code Coordinator::decide}
-     * @param probes the present verdicts of its probes
-     * @param fatal told why the process has to end
+     * @param probes supplies the current probe results
+     * @param fatal receives the reason when the process must exit
      */
     public Node(
             Identity self,
@@ -128,9 +128,9 @@ public final class Node {
     }
 
     /**
-     * While this answers, the node asks to be given no VMs; those that it has stay. To be called before the start.
+     * Closes the node to new VMs while the supplier returns a reason. Existing VMs stay. Call before starting.
      *
-     * @param why as {@link io.drover.model.NodeReport#closedFor} has it; asked on the node's loop, takes no time
+     * @param why see {@link io.drover.model.NodeReport#closedFor}; called on the node's loop, must not block
      */
     public void closedFor(Supplier<Optional<String>> why) {
         reporting.closedFor(why);
@@ -138,37 +138,34 @@ public final class Node {
 
     // ---- its parts
 
-    /** Its seat as the coordinator. */
     public CoordinatorSeat seat() {
         return seat;
     }
 
-    /** Where the other agents are. */
     public Neighbours neighbours() {
         return neighbours;
     }
 
-    /** Its moves. */
     public Moves moves() {
         return moves;
     }
 
-    /** The host, as it was found at the start; empty before that. Any thread may ask. */
+    /** Returns the host facts read at startup, or empty before that. Thread-safe. */
     public Optional<HostFacts> facts() {
         return Optional.ofNullable(facts);
     }
 
-    /** As which it joined last; 0 before it has. Any thread may ask. */
+    /** Returns the incarnation the node last joined as, or 0 before it joins. Thread-safe. */
     public long incarnation() {
         return incarnation;
     }
 
-    /** Whether it is a member now. Any thread may ask. */
+    /** Returns whether the node is currently a member. Thread-safe. */
     public boolean isMember() {
         return isMember;
     }
 
-    /** Whether it has looked around, and nothing is under way in it. */
+    /** Returns whether the node has polled its hypervisor and has no work in progress. */
     public boolean isAtRest() {
         return isMember
                 && keeper != null
@@ -189,7 +186,7 @@ public final class Node {
 
     // ---- joining
 
-    /** Begins; nothing is decided here before the node has joined. */
+    /** Starts the node. It decides nothing until it has joined. */
     public void start() {
         neighbours.onChange(() -> lease.keeper().addressesAre(neighbours.addresses()));
         neighbours.start();
@@ -201,7 +198,7 @@ public final class Node {
         joinOnceHypervisorAnswers(true);
     }
 
-    /** It may be started after the agent, as when the host boots. */
+    /** Waits for the hypervisor, which may start after the agent, for example at boot. */
     private void joinOnceHypervisorAnswers(boolean isFirst) {
         loop.when(ports.guests().facts(), (found, failure) -> {
             if (failure == null) {
@@ -216,7 +213,7 @@ public final class Node {
         });
     }
 
-    /** The node has joined, for the first time of this process or anew: what it is from now on replaces what it was. */
+    /** Handles a first join or a rejoin. The new incarnation replaces the previous one. */
     private void begin(NodeRecord joined) {
         boolean isFirst = keeper == null;
         Map<VmId, Instant> lateStarts = keeper == null ? Map.of() : keeper.lateStarts();
@@ -238,7 +235,7 @@ public final class Node {
             records.follow(RecordKey.of(self.id()), moveHost::recordIs);
         }
         if (!self.isWitness() && !seat.isCampaigning()) {
-            // A witness is there for the nodes that outlive another one, and these can decide for themselves.
+            // A witness exists for the nodes that survive a failure, and they can coordinate themselves.
             seat.campaign(ports.coordination().election());
             CoordinatorWatch watch = new CoordinatorWatch(
                     self.id(),
@@ -252,7 +249,7 @@ public final class Node {
         }
     }
 
-    /** Whoever is no node of the cluster decides nothing for it. */
+    /** Withdraws from the election, because a non-member must not decide for the cluster. */
     private void keptOut() {
         seat.withdraw();
     }
@@ -263,43 +260,43 @@ public final class Node {
 
     private void fenced() {
         if (keeper != null) {
-            // When it joins anew, its core says.
+            // The core decides when to rejoin.
             keeper.feed(new NodeEvent.Hinted(WatchedRecord.NODE));
         }
     }
 
-    /** Something that a report says has changed. */
+    /** Signals that the reported state has changed. */
     public void changed() {
         reporting.changed();
     }
 
-    /** Reports now. */
+    /** Sends a report immediately. */
     public void report() {
         reporting.report();
     }
 
     // ---- leaving
 
-    /** The host shuts down, or does not after all. Ends with what is left here now. */
+    /** Announces or cancels a host shutdown. Completes with what remains on the host now. */
     public CompletionStage<HostLeave.Left> hostLeaves(boolean leaves) {
         return leave.leave(leaves);
     }
 
     /**
-     * How a node has left.
+     * Describes how a node left.
      *
-     * @param isOnRecord whether it is written down that nothing is left here
-     * @param othersStay whether other nodes take part that are not leaving themselves
+     * @param isOnRecord whether the records say that nothing remains on this node
+     * @param othersStay whether there are other members that are not leaving too
      */
     public record Stopped(boolean isOnRecord, boolean othersStay) {}
 
     /**
-     * Leaves the cluster, once the others can do without this node's vote. Guests go on. If nothing is left here, that is
-     * written down, so that nobody has to prove it.
+     * Leaves the cluster once the others no longer need this node's vote. Guests keep running. If none remain, that is
+     * recorded so that it does not have to be proved.
      */
     public CompletionStage<Stopped> stop() {
         boolean isComingBack = isMember && !leave.isLeaving();
-        // At once: the agents of the others may be about to stop as well.
+        // Ask immediately: the other agents may be about to stop too.
         CompletionStage<Void> promised =
                 isComingBack && !isEmpty() ? guestsGoOn() : CompletableFuture.completedStage(null);
         CompletionStage<Boolean> announced =
@@ -311,7 +308,7 @@ public final class Node {
                 .thenCompose(othersStay -> end().thenApply(isOnRecord -> new Stopped(isOnRecord, othersStay)));
     }
 
-    /** The voters promise for the time without an agent. Ends once they have, or do not answer. */
+    /** Asks for promises that cover the agent's absence. Completes when they arrive or on timeout. */
     private CompletionStage<Void> guestsGoOn() {
         CompletableFuture<Void> promised = new CompletableFuture<>();
         loop.when(lease.keeper().goAway(), (done, failure) -> promised.complete(null));
@@ -328,8 +325,8 @@ public final class Node {
         moves.dropAll("the agent stops");
         boolean isEmpty = isEmpty();
         if (keeper != null) {
-            // From now on the guard looks after the guests. Nobody waits for a node that has left, so what it is given
-            // before that is on record must not begin here.
+            // The guard takes over the guests here. The cluster does not wait for a node that has left, so a VM
+            // assigned before the departure is recorded must not start.
             keeper.close();
         }
         CompletionStage<Boolean> left =
@@ -345,7 +342,7 @@ public final class Node {
             Node.this.changed();
         }
 
-        /** Guests are not touched by that; until it has happened, the present keeper lets go of what it must. */
+        /** Rejoining does not affect guests. Until it completes, the current keeper self-fences as needed. */
         @Override
         public void rejoin(String why) {
             tell(Severity.WARNING, "rejoins: " + why);

@@ -11,17 +11,17 @@ import io.drover.node.port.Power;
 import io.drover.node.port.ReportLine;
 
 /**
- * What a node stands on.
+ * A node's dependencies.
  *
- * @param loop the node's; its lease has one of its own
+ * @param loop the node's loop; the lease has its own
  * @param coordination records, leadership and membership
  * @param guests this host's hypervisor
- * @param moves the same, for what leaves and comes
- * @param streams to the agents of moves' targets
- * @param reports to the coordinator
+ * @param moves the hypervisor's migration calls
+ * @param streams connects to the agents on migration targets
+ * @param reports sends reports to the coordinator
  * @param power the fencing devices of other nodes
- * @param log tells people
- * @param observer measures
+ * @param log messages for operators
+ * @param observer collects metrics
  */
 public record NodePorts(
         Loop loop,

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Reads records until they are read: a failure is no answer. On the node's loop. */
+/** Reads records, retrying until the read succeeds. Runs on the node's loop. */
 final class RecordReader {
     private static final Duration AGAIN = Duration.ofSeconds(1);
 
@@ -28,7 +28,6 @@ final class RecordReader {
         store.watch(key, () -> loop.execute(() -> read(key, reader)));
     }
 
-    /** Reads a record. */
     <T> void read(RecordKey<T> key, Consumer<Optional<T>> reader) {
         loop.when(store.read(key), (found, failure) -> {
             if (failure != null) {

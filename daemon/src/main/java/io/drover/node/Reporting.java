@@ -21,15 +21,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Tells the coordinator how this node is, and cancels the moves that it names in return. On the node's loop. */
+/** Reports this node's state to the coordinator and cancels the moves named in the reply. Runs on the node's loop. */
 final class Reporting {
     /** Reports are sent this often, and after each change. */
     private static final Duration EVERY = Duration.ofSeconds(1);
 
-    /** And this often while a node that renewed its lease here does so no more: others wait to hear of that. */
+    /** The interval used when a node has stopped renewing its lease here, because others wait for that news. */
     private static final Duration WATCHFUL = Duration.ofMillis(200);
 
-    /** Changes that follow each other are reported together. */
+    /** Changes in quick succession share one report. */
     private static final Duration AFTER_CHANGE = Duration.ofMillis(10);
 
     private final Identity self;
@@ -49,7 +49,7 @@ final class Reporting {
     private long sequence;
     private boolean isDue;
 
-    /** What is reported on: an incarnation and its guests. */
+    /** The incarnation and guests being reported on. */
     private record Subject(long incarnation, HostFacts facts, GuestKeeper keeper) {}
 
     Reporting(
@@ -75,21 +75,20 @@ final class Reporting {
     }
 
     /**
-     * While this answers, the node asks to be given no VMs. May be called before the node has been started; the answer is
-     * asked for on the node's loop and must not take time.
+     * Closes the node to new VMs while the supplier returns a reason. May be called before the node starts.
      *
-     * @param why as {@link NodeReport#closedFor} has it
+     * @param why see {@link NodeReport#closedFor}; called on the node's loop, must not block
      */
     void closedFor(Supplier<Optional<String>> why) {
         closedFor.add(why);
     }
 
-    /** Calls back whenever the coordinator has answered. */
+    /** Sets the listener for the coordinator's replies. */
     void onAnswer(Runnable listener) {
         answered = listener;
     }
 
-    /** Reports on an incarnation from now on. */
+    /** Starts reporting on an incarnation. */
     void begin(long incarnation, HostFacts facts, GuestKeeper keeper) {
         boolean isFirst = subject.isEmpty();
         subject = Optional.of(new Subject(incarnation, facts, keeper));
@@ -116,7 +115,7 @@ final class Reporting {
         }
     }
 
-    /** Something that a report says has changed. */
+    /** Signals that the reported state has changed. */
     void changed() {
         if (!isDue) {
             isDue = true;
@@ -124,7 +123,7 @@ final class Reporting {
         }
     }
 
-    /** Reports now, if there is anything to say. */
+    /** Sends a report now, if there is anything to report. */
     void report() {
         isDue = false;
         subject.filter(now -> now.keeper.hasLooked()).map(this::next).ifPresent(this::send);

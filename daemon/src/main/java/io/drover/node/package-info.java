@@ -1,7 +1,7 @@
 /**
- * All that a node does beside deciding: it joins and leaves, keeps its guests and its lease, moves guests, reports, and
- * coordinates while it leads. It stands on the ports in {@code node.port}, and has no thread, socket or file of its own:
- * hosts and the simulator run the same code.
+ * Everything a node does apart from making decisions: joining and leaving, managing its guests and lease, moving
+ * guests, reporting, and coordinating while it is leader. The code uses the ports in {@code node.port} and owns no
+ * threads, sockets or files, so it runs unchanged on hosts and in the simulator.
  */
 @NullMarked
 package io.drover.node;

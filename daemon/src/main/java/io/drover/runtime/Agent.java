@@ -52,9 +52,9 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One agent, with everything that it consists of. */
+/** An agent and all its components. */
 final class Agent implements AutoCloseable {
-    /** A guard reads a page of memory, and speaks to its guests when it has to. */
+    /** A guard only reads a page of memory and controls its guests when needed. */
     private static final List<String> GUARD_FLAGS = List.of("-Xms4m", "-Xmx16m", "-Xmn1m");
 
     private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
@@ -65,10 +65,10 @@ final class Agent implements AutoCloseable {
     private Agent() {}
 
     /**
-     * Starts an agent. What an administrator can have got wrong (ports, folders, the hypervisor) is found out here,
-     * before the cluster hears of the node.
+     * Starts an agent. Setup mistakes (ports, folders, the hypervisor) are detected here, before the cluster sees the
+     * node.
      *
-     * @throws ProblemException if it cannot start; nothing is left running.
+     * @throws ProblemException if it cannot start; nothing is left running
      */
     static Agent start(AgentConfig config, Path configFile) {
         Agent agent = new Agent();
@@ -236,7 +236,7 @@ final class Agent implements AutoCloseable {
             Path folder = GuardProcess.folder(data.path());
             Supervisor guard =
                     new Supervisor("guard", command(GUARD_FLAGS, "guard", configFile), folder, executor, clock);
-            // It outlives this process: guests go on, and somebody has to hold them if no other agent comes in time.
+            // The guard outlives this process: guests keep running and must be paused if no agent returns in time.
             closing.add("guard", guard);
             start(guard, "its guard", folder);
             GuardCheck check = GuardProcess.check(data.path());
@@ -277,7 +277,7 @@ final class Agent implements AutoCloseable {
         }
     }
 
-    /** The node says that this process has to end. */
+    /** Handles the node's request to exit the process. */
     private final class End implements ExitListener {
         @Override
         public void accept(String why) {
@@ -292,9 +292,9 @@ final class Agent implements AutoCloseable {
     }
 
     /**
-     * Waits for the end: 0 once it is closed, another exit code if it cannot go on.
+     * Waits for the agent to end. Returns 0 if it was closed, or another exit code if it cannot continue.
      *
-     * @throws ProblemException if it may not take part before somebody has done something about it
+     * @throws ProblemException if it may not join until an operator intervenes
      */
     int await() throws InterruptedException {
         try {
@@ -307,7 +307,7 @@ final class Agent implements AutoCloseable {
         }
     }
 
-    /** Stops in order; guests go on. */
+    /** Stops cleanly. Guests keep running. */
     @Override
     public void close() {
         ended.complete(AgentProcess.STOPPED);

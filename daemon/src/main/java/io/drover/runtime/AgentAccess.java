@@ -52,18 +52,18 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Answers the API from the coordinator's seat, or from the records where there is no coordinator. */
+/** Serves the API from the coordinator's seat, or from the records if there is no coordinator. */
 final class AgentAccess implements ClusterAccess {
-    /** A coordination service that has not answered for so long is shown as not answering. */
+    /** After this long, the coordination service is shown as not answering. */
     private static final long READ_SECONDS = 2;
 
-    /** A status waits this long for a busy loop or for ZooKeeper, and is then drawn from the last round. */
+    /** How long a status waits for a busy loop or ZooKeeper before falling back on the last round. */
     private static final Duration PATIENCE = Duration.ofMillis(10);
 
-    /** Rounds come twice a second. An older view is that of a loop that is stuck, and is not shown. */
+    /** Rounds run twice a second. An older view means the loop is stuck, and is not shown. */
     private static final Duration VIEW_AGE_MAX = Duration.ofSeconds(1);
 
-    /** ZooKeeper elects a leader within about this time, and answers no read meanwhile. */
+    /** Roughly how long a ZooKeeper leader election takes. No reads are answered during it. */
     private static final Duration ELECTION = Duration.ofSeconds(2);
 
     private record Published(ClusterView view, Instant at) {}
@@ -161,7 +161,7 @@ final class AgentAccess implements ClusterAccess {
                 .build();
     }
 
-    /** Answers beside the loop: that of a large cluster takes long, and the loop has to decide. */
+    /** Builds the answer off the loop, because it is slow for a large cluster and would delay decisions. */
     private <T> CompletionStage<T> here(Function<ClusterView, T> answer) {
         return view().thenApplyAsync(answer);
     }

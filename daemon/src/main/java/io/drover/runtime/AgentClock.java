@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 
 /**
- * The time by which an agent decides: the wall clock as it stood at the start, carried on by the monotonic clock. It
- * never jumps, so that a corrected wall clock neither ends a time-out nor prolongs one. Safe for any thread.
+ * The clock an agent uses for decisions: the wall-clock time at startup, advanced by the monotonic clock. It never
+ * jumps, so correcting the wall clock neither shortens nor extends a timeout. Thread-safe.
  */
 public final class AgentClock implements InstantSource {
     private final Instant start = InstantSource.system().instant();

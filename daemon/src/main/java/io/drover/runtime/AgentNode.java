@@ -46,9 +46,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** The node of this process: the ports that it stands on here, and the services by which others reach it. Any thread. */
+/** Wires this process's node to its ports and to the services that expose it. Thread-safe. */
 final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Receiver, MovePlace.Knowledge {
-    /** Which VMs are the cluster's, while that is not known: nothing is said of VMs that may be others'. */
+    /** Used while the clustered VMs are unknown, so that nothing is reported about possibly unmanaged VMs. */
     private static final SortedSet<VmId> NOT_KNOWN = Collections.emptySortedSet();
 
     private static final long STOP_SECONDS = 30;
@@ -132,12 +132,12 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
                 folder);
     }
 
-    /** The node itself, which is asked on its loop. */
+    /** Returns the node, which must be called on its loop. */
     Node node() {
         return node;
     }
 
-    /** The service that takes other nodes' guests. */
+    /** Returns the service that receives other nodes' guests. */
     BindableService migrationService() {
         return migrations;
     }
@@ -160,7 +160,7 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
         });
     }
 
-    /** Why the node does not take part now; empty if it does. */
+    /** Returns why the node is not participating, or empty if it is. */
     Optional<String> notReady() {
         if (!node.isMember()) {
             return Optional.of("not joined yet");
@@ -206,12 +206,12 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
         return node.moves().examine(offer, plan);
     }
 
-    /** Whether others take part that were not leaving when this node did. */
+    /** Returns whether other members were staying when this node left. */
     boolean othersStay() {
         return othersStay;
     }
 
-    /** Leaves the cluster: others see it at once. Guests go on. */
+    /** Leaves the cluster, which the other nodes see immediately. Guests keep running. */
     @Override
     public void close() {
         probes.close();

@@ -14,12 +14,12 @@ import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The programs that run as services: agent or witness, and what they supervise. */
+/** Entry points of the services: the agent, the witness, and the processes they supervise. */
 public final class AgentProcess {
-    /** Ended as it was told to. */
+    /** Stopped on request. */
     public static final int STOPPED = 0;
 
-    /** Failed after it had started. */
+    /** Failed after starting. */
     public static final int FAILED = 1;
 
     /** Not started: the configuration is wrong, or something that it names cannot be used. */
@@ -30,7 +30,7 @@ public final class AgentProcess {
     private AgentProcess() {}
 
     /**
-     * Runs an agent until the process is told to end, by whatever means the system has for that.
+     * Runs an agent until the system asks the process to stop.
      *
      * @return the exit code
      */
@@ -39,7 +39,7 @@ public final class AgentProcess {
     }
 
     /**
-     * Runs a witness until the process is told to end: an agent without a hypervisor, which votes and is given no VMs.
+     * Runs a witness until asked to stop. A witness is an agent without a hypervisor that votes but gets no VMs.
      *
      * @return the exit code
      */
@@ -88,7 +88,7 @@ public final class AgentProcess {
     }
 
     /**
-     * Runs the guard of an agent's configuration until there is nothing to guard, or the process is told to end.
+     * Runs an agent's guard until there is nothing to guard or the process is asked to stop.
      *
      * @return the exit code
      */
@@ -105,7 +105,7 @@ public final class AgentProcess {
     }
 
     /**
-     * Runs the ZooKeeper server of an agent's configuration until the process is told to end.
+     * Runs an agent's ZooKeeper server until the process is asked to stop.
      *
      * @return the exit code
      */
@@ -130,10 +130,9 @@ public final class AgentProcess {
     }
 
     /**
-     * Where the agent of a configuration is reached from its own host.
+     * Returns the host:port at which the configured agent is reached from its own host.
      *
-     * @return host:port
-     * @throws IllegalArgumentException if the configuration is not accepted; the message says why
+     * @throws IllegalArgumentException if the configuration is invalid; the message says why
      */
     public static String address(Path configFile) {
         try {
@@ -147,7 +146,7 @@ public final class AgentProcess {
 
     private static int notStarted(RuntimeException failure) {
         if (failure instanceof ProblemException known) {
-            // In the same form as the errors of every other command.
+            // Use the same error format as every other command.
             System.err.println("drover: " + known.problem().what());
             System.err.println("  why:   " + known.problem().why());
             known.problem().remedies().forEach(remedy -> System.err.println("  to do: " + remedy));

@@ -5,7 +5,7 @@ import java.util.Deque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What has been opened, to be closed in the opposite order. One failure does not keep the rest open. */
+/** Closes resources in reverse order of opening, continuing after a failure. */
 final class Closing implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Closing.class);
 
@@ -13,7 +13,7 @@ final class Closing implements AutoCloseable {
 
     private record Step(String name, AutoCloseable what) {}
 
-    /** Remembers something that is to be closed, and returns it. */
+    /** Registers a resource for closing and returns it. */
     synchronized <T extends AutoCloseable> T add(String name, T what) {
         steps.push(new Step(name, what));
         return what;

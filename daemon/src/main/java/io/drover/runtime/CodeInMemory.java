@@ -25,15 +25,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has classes in memory before they are needed. Java reads each from its jar when it is first used, which fails once that jar
- * has been overwritten by another build: and what guards is first used when it has to act.
+ * Preloads classes. Java reads each class from its jar on first use, which fails once another build has overwritten the
+ * jar, and the guarding code is first used just when it has to act.
  *
- * <p>What is loaded is found in the classes themselves, so that no list has to be kept up.
+ * <p>Dependencies are read from the class files, so there is no list to maintain.
  */
 final class CodeInMemory {
     private static final Logger LOG = LoggerFactory.getLogger(CodeInMemory.class);
 
-    /** Names of classes in the types of fields and methods. */
+    /** Matches class names in field and method descriptors. */
     private static final Pattern TYPE = Pattern.compile("L([\\w/$]+)[;<]");
 
     private final Predicate<String> isWanted;
@@ -44,7 +44,7 @@ final class CodeInMemory {
         this.isWanted = isWanted;
     }
 
-    /** Loads all that a guard needs, its libraries too. */
+    /** Loads everything a guard needs, including libraries. */
     static void ofGuard(Restraint restraint) {
         load(
                 List.of(GuardProcess.class, Guard.class, HostGrip.class, restraint.getClass(), LOG.getClass()),
@@ -52,8 +52,8 @@ final class CodeInMemory {
     }
 
     /**
-     * Loads all of Drover's own that renews a lease, and promises others theirs. The libraries of an agent are too large for
-     * that; packages leave their old files to whoever has them open.
+     * Loads Drover's own classes for renewing and granting leases. The agent's libraries are too large to preload, and
+     * package upgrades leave the old files readable to processes that have them open.
      */
     static void ofLease() {
         load(
@@ -69,10 +69,10 @@ final class CodeInMemory {
     }
 
     /**
-     * Loads whatever some classes name, and whatever that names. Java's own classes are left to Java, whose files are not
-     * replaced while it runs. What cannot be loaded is left out: libraries name classes of others that need not be there.
+     * Loads the given classes and their transitive references. JDK classes are not followed, because their files are
+     * not replaced while Java runs. Unloadable classes are skipped, because libraries refer to optional dependencies.
      *
-     * @param isWanted by their full names; others are not loaded, nor what only they name
+     * @param isWanted filters by full name; rejected classes are neither loaded nor followed
      */
     private static void load(Collection<Class<?>> first, Predicate<String> isWanted) {
         CodeInMemory code = new CodeInMemory(isWanted);
@@ -93,7 +93,7 @@ final class CodeInMemory {
                 unread.add(found);
             }
         } catch (ClassNotFoundException | LinkageError e) {
-            // Not there, or in need of what is not.
+            // The class or one of its dependencies is missing.
         }
     }
 
@@ -104,11 +104,11 @@ final class CodeInMemory {
                 names(file.readAllBytes()).forEach(name -> load(name.replace('/', '.'), loader));
             }
         } catch (IOException e) {
-            // It is in memory itself; what it names may be found by others.
+            // The class itself is loaded, and its references may be found through others.
         }
     }
 
-    /** What stands in the table of constants of a class file (Java Virtual Machine Specification, 4.4) as a class or a type. */
+    /** Returns the class and type names in a class file's constant pool (JVM Specification, 4.4). */
     private static Set<String> names(byte[] file) throws IOException {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(file));
         in.skipNBytes(8);
@@ -125,7 +125,7 @@ final class CodeInMemory {
                 case 3, 4, 9, 10, 11, 12, 17, 18 -> in.skipNBytes(4);
                 case 5, 6 -> {
                     in.skipNBytes(8);
-                    at++; // These take two places.
+                    at++; // These take two slots.
                 }
                 default -> throw new IOException("unknown constant " + tag);
             }

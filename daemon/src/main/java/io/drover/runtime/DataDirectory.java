@@ -23,9 +23,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The agent's own folder, held by one agent at a time: two processes for one node would both believe to be it. It knows
- * whose it is, and that counts: guests that run on its host are those of the node that it belongs to, whatever the
- * configuration calls that node by now.
+ * The agent's data folder. One agent locks it at a time, because two processes would both act as the same node. The
+ * identity stored in the folder is authoritative: the host's guests belong to that node, whatever the configuration now
+ * calls it.
  */
 final class DataDirectory implements AutoCloseable {
     private static final String NOT_STARTED = "the agent does not start";
@@ -41,10 +41,10 @@ final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Makes the folder if need be, and takes hold of it.
+     * Creates the folder if needed and locks it.
      *
-     * @throws ProblemException if it cannot be written, if another agent holds it, or if it is a copy of a folder that
-     *     another agent of this host holds
+     * @throws ProblemException if it is not writable, is locked by another agent, or is a copy of a folder that another
+     *     agent on this host has locked
      */
     static DataDirectory open(AgentConfig config) {
         Path path = config.dataDirectory();
@@ -71,7 +71,7 @@ final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** The configuration as the guard of a data folder has to read it: see {@link #named(AgentConfig)}. */
+    /** Returns the configuration as the folder's guard must read it; see {@link #named(AgentConfig)}. */
     static AgentConfig namedByFolder(AgentConfig config) throws IOException {
         return FolderIdentity.read(config.dataDirectory())
                 .map(found -> named(config, found))
@@ -92,7 +92,7 @@ final class DataDirectory implements AutoCloseable {
         return next;
     }
 
-    /** The folder was somewhere else: it has been moved, or copied, and then the identity is that of one of the two. */
+    /** Handles a folder that was moved or copied. After a copy, only one of the two keeps the identity. */
     private static void takeFrom(FolderIdentity found, Path path) throws IOException {
         Path original;
         try {
@@ -104,7 +104,7 @@ final class DataDirectory implements AutoCloseable {
                 return;
             }
         } catch (IOException | InvalidPathException e) {
-            // Nothing of this host's, or nothing that this account may look at.
+            // The original is not on this host, or this account cannot read it.
             return;
         }
         FileChannel held = hold(original)
@@ -131,7 +131,7 @@ final class DataDirectory implements AutoCloseable {
         return Optional.of(channel);
     }
 
-    /** What the system says, without the path: that is said already. */
+    /** Returns the system's error without the path, which the message already has. */
     private static String why(IOException failure) {
         if (failure instanceof AccessDeniedException) {
             return "access is denied";
@@ -153,7 +153,7 @@ final class DataDirectory implements AutoCloseable {
         return path;
     }
 
-    /** The configuration with the names of the node and the cluster that this folder belongs to. */
+    /** Returns the configuration with this folder's node and cluster names. */
     AgentConfig named(AgentConfig config) {
         return named(config, identity);
     }
@@ -175,14 +175,14 @@ final class DataDirectory implements AutoCloseable {
                 config.watchdog());
     }
 
-    /** What the configuration calls the node, if that is not what the folder says. */
+    /** Returns the node's configured name if it differs from the folder's. */
     private Optional<String> configured(AgentConfig config) {
         boolean isSame =
                 config.node().equals(identity.node()) && config.cluster().equals(identity.cluster());
         return isSame ? Optional.empty() : Optional.of(config.node() + " of cluster " + config.cluster());
     }
 
-    /** Says that the configuration calls the node otherwise, and how to rename it; empty if it does not. */
+    /** Returns a warning with renaming instructions if the configured name differs. */
     Optional<Reason> otherName(AgentConfig config) {
         NodeId node = identity.node();
         return configured(config)
@@ -194,7 +194,7 @@ final class DataDirectory implements AutoCloseable {
                                 + ", whose data folder and VMs this host"
                                 + " has, though its configuration says " + name + "; to rename it: drover node drain "
                                 + node + " --wait, stop its agent, drover node remove " + node + ", "
-                                // What it remembers as a voter of one cluster is wrong in another.
+                                // Voter state from one cluster is wrong in another.
                                 + (config.cluster().equals(identity.cluster())
                                         ? "delete " + FolderIdentity.file(path)
                                         : "empty " + path)
@@ -202,9 +202,9 @@ final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * What it says of its node's agent.
+     * Returns the folder's information about its agent.
      *
-     * @param config as it was read
+     * @param config the configuration as read
      */
     Folder folder(AgentConfig config) {
         return new Folder(

@@ -5,16 +5,16 @@ import io.drover.hypervisor.qemu.GuestImage;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Gives the command what it must not know: the rooms that do the work. */
+/** Connects the CLI to the packages that do the work, which it must not depend on. */
 public final class DroverServices implements Services {
-    /** Ticks a second of the guests that {@code drover local up} makes. */
+    /** Ticks per second of the guests that {@code drover local up} creates. */
     private static final int HZ = 100;
 
     private static final int PAGES_PER_TICK = 4;
 
     private static final long WORKING_SET = 16L << 20;
 
-    /** Made by the service loader. */
+    /** Called by the service loader. */
     public DroverServices() {}
 
     @Override

@@ -17,12 +17,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A loop with a thread of its own. A task that throws is logged and does not end the loop. What comes after its end is
+ * A loop with its own thread. A task that throws is logged and the loop continues. Tasks submitted after it closes are
  * dropped.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // tasks run by run(), which lets no failure through
+@SuppressWarnings("FutureReturnValueIgnored") // tasks go through run(), which catches failures
 public final class EventLoop implements Loop, AutoCloseable {
-    /** Tasks that may wait; more means that something floods the agent, and the newest are refused. */
+    /** The maximum queue length. More means the agent is being flooded, and new tasks are rejected. */
     public static final int QUEUE_LIMIT = 10_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(EventLoop.class);
@@ -40,11 +40,11 @@ public final class EventLoop implements Loop, AutoCloseable {
     /**
      * Starts the thread.
      *
-     * @param clock by which is decided on it
-     * @param nanos what {@link #nanos} reads; timers go by the process's own clock in any case
-     * @param priority of the thread, where the system heeds that; nothing relies on it
+     * @param clock the clock for decisions on this loop
+     * @param nanos the source for {@link #nanos}; timers always use the process's own clock
+     * @param priority the thread priority, if the system honors it; nothing relies on it
      */
-    @SuppressWarnings("ThreadPriorityCheck") // on a loaded host, it makes what is urgent less late
+    @SuppressWarnings("ThreadPriorityCheck") // reduces the delay of urgent work on a loaded host
     public EventLoop(String name, InstantSource clock, LongSupplier nanos, int priority) {
         this.clock = clock;
         this.nanos = nanos;
@@ -70,9 +70,9 @@ public final class EventLoop implements Loop, AutoCloseable {
     }
 
     /**
-     * Runs a task on the loop, after those that wait already.
+     * Runs a task on the loop, after those already queued.
      *
-     * @throws RejectedExecutionException if {@link #QUEUE_LIMIT} tasks wait
+     * @throws RejectedExecutionException if {@link #QUEUE_LIMIT} tasks are queued
      */
     @Override
     public void execute(Runnable task) {
@@ -116,7 +116,7 @@ public final class EventLoop implements Loop, AutoCloseable {
         }
     }
 
-    /** A future that is completed on the loop by a task, also by one that throws. */
+    /** Runs a task on the loop and completes the returned future there, even if the task throws. */
     public <T> CompletableFuture<T> ask(Supplier<CompletionStage<T>> task) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         execute(() -> {
@@ -136,17 +136,17 @@ public final class EventLoop implements Loop, AutoCloseable {
         return answer;
     }
 
-    /** Tasks that wait, timers not counted. */
+    /** Returns the number of queued tasks, including pending timers. */
     public int queueLength() {
         return executor.getQueue().size();
     }
 
-    /** Time since the loop last turned; grows when a task blocks it. */
+    /** Returns the time since the loop last ran, which grows while a task blocks it. */
     public Duration sinceLastTurn() {
         return Duration.ofNanos(System.nanoTime() - lastTurnNanos);
     }
 
-    /** Ends the loop; waiting tasks are dropped. Waits up to two seconds for the running one. */
+    /** Stops the loop and drops queued tasks. Waits up to two seconds for the running one. */
     @Override
     public void close() {
         executor.shutdownNow();

@@ -15,14 +15,12 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Whose a data folder is: the file {@code identity} in it, for people to read.
+ * A data folder's owner, stored in its human-readable {@code identity} file.
  *
- * @param id made at random when the folder was first used
- * @param cluster the cluster's name
- * @param node the node's name
- * @param directory where the folder was when an agent last started with it
- * @param replaces identity of an earlier folder whose place this one takes: an administrator may add it by hand; the empty
- *     one for a folder that is older than identities
+ * @param id generated randomly when the folder was first used
+ * @param directory the folder's path when an agent last started with it
+ * @param replaces the ID of an earlier folder that this one replaces, which an administrator may add by hand; the empty
+ *     string for a folder that predates identities
  */
 record FolderIdentity(String id, String cluster, NodeId node, String directory, Optional<String> replaces) {
     private static final String FILE = "identity";
@@ -31,7 +29,7 @@ record FolderIdentity(String id, String cluster, NodeId node, String directory, 
         return directory.resolve(FILE);
     }
 
-    /** The first one of a folder. */
+    /** Creates a folder's first identity. */
     static FolderIdentity create(String cluster, NodeId node, Path directory) {
         boolean isOlder = Files.exists(directory.resolve("lease")) || Files.exists(directory.resolve("voter"));
         return new FolderIdentity(
@@ -42,7 +40,7 @@ record FolderIdentity(String id, String cluster, NodeId node, String directory, 
                 isOlder ? Optional.of("") : Optional.empty());
     }
 
-    /** That of a folder; empty if it has none, or one that is not whole. */
+    /** Reads a folder's identity. Returns empty if it is missing or incomplete. */
     static Optional<FolderIdentity> read(Path directory) throws IOException {
         if (!Files.exists(file(directory))) {
             return Optional.empty();

@@ -34,17 +34,17 @@ import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The program {@code drover guard}: started by the agent, and living on without it for as long as there are guests. */
+/** The {@code drover guard} program. The agent starts it, and it outlives the agent while there are guests. */
 final class GuardProcess {
     private static final Logger LOG = LoggerFactory.getLogger(GuardProcess.class);
 
-    /** A look costs a few microseconds. */
+    /** A poll costs a few microseconds. */
     private static final Duration LOOK_EVERY = Duration.ofMillis(25);
 
-    /** It is asked this often whether it is needed any more. */
+    /** How often to check whether the guard is still needed. */
     private static final Duration ASK_EVERY = Duration.ofMillis(250);
 
-    /** Guests that are told to end together with their guard, as when the host shuts down, get this time for it. */
+    /** How long to wait for guests that are stopping along with the guard, as in a host shutdown. */
     private static final Duration LAST_WATCH = Duration.ofSeconds(5);
 
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -52,20 +52,20 @@ final class GuardProcess {
 
     private GuardProcess() {}
 
-    /** Folder of the guard below the agent's. */
+    /** Returns the guard's folder inside the agent's. */
     static Path folder(Path dataDirectory) {
         return dataDirectory.resolve("guard");
     }
 
-    /** What agent and guard share. */
+    /** Returns the file that agent and guard share. */
     static Path deadlines(Path dataDirectory) {
         return folder(dataDirectory).resolve("deadlines");
     }
 
     /**
-     * The agent's look at its guard.
+     * Creates the agent's check on its guard.
      *
-     * @throws ProblemException if what they share cannot be read
+     * @throws ProblemException if the shared file cannot be read
      */
     static GuardCheck check(Path dataDirectory) {
         Path file = deadlines(dataDirectory);
@@ -81,9 +81,9 @@ final class GuardProcess {
     }
 
     /**
-     * Guards until there is nothing more to guard, or it is told to end.
+     * Runs until there is nothing left to guard or the process is asked to stop.
      *
-     * @throws IOException if it cannot begin
+     * @throws IOException if the guard cannot start
      */
     static void run(AgentConfig config) throws IOException {
         Path folder = folder(config.dataDirectory());
@@ -134,7 +134,7 @@ final class GuardProcess {
         }
     }
 
-    /** The process ends when this returns, so it waits until the watch has been ended in order. */
+    /** Waits for the guard to stop cleanly, because the process exits when this returns. */
     private void end() {
         isTold = true;
         try {
@@ -146,7 +146,7 @@ final class GuardProcess {
         }
     }
 
-    /** What the device is set to counts, and not what the configuration says of it. */
+    /** The device's actual timeout overrides the configured one. */
     private static Duration timeout(WatchdogConfig watchdog) {
         Optional<Duration> found = WatchdogDevice.timeout(WatchdogDevice.FACTS, watchdog.device());
         found.filter(actual -> !actual.equals(watchdog.timeout()))

@@ -9,10 +9,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /**
- * A restraint whose calls block, called by threads.
+ * Runs the blocking calls of this host's restraint on threads.
  *
- * @param restraint of this host's guests
- * @param threads one for each call: a guest that does not answer keeps none of the others waiting
+ * @param threads one per call, so that an unresponsive guest does not delay the others
  */
 record HostGrip(Restraint restraint, Executor threads) implements Grip {
     @Override

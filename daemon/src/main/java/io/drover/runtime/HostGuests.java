@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 
-/** A hypervisor whose calls block, called by workers. */
+/** Runs a hypervisor's blocking calls on workers. */
 final class HostGuests implements Guests, GuestMoves {
     private final Hypervisor hypervisor;
     private final TargetInquiries targets;
@@ -31,10 +31,10 @@ final class HostGuests implements Guests, GuestMoves {
     private final Workers urgent;
 
     /**
-     * This host's.
+     * Wraps this host's hypervisor.
      *
      * @param targets asks other hosts what a move needs there
-     * @param urgent for calls that must not wait behind others: pausing and turning off
+     * @param urgent runs the calls that must not queue behind others: pause and turn off
      */
     HostGuests(Hypervisor hypervisor, TargetInquiries targets, Workers workers, Workers urgent) {
         this.hypervisor = hypervisor;

@@ -4,7 +4,7 @@ import com.sun.management.OperatingSystemMXBean;
 import io.drover.health.MemorySource;
 import java.lang.management.ManagementFactory;
 
-/** The memory of this host, as the virtual machine tells it. Safe for any thread. */
+/** This host's memory as reported by the JVM. Thread-safe. */
 final class HostMemory implements MemorySource {
     @Override
     public Memory read() {

@@ -12,10 +12,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Fencing devices, called by workers.
+ * Calls fencing devices on workers.
  *
- * @param fencing the devices
- * @param workers of their own: a hypervisor that hangs is no reason not to fence another node
+ * @param workers a dedicated pool, so that a hung hypervisor cannot prevent fencing another node
  */
 record HostPower(FencingDevices fencing, Workers workers) implements Power {
     @Override

@@ -9,12 +9,12 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The host's monotonic clock, in nanoseconds, by which leases are counted. It goes on while the host is suspended: whoever
- * wakes up then knows that its lease has ended. Processes of one host may compare what they read; they differ by less than
- * the 10 ms by which the kernel tells its age.
+ * The host's monotonic clock for leases, in nanoseconds. It keeps running during suspend, so a process that wakes up
+ * knows its lease has ended. Processes on one host can compare values, which differ by less than the 10 ms resolution
+ * of the kernel's uptime.
  *
- * <p>On Linux {@link System#nanoTime} stands still while the host is suspended, so the kernel's age is asked beside it. On
- * Windows it goes on. Safe for any thread.
+ * <p>On Linux {@link System#nanoTime} stops during suspend, so the uptime is read as well. On Windows it keeps running.
+ * Thread-safe.
  */
 final class HostTime implements LongSupplier {
     private static final long ASK_EVERY = 10_000_000L;
@@ -24,16 +24,15 @@ final class HostTime implements LongSupplier {
     private long askedAt;
     private long suspended;
 
-    /** That of this host. */
     HostTime() {
         this(Path.of("/proc/uptime"), System::nanoTime);
     }
 
     /**
-     * Of a host.
+     * Creates a clock from the given sources.
      *
-     * @param age file that begins with the seconds since the host was started; need not be there
-     * @param clock may stand still while the host is suspended
+     * @param age a file that starts with the uptime in seconds; need not exist
+     * @param clock may stop while the host is suspended
      */
     HostTime(Path age, LongSupplier clock) {
         this.age = open(age);
@@ -46,7 +45,7 @@ final class HostTime implements LongSupplier {
         try {
             return FileChannel.open(age);
         } catch (IOException e) {
-            return null; // Another system than Linux.
+            return null; // Not Linux.
         }
     }
 
@@ -55,13 +54,13 @@ final class HostTime implements LongSupplier {
         long now = clock.getAsLong();
         if (age != null && now - askedAt >= ASK_EVERY) {
             askedAt = now;
-            // The age is cut to hundredths of a second: the largest difference is the truest.
+            // Uptime is truncated to hundredths of a second, so the largest difference is the most accurate.
             suspended = Math.max(suspended, ask());
         }
         return now + suspended;
     }
 
-    /** How much older the host is than its clock says; nothing if nobody can tell. */
+    /** Returns how far the uptime is ahead of the clock, or 0 if unknown. */
     private long ask() {
         ByteBuffer text = ByteBuffer.allocate(32);
         try {

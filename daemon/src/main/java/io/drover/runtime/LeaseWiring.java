@@ -25,12 +25,12 @@ import java.time.InstantSource;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Opens what a host keeps a node's lease with. */
+/** Wires up a node's lease components on a host. */
 final class LeaseWiring {
     private LeaseWiring() {}
 
     /**
-     * Opens the room, and begins to renew.
+     * Opens the components and starts renewing.
      *
      * @throws ProblemException if the data directory cannot be used
      */
@@ -52,7 +52,7 @@ final class LeaseWiring {
             HostTime time = new HostTime();
             LocalVoter desk = new LocalVoter(config.node(), kept.terms(), disk.voter(), disk, time);
             desk.open().toCompletableFuture().join();
-            // Of their own: nothing that else is said between agents can be in the way of a renewal.
+            // Dedicated channels keep other agent traffic from delaying a renewal.
             Channels channels = closing.add("lease channels", new Channels());
             VoterAccess access = new VoterAccess(config.node(), desk, new LeaseClient(channels), kept.addresses());
             EventLoop loop = closing.add("lease loop", new EventLoop("drover-lease", clock, time, Thread.MAX_PRIORITY));

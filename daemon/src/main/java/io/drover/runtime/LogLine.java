@@ -13,9 +13,8 @@ import java.util.regex.Pattern;
 import org.slf4j.event.KeyValuePair;
 
 /**
- * A message as one line: {@code time level logger message key=value}. Time is local, with its offset. A line break in a
- * message is written as {@code \n}, so that nobody can write a line of the log by the name of a VM; only a stack trace
- * takes lines of its own.
+ * Formats a message as one line: {@code time level logger message key=value}. The time is local, with its offset. Line
+ * breaks are written as {@code \n}, so that a VM name cannot forge a log line. Only stack traces span lines.
  */
 final class LogLine extends LayoutBase<ILoggingEvent> {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern(
@@ -53,7 +52,7 @@ final class LogLine extends LayoutBase<ILoggingEvent> {
         return level.length() < 5 ? level + " " : level;
     }
 
-    /** The class's own name: the packages say nothing to an operator. */
+    /** Drops the package name, which means nothing to an operator. */
     private static String shortened(String logger) {
         return logger.substring(logger.lastIndexOf('.') + 1);
     }

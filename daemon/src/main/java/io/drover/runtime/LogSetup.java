@@ -14,29 +14,29 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
- * Sets up the log, in code: looking for XML files and reading one would cost a good part of the agent's time to start.
- * Found by Logback as a service. One line for each message goes to the standard error output, where service managers
- * take it; the standard output belongs to the commands' results.
+ * Configures logging in code, because finding and parsing an XML file would take much of the agent's startup time.
+ * Logback loads this class as a service. Each message is one line on standard error, where service managers collect it.
+ * Standard output is reserved for command results.
  *
- * <p>{@code DROVER_LOG=json} writes each line as JSON; {@code DROVER_LOG_LEVEL} (error, warn, info, debug, trace; default
- * info) is the level of Drover's own messages.
+ * <p>{@code DROVER_LOG=json} writes each line as JSON. {@code DROVER_LOG_LEVEL} (error, warn, info, debug, trace;
+ * default info) sets the level of Drover's own messages.
  */
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_HIGH_PRIORITY)
 public final class LogSetup extends ContextAwareBase implements Configurator {
-    /** Libraries whose messages are their own affair until something is wrong. */
+    /** Libraries that stay quiet unless something is wrong. */
     private static final Map<String, Level> LIBRARIES = Map.of(
             "org.apache.zookeeper", Level.WARN,
             "org.apache.curator", Level.WARN,
             "io.netty", Level.WARN,
             "io.grpc", Level.WARN,
             "io.grpc.netty.shaded", Level.WARN,
-            // Several warnings with a stack trace for each attempt to connect, every second while the service is away.
-            // The agent says once that the connection is lost and once that it is back.
+            // These log several stack traces per connection attempt, every second while the service is down. The agent
+            // logs once when the connection is lost and once when it returns.
             "org.apache.zookeeper.ClientCnxn", Level.ERROR,
             "org.apache.zookeeper.ClientCnxnSocket", Level.ERROR,
             "org.apache.zookeeper.ClientCnxnSocketNIO", Level.ERROR,
-            // Errors with a stack trace for each operation that the missing service fails, and for each attempt to
-            // connect: off, for the same reason. Whoever asked is told of the failure.
+            // These log a stack trace for each failed operation and connection attempt during an outage, and are off
+            // for the same reason. The caller still sees the failure.
             "org.apache.curator.framework.imps.CuratorFrameworkImpl", Level.OFF,
             "org.apache.curator.ConnectionState", Level.OFF);
 

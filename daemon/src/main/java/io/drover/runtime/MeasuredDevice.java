@@ -10,12 +10,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.function.Consumer;
 
-/**
- * A fencing device whose requests are measured. Safe for any thread.
- *
- * @param device the device itself
- * @param metrics where its figures go
- */
+/** Records metrics for a fencing device's requests. Thread-safe. */
 record MeasuredDevice(FencingDevice device, FencingMetrics metrics) implements FencingDevice {
     @Override
     public String name() {

@@ -8,19 +8,19 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** The hardware addresses of this host, by which it is told from one that has a copy of its disk. */
+/** This host's hardware addresses, which distinguish it from a host with a copy of its disk. */
 final class NetworkCards {
-    /** So many say enough; a host with hundreds of containers has as many addresses. */
+    /** This many are enough. A host with hundreds of containers has hundreds of addresses. */
     private static final int MOST = 32;
 
-    /** Set in an address that some software chose, which may be the same wherever its settings are copied to. */
+    /** The bit set in software-assigned addresses, which may be copied along with the settings. */
     private static final int LOCAL = 0x02;
 
     private static final int LEAST_BYTES = 6;
 
     private NetworkCards() {}
 
-    /** Those of its cards; if it has none with an address of its own, as in a virtual machine, those of all interfaces. */
+    /** Returns the cards' built-in addresses or, if there are none (as in a VM), those of all interfaces. */
     static SortedSet<String> addresses() {
         try {
             return choose(NetworkInterface.networkInterfaces()
@@ -53,7 +53,7 @@ final class NetworkCards {
             byte[] address = card.getHardwareAddress();
             return address == null ? new byte[0] : address;
         } catch (SocketException e) {
-            // It has just been taken away.
+            // The interface was just removed.
             return new byte[0];
         }
     }

@@ -11,7 +11,7 @@ import io.drover.model.RenewalOutcome;
 import io.drover.node.port.NodeObserver;
 import java.time.Duration;
 
-/** Brings what a node does to the metrics. */
+/** Records a node's activity as metrics. */
 final class NodeMeter implements NodeObserver {
     private final DroverMetrics metrics;
     private final TakeoverTimes takeovers;

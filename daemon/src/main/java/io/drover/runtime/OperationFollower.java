@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Follows one operation for one watcher. On the event loop. */
+/** Follows one operation for one watcher. Runs on the event loop. */
 final class OperationFollower {
     private final CoordinatorSeat seat;
     private final OperationId id;

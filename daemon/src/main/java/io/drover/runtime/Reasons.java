@@ -7,13 +7,13 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells everybody who wants to know: the log and, of reasons, the events too. Safe for any thread. */
+/** Writes messages to the log, and reasons to the event journal as well. Thread-safe. */
 public final class Reasons implements Log {
     private static final Logger LOG = LoggerFactory.getLogger("drover");
 
     private final Consumer<Reason> journal;
 
-    /** With whoever keeps the events of this node. */
+    /** Creates a log that feeds this node's event journal. */
     public Reasons(Consumer<Reason> journal) {
         this.journal = journal;
     }

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Notices when nodes and VMs change their states, tells the reason once, and remembers since when. Used by the
- * coordinator, on the event loop; {@link #since} by any thread.
+ * Detects node and VM state changes, logs the reason once, and remembers when they happened. The coordinator uses it on
+ * the event loop, but any thread may call {@link #since}.
  */
 final class StateWatch {
     private final Reasons reasons;
@@ -31,7 +31,7 @@ final class StateWatch {
         this.reasons = reasons;
     }
 
-    /** Compares with the last view. */
+    /** Compares a view with the previous one. */
     void look(ClusterView view) {
         for (NodeView node : view.nodes().values()) {
             NodeState state = NodeStates.of(node, view);
@@ -52,12 +52,12 @@ final class StateWatch {
         }
     }
 
-    /** Since when something has been in its present state. */
+    /** Returns when the subject entered its current state. */
     Optional<Instant> since(String key) {
         return Optional.ofNullable(seen.get(key)).map(Seen::since);
     }
 
-    /** Forgets everything: the next coordinator's first look is not a change. */
+    /** Forgets everything, so that the next coordinator's first view does not count as a change. */
     void clear() {
         seen.clear();
         changes = new VmStateChanges();

@@ -26,12 +26,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/** What the agent's HTTP pages say. Any thread. */
+/** Provides the content of the agent's HTTP pages. Thread-safe. */
 final class StatusPages implements Pages {
-    /** An event loop that has not turned for this long is stuck. */
+    /** An event loop that has not run for this long is stuck. */
     private static final Duration LOOP_LIMIT = Duration.ofSeconds(5);
 
-    /** Enough to ask the coordinator in vain, and to read the records then. */
+    /** Long enough for a failed call to the coordinator followed by a read of the records. */
     private static final long ANSWER_SECONDS = 6;
 
     private final ClusterServiceServer service;
@@ -47,7 +47,7 @@ final class StatusPages implements Pages {
         this.notReady = notReady;
     }
 
-    /** Begins to serve the pages. */
+    /** Starts serving the pages. */
     static PageServer open(
             AgentConfig config,
             AgentAccess access,
@@ -56,7 +56,7 @@ final class StatusPages implements Pages {
             EventLoop loop,
             AgentNode node) {
         StatusPages pages = new StatusPages(service, metrics, loop, node::notReady);
-        // Gauges of the whole cluster come from one agent only, the one that knows: the coordinator.
+        // Only the coordinator has the data for cluster-wide gauges, so only it exports them.
         metrics.statusFrom(() -> access.coordinates()
                 ? call(service::getStatus, GetStatusRequest.getDefaultInstance())
                 : GetStatusResponse.getDefaultInstance());

@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Measures how long take-overs take, from the views of one leadership. What began before it is not measured: nobody knows
- * when. On the event loop.
+ * Times failovers from the views of one coordinator term. Failovers that began earlier are skipped, because their start
+ * time is unknown. Runs on the event loop.
  */
 final class TakeoverTimes {
     private final FencingMetrics metrics;
@@ -40,14 +40,14 @@ final class TakeoverTimes {
         this.metrics = metrics;
     }
 
-    /** A new leadership. */
+    /** Starts a new term. */
     void begin() {
         fencing.clear();
         lost.clear();
         hasLooked = false;
     }
 
-    /** How things stand now. */
+    /** Updates the measurements from the current view. */
     void look(ClusterView view) {
         view.nodes().values().forEach(node -> look(node, view));
         lost.keySet().retainAll(view.vms().keySet());
@@ -75,7 +75,7 @@ final class TakeoverTimes {
         }
     }
 
-    /** A VM that runs elsewhere by now, or that nobody wants to run any more, is not waited for. */
+    /** Stops tracking a VM that now runs elsewhere or is no longer meant to run. */
     private void look(VmRecord vm, ClusterView view) {
         Optional<Lost> since = Optional.ofNullable(lost.get(vm.id()));
         if (since.isEmpty()) {

@@ -6,7 +6,7 @@ import java.util.Optional;
 public final class Version {
     private Version() {}
 
-    /** As the build wrote it into the jar; {@code development} outside a jar. */
+    /** Returns the version the build wrote into the jar, or {@code development} outside a jar. */
     public static String text() {
         return Optional.ofNullable(Version.class.getPackage().getImplementationVersion())
                 .orElse("development");

@@ -12,17 +12,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Threads for calls that block: the hypervisor's. Bounded: so many run at a time, and at most {@link #QUEUE} wait; more are
- * refused. Safe for any thread.
+ * A bounded thread pool for blocking hypervisor calls. At most {@link #QUEUE} calls wait, and further ones are
+ * rejected. Thread-safe.
  */
 public final class Workers implements Executor, AutoCloseable {
-    /** Calls that run at a time, unless told otherwise. */
+    /** The default number of concurrent calls. */
     public static final int THREADS = 16;
 
-    /** As many guests as usual hosts have are let go of at once; with more of them the last ones wait for the first. */
+    /** Enough to pause or turn off all guests of a typical host at once. Any more have to queue. */
     static final int URGENT_THREADS = 256;
 
-    /** Calls that may wait. */
+    /** The maximum number of queued calls. */
     public static final int QUEUE = 4096;
 
     private static final long IDLE_SECONDS = 2;
@@ -31,14 +31,14 @@ public final class Workers implements Executor, AutoCloseable {
 
     private final ThreadPoolExecutor executor;
 
-    /** {@link #THREADS} of them. */
+    /** Creates a pool of {@link #THREADS} threads. */
     public Workers(String name) {
         this(name, THREADS);
     }
 
     /**
-     * Threads start when they are needed and end soon after: those that are idle take turns, so that the few calls of an
-     * idle host would otherwise keep all of them.
+     * Creates a pool whose threads start on demand and expire quickly. Idle threads take turns, so an idle host's few
+     * calls would otherwise keep them all alive.
      */
     public Workers(String name, int threads) {
         AtomicInteger number = new AtomicInteger();
@@ -56,7 +56,7 @@ public final class Workers implements Executor, AutoCloseable {
         executor.execute(task);
     }
 
-    /** Calls something that blocks; the stage ends with its value or with what it threw. */
+    /** Runs a blocking call. The stage completes with its result or exception. */
     public <T> CompletionStage<T> call(Callable<T> task) {
         CompletableFuture<T> result = new CompletableFuture<>();
         try {
@@ -73,7 +73,7 @@ public final class Workers implements Executor, AutoCloseable {
         return result;
     }
 
-    /** Interrupts what runs and waits up to two seconds for it. */
+    /** Interrupts running calls and waits up to two seconds for them. */
     @Override
     public void close() {
         executor.shutdownNow();

@@ -1,4 +1,4 @@
-/** The shell: the single event loop, timers and wiring. The only room that knows all others. */
+/** The shell: the single event loop, timers and wiring. This is the only package that knows all the others. */
 @NullMarked
 package io.drover.runtime;
 

@@ -8,22 +8,22 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** The command line that runs another Java program of this installation in a process of its own. */
+/** Builds the command line that runs another Java program of this installation in its own process. */
 public final class JavaCommand {
     /**
-     * Small and steady: one collector thread, the quick compiler only. A ZooKeeper 3.9.5 server keeps 7 MB alive before
-     * any data, and some 80 MB are resident with these flags; the records of a cluster add a few.
+     * Keeps the footprint small and steady with one GC thread and only the C1 compiler. An empty ZooKeeper 3.9.5 server
+     * has 7 MB of live heap and about 80 MB resident with these flags. A cluster's records add a few MB.
      */
     private static final List<String> SERVER_FLAGS =
             List.of("-XX:+UseSerialGC", "-Xms16m", "-Xmx512m", "-Xss512k", "-XX:TieredStopAtLevel=1");
 
     /**
-     * Set by whatever started this process, to the flags for a service that it starts, separated by spaces: those of a
-     * small server, and its archive of class data.
+     * Set by the launcher to the space-separated JVM flags for child services: the small-server flags and the class
+     * data archive.
      */
     private static final String FLAGS_PROPERTY = "drover.jvm.flags";
 
-    /** Stands in these flags for the name of the service. */
+    /** The placeholder for the service name in those flags. */
     private static final String SERVICE = "{service}";
 
     private static final String ARCHIVE_FLAG = "-XX:SharedArchiveFile=";
@@ -31,11 +31,11 @@ public final class JavaCommand {
     private JavaCommand() {}
 
     /**
-     * The command for a small server.
+     * Returns the command for a small server.
      *
-     * @param flags further flags for the JVM; they overrule those of a small server
+     * @param flags extra JVM flags, which override the small-server flags
      * @param mainClass the class to run, on this process's class path
-     * @param arguments its arguments, the name of the service first; nothing secret, since every user can read them
+     * @param arguments its arguments, service name first; no secrets, because every user can read them
      */
     public static List<String> of(List<String> flags, String mainClass, List<String> arguments) {
         List<String> command = new ArrayList<>();
@@ -50,7 +50,7 @@ public final class JavaCommand {
         return List.copyOf(command);
     }
 
-    /** Without an archive that is not there: Java would then go without its own as well. */
+    /** Drops the flag for a missing archive, which would also disable Java's default archive. */
     static List<String> serverFlags(String given, List<String> arguments) {
         if (given.isBlank()) {
             return SERVER_FLAGS;
@@ -69,7 +69,7 @@ public final class JavaCommand {
                 .toString();
     }
 
-    /** The class path with absolute elements, so that the other process may have another working directory. */
+    /** Makes the class path absolute, so that the child process can use another working directory. */
     private static String absolute(String classPath) {
         List<String> elements = new ArrayList<>();
         for (String element : classPath.split(File.pathSeparator, -1)) {

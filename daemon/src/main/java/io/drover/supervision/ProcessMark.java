@@ -12,17 +12,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which process runs: a file with its number and the instant of its start, so that a later process of the same
- * number is not taken for it.
+ * A PID file that also holds the process's start time, so that a reused PID is not mistaken for it.
  *
- * <p>Unix-like systems work that instant out from their present clock: when that is set, all processes seem to have been
- * started at other times. So the file also has how long after the system's first process this one was started.
+ * <p>Unix-like systems derive start times from the current clock, so setting the clock shifts them all. The file
+ * therefore also holds the start time relative to the system's first process.
  */
 final class ProcessMark {
-    /** The system derives the instant from its clock, and may derive it a little differently next time. */
+    /** The system derives the start time from its clock, so it can vary slightly between reads. */
     private static final Duration TOLERANCE = Duration.ofSeconds(2);
 
-    /** The first process of a Unix-like system, which lives as long as that does. Others need none. */
+    /** A Unix-like system's first process, which lives until shutdown. Other systems do not need it. */
     private static final long FIRST = 1;
 
     private final Path file;
@@ -31,7 +30,7 @@ final class ProcessMark {
         this.file = file;
     }
 
-    /** Remembers a process. */
+    /** Records a process. */
     void write(ProcessHandle process) throws IOException {
         String start = process.info().startInstant().map(Instant::toString).orElse("");
         String after = afterFirst(process).map(Duration::toString).orElse("");
@@ -40,7 +39,7 @@ final class ProcessMark {
         SharedFiles.replace(draft, file);
     }
 
-    /** The remembered process, if it still runs. */
+    /** Returns the recorded process if it is still running. */
     Optional<ProcessHandle> find() throws IOException {
         if (!Files.exists(file)) {
             return Optional.empty();
@@ -59,7 +58,7 @@ final class ProcessMark {
                     .filter(process ->
                             process.isAlive() && (startedAt(process, start) || startedAfter(process, after)));
         } catch (NumberFormatException | DateTimeParseException e) {
-            // A file of half a write, or of a system that does not tell when a process started: nothing to adopt.
+            // The file is half written, or the system reports no start times, so there is nothing to adopt.
             return Optional.empty();
         }
     }
@@ -77,8 +76,8 @@ final class ProcessMark {
     }
 
     /**
-     * Both instants come from one clock, so their difference is exact. Hosts start much the same processes at much the same
-     * time after each boot: it has to be a program like this one, too.
+     * Both times come from one clock, so their difference is exact. Hosts start similar processes at similar times
+     * after each boot, so the executable must also match this process's.
      */
     private static boolean startedAfter(ProcessHandle process, Optional<Duration> after) {
         return after.isPresent()

@@ -19,16 +19,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps one program of this installation running in a process of its own. The process outlives the agent: the next agent
- * adopts it. One that ends is started again, after 1 s at first and at most every 10 s if it keeps ending.
+ * Keeps one program of this installation running in its own process. The process outlives the agent, and the next agent
+ * adopts it. If it exits, it is restarted after 1 s, backing off to 10 s if it keeps exiting.
  *
- * <p>Safe for any thread.
+ * <p>Thread-safe.
  */
 public final class Supervisor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
     private static final Duration RESTART_LEAST = Duration.ofSeconds(1);
     private static final Duration RESTART_MOST = Duration.ofSeconds(10);
-    /** A process that has run for so long counts as sound again. */
+    /** A process that has run this long counts as healthy again. */
     private static final Duration SOUND_AFTER = Duration.ofMinutes(1);
 
     private static final Duration STOP_LIMIT = Duration.ofSeconds(10);
@@ -51,13 +51,13 @@ public final class Supervisor implements AutoCloseable {
     private boolean closed;
 
     /**
-     * A supervisor that does nothing before {@link #start}.
+     * Creates a supervisor that is idle until {@link #start}.
      *
-     * @param name what runs there, for the log
-     * @param command the program and its arguments, see {@link JavaCommand}
+     * @param name the program's name in the log
+     * @param command the program and its arguments; see {@link JavaCommand}
      * @param dataDirectory the process's folder; its output goes to {@code server.log} there
-     * @param executor where restarts run; they start a process and return
-     * @param clock tells how long a process has run
+     * @param executor runs restarts, which only launch a process and return
+     * @param clock measures how long a process has run
      */
     public Supervisor(
             String name,
@@ -76,7 +76,7 @@ public final class Supervisor implements AutoCloseable {
     /**
      * Adopts the process that an earlier agent left running, or starts one.
      *
-     * @throws IOException if the folder cannot be written; a process that does not start is tried again instead
+     * @throws IOException if the folder cannot be written; a failed launch is retried instead
      */
     public synchronized void start() throws IOException {
         if (started || closed) {
@@ -93,12 +93,12 @@ public final class Supervisor implements AutoCloseable {
         }
     }
 
-    /** The process; empty while there is none. */
+    /** Returns the process, or empty if none is running. */
     public synchronized Optional<ProcessHandle> process() {
         return Optional.ofNullable(running).filter(ProcessHandle::isAlive);
     }
 
-    /** Ends the process in the hardest way, and starts another one in its place. Does nothing while there is none. */
+    /** Kills the process and starts a replacement. Does nothing if none is running. */
     public synchronized void replace(String why) {
         process().filter(found -> !closed).ifPresent(found -> {
             LOG.warn("{}: process {} is replaced: {}", name, found.pid(), why);
@@ -107,7 +107,7 @@ public final class Supervisor implements AutoCloseable {
         });
     }
 
-    /** Ends the supervision and leaves the process running, for the next agent to adopt. */
+    /** Stops supervising and leaves the process running for the next agent to adopt. */
     @Override
     public synchronized void close() {
         closed = true;
@@ -116,7 +116,7 @@ public final class Supervisor implements AutoCloseable {
         }
     }
 
-    /** Ends the supervision and the process; waits for that, 20 s at most. */
+    /** Stops supervising and stops the process, waiting at most 20 s. */
     public void stop() {
         ProcessHandle stopping;
         synchronized (this) {
@@ -137,7 +137,7 @@ public final class Supervisor implements AutoCloseable {
         try {
             mark.clear();
         } catch (IOException e) {
-            // Harmless: the process that it names is gone.
+            // This is harmless, because the process the file names is gone.
             LOG.warn("{}: could not delete the file that names its process: {}", name, e.toString());
         }
     }
@@ -178,7 +178,7 @@ public final class Supervisor implements AutoCloseable {
         try {
             mark.write(process);
         } catch (IOException e) {
-            // One that no later agent would find must not run on.
+            // A process that no later agent could find must not keep running.
             process.destroyForcibly();
             throw e;
         }
@@ -217,7 +217,7 @@ public final class Supervisor implements AutoCloseable {
         delay = delay.multipliedBy(2).compareTo(RESTART_MOST) < 0 ? delay.multipliedBy(2) : RESTART_MOST;
     }
 
-    /** Keeps one older log: the process has no way to begin a new one while it runs. */
+    /** Rotates the log and keeps one old file. The process cannot start a new log while it runs. */
     private static void rollOver(Path log) throws IOException {
         if (Files.exists(log) && Files.size(log) > LOG_SIZE_MAX) {
             SharedFiles.replace(log, log.resolveSibling("server.log.1"));

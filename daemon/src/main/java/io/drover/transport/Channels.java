@@ -13,28 +13,28 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The open channels to other agents, one for each address, kept open and shared by all that is asked of that agent: a
- * call does not wait for a connection. Safe for any thread.
+ * Keeps one open channel per agent address and shares it between calls, so that a call need not wait for a connection.
+ * Thread-safe.
  *
- * <p>This is the one place in which channels are made, so that their security and limits are the same everywhere.
+ * <p>All channels are created here, so that they have the same security and limits.
  */
 public final class Channels implements AutoCloseable {
-    /** Largest request that an agent accepts, in bytes: no report or order comes near. */
+    /** The largest request an agent accepts, in bytes. No report or order comes close. */
     private static final int REQUEST_BYTES_MAX = 4 << 20;
 
-    /** Largest answer that an agent takes from another: the status of 40,000 VMs has about 12 MB. */
+    /** The largest response an agent accepts from another. The status of 40,000 VMs is about 12 MB. */
     private static final int ANSWER_BYTES_MAX = 64 << 20;
 
-    /** Channels that are kept; the one not used for longest goes first. */
+    /** The most channels to keep. The least recently used is evicted first. */
     static final int CHANNELS_MAX = 256;
 
-    // A dead host is noticed after at most the sum of the two.
+    // A dead host is detected within the sum of these two.
     private static final long KEEP_ALIVE_SECONDS = 5;
     private static final long KEEP_ALIVE_TIMEOUT_SECONDS = 5;
 
     /**
-     * An attempt to connect that has begun while the network was away asks again ever more rarely, on its own for half a
-     * minute: a new one gets through as soon as the network is back.
+     * A connection attempt begun during a network outage would back off for half a minute, whereas a new one succeeds
+     * as soon as the network returns.
      */
     private static final int CONNECT_MILLIS = 3000;
 
@@ -42,19 +42,18 @@ public final class Channels implements AutoCloseable {
     private final Map<String, ManagedChannel> byAddress = new LinkedHashMap<>(16, 0.75f, true);
     private boolean isClosed;
 
-    /** Channels without encryption. */
+    /** Creates unencrypted channels. */
     public Channels() {
         this(InsecureChannelCredentials.create());
     }
 
-    /** Channels with the given security. */
     public Channels(ChannelCredentials credentials) {
         this.credentials = credentials;
     }
 
     /**
-     * The channel to an agent; it connects when it is first used, and again by itself. The pauses between its attempts grow
-     * to two minutes; whoever asks for the channel ends such a pause.
+     * Returns the channel to an agent. It connects on first use and reconnects automatically, with a backoff of up to
+     * two minutes that this call resets.
      *
      * @param address host:port
      * @throws IllegalStateException if this is closed
@@ -77,8 +76,8 @@ public final class Channels implements AutoCloseable {
     }
 
     /**
-     * Gives a server of an agent the limits that these channels count on: without them it would take their keepalive
-     * for abuse and hang up.
+     * Gives an agent's server the limits these channels rely on. Without them it would treat their keepalives as abuse
+     * and disconnect.
      */
     public static <B extends ServerBuilder<B>> B accept(B server) {
         return server.permitKeepAliveTime(KEEP_ALIVE_SECONDS / 2, TimeUnit.SECONDS)
@@ -88,7 +87,7 @@ public final class Channels implements AutoCloseable {
                 .maxInboundMessageSize(REQUEST_BYTES_MAX);
     }
 
-    /** Ends all channels and what goes on over them, at once. */
+    /** Closes all channels immediately and cancels their calls. */
     @Override
     public synchronized void close() {
         isClosed = true;

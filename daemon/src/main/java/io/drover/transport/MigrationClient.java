@@ -19,14 +19,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Opens streams to targets, over the channels that all share. */
+/** Opens streams to migration targets over the shared channels. */
 public final class MigrationClient implements MoveStreams {
     /** Largest message from a target, in bytes. */
     private static final int RESPONSE_BYTES_MAX = 64 << 10;
 
     private final Channels channels;
 
-    /** Over these channels. */
     public MigrationClient(Channels channels) {
         this.channels = channels;
     }
@@ -41,12 +40,12 @@ public final class MigrationClient implements MoveStreams {
         SourceStream stream = new SourceStream(attempt, heard);
         try {
             ManagedChannel channel = channels.to(address);
-            // The target may have come back lately: what earlier calls found says nothing about now.
+            // The target may have just come back, so earlier failures are irrelevant.
             channel.resetConnectBackoff();
             MigrationServiceGrpc.newStub(channel)
                     .withDeadlineAfter(longest.toMillis(), TimeUnit.MILLISECONDS)
                     .withMaxInboundMessageSize(RESPONSE_BYTES_MAX)
-                    // Messages are only passed on: a thread of their own would lengthen the blackout.
+                    // Messages are only forwarded. A thread handoff would lengthen the blackout.
                     .withExecutor(Runnable::run)
                     .migrate(stream);
         } catch (IllegalStateException | IllegalArgumentException e) {

@@ -25,7 +25,7 @@ import io.drover.proto.v1.TargetFailed;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The messages of a migration's stream, to and from what the engine knows. */
+/** Converts between migration stream messages and engine types. */
 final class MigrationCodec {
     private static final EnumMapping<RefusalCause, RejectReason> REASONS =
             new EnumMapping<>(RefusalCause.class, RejectReason.class);
@@ -36,7 +36,7 @@ final class MigrationCodec {
         return MigrateRequest.newBuilder().setOffer(offer).build();
     }
 
-    /** What a source says; empty if the action is not a message. */
+    /** Encodes a source's message. Returns empty if the action is not a message. */
     static Optional<MigrateRequest> request(MigrationAction action, Attempt attempt) {
         MigrateRequest.Builder request = MigrateRequest.newBuilder();
         if (action instanceof MigrationAction.SendProgress progress) {
@@ -57,9 +57,9 @@ final class MigrationCodec {
     }
 
     /**
-     * What a target hears after the offer.
+     * Decodes a message the target receives after the offer.
      *
-     * @throws IllegalArgumentException if it is a second offer, or a message that this version does not know
+     * @throws IllegalArgumentException if it is a second offer or unknown to this version
      */
     static MigrationEvent.ForTarget event(MigrateRequest request) {
         return switch (request.getMessageCase()) {
@@ -77,7 +77,7 @@ final class MigrationCodec {
         };
     }
 
-    /** What a target says; empty if the action is not a message. */
+    /** Encodes a target's message. Returns empty if the action is not a message. */
     static Optional<MigrateResponse> response(MigrationAction action, long memory) {
         MigrateResponse.Builder response = MigrateResponse.newBuilder();
         if (action instanceof MigrationAction.SendAccept accept) {
@@ -100,9 +100,9 @@ final class MigrationCodec {
     }
 
     /**
-     * What a source hears.
+     * Decodes a message the source receives.
      *
-     * @throws IllegalArgumentException if it is a message that this version does not know
+     * @throws IllegalArgumentException if it is unknown to this version
      */
     static MigrationEvent.ForSource event(MigrateResponse response) {
         return switch (response.getMessageCase()) {
@@ -133,7 +133,7 @@ final class MigrationCodec {
     }
 
     private static Refusal refusal(Reject reject) {
-        // A newer target may know more reasons; the text says which.
+        // A newer target may send an unknown reason, which the text explains.
         RefusalCause cause = REASONS.find(reject.getReason()).orElse(RefusalCause.NOT_ACCEPTING);
         return new Refusal(cause, reject.getText(), reject.getRemedy(), reject.getRetryable());
     }
@@ -147,7 +147,7 @@ final class MigrationCodec {
                 .build();
     }
 
-    /** A figure that makes no sense is taken for zero: it is no reason to lose a HandOver. */
+    /** Treats a negative duration as zero, because it is no reason to drop a HandOver. */
     private static Duration duration(com.google.protobuf.Duration wire) {
         Duration duration = Times.fromProto(wire);
         return duration.isNegative() ? Duration.ZERO : duration;

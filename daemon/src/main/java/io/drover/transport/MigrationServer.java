@@ -13,12 +13,11 @@ import io.drover.proto.v1.MigrationServiceGrpc;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 
-/** The service that sources call, and whoever thinks of a move; for a server built with {@link Channels#accept}. */
+/** The service for migration sources and pre-move checks. Needs a server built with {@link Channels#accept}. */
 public final class MigrationServer extends MigrationServiceGrpc.MigrationServiceImplBase {
     private final MoveStreams.Offers offers;
     private final MoveChecks checks;
 
-    /** With whoever takes the guests that are offered. */
     public MigrationServer(MoveStreams.Offers offers, MovePlace place, TargetInquiries inquiries) {
         this.offers = offers;
         this.checks = new MoveChecks(place, inquiries);

@@ -37,16 +37,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Says what a move would meet, without beginning it: the source asks the target, as an offer would, and then its own
- * hypervisor. Nothing is admitted, promised or kept. Any thread.
+ * Dry-runs a move. The source asks the target, as it would with an offer, and then its own hypervisor. Nothing is
+ * admitted, reserved or stored. Thread-safe.
  */
 final class MoveChecks {
-    /** Checks that are answered at a time, in either role: each has a worker for seconds. */
+    /** The limit on concurrent checks in both roles. Each occupies a worker for seconds. */
     static final int AT_A_TIME = 6;
 
     private static final Duration LONGEST = Duration.ofSeconds(15);
 
-    /** Kept of a caller's deadline for the way back. */
+    /** The part of a caller's deadline reserved for the response. */
     private static final Duration WAY_BACK = Duration.ofSeconds(1);
 
     private final MovePlace place;
@@ -100,7 +100,7 @@ final class MoveChecks {
         return together(here, there.objections());
     }
 
-    /** What this node's hypervisor says, which asks the target's where it can. */
+    /** Returns the objections of this node's hypervisor, which consults the target's where it can. */
     private List<Objection> asked(VmSpec vm, Optional<Reception> target, TargetInquiries.Question question) {
         List<Objection> there = new ArrayList<>();
         Counterpart counterpart = guest -> {
@@ -155,7 +155,7 @@ final class MoveChecks {
         }
     }
 
-    /** What is about to come, this node's hypervisor has to know; nothing else changes anything. */
+    /** Prepares the hypervisor for a VM that is about to arrive. Other requests change nothing. */
     private void makeReady(VmSpec vm, CheckReceptionRequest request) {
         LiveMigration migration = place.hypervisor().migration();
         if (request.getRegistration()) {
@@ -191,7 +191,7 @@ final class MoveChecks {
                 failure instanceof HypervisorException known ? known.remedy() : "");
     }
 
-    /** With the name of the node whose hypervisor says it. */
+    /** Prefixes objections with the node whose hypervisor raised them. */
     private static List<Objection> said(NodeId by, List<Objection> objections) {
         return objections.stream().map(each -> said(by, each)).toList();
     }
@@ -201,7 +201,7 @@ final class MoveChecks {
                 objection.problem(), by + ": " + objection.text(), objection.remedy(), objection.severity());
     }
 
-    /** What two say of one move: a problem that the first names is not told by the second once more. */
+    /** Merges two lists of objections, dropping problems from the second that the first already names. */
     private static List<Objection> together(List<Objection> first, List<Objection> second) {
         List<Objection> all = new ArrayList<>(first);
         second.stream()

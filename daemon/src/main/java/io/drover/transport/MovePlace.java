@@ -13,26 +13,22 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /**
- * A node as others ask it about moves that nobody makes yet, and as it asks others. Safe for any thread.
+ * What a node needs to ask and answer questions about prospective moves. Thread-safe.
  *
- * @param records the records
- * @param hypervisor this host's
- * @param worker runs what blocks
- * @param node what the node knows
+ * @param hypervisor this host's hypervisor
+ * @param worker runs blocking calls
  */
 public record MovePlace(RecordStore records, Hypervisor hypervisor, Executor worker, Knowledge node) {
-    /** What the node knows. */
+    /** Queries on the local node. */
     public interface Knowledge {
-        /** The node's name. */
         NodeId self();
 
-        /** host:port of another node's agent; empty if it has no session. */
+        /** Returns the host:port of another node's agent, or empty if it has no session. */
         Optional<String> address(NodeId node);
 
-        /** What the host is. */
         HostFacts facts();
 
-        /** All that would stand in the way of an offer that nobody makes. */
+        /** Returns every objection to a hypothetical offer. */
         CompletionStage<List<Refusal>> examine(MigrationOffer offer, StoragePlan plan);
     }
 }

@@ -11,7 +11,7 @@ import io.drover.proto.v1.CheckGuestResponse;
 import io.drover.proto.v1.CheckReceptionResponse;
 import java.util.List;
 
-/** What stands in the way of a move, to and from the wire. */
+/** Converts objections to and from the wire format. */
 final class ObjectionCodec {
     private ObjectionCodec() {}
 
@@ -44,7 +44,7 @@ final class ObjectionCodec {
     }
 
     /**
-     * Reads what a target says.
+     * Decodes a target's response.
      *
      * @throws IllegalArgumentException if a severity is missing or unknown
      */
@@ -77,7 +77,7 @@ final class ObjectionCodec {
                 .toList();
     }
 
-    /** A refusal by the names under which hypervisors know the same. */
+    /** Converts a refusal to an objection, using the hypervisors' problem names. */
     static Objection of(Refusal refusal) {
         String problem = switch (refusal.cause()) {
             case NOT_ENOUGH_MEMORY -> "NO_RESOURCES";
@@ -91,7 +91,7 @@ final class ObjectionCodec {
             case HYPERVISOR_FAILED -> "ALREADY_THERE";
             case NO_LEASE -> "NO_LEASE";
         };
-        // A slot is waited for; the rest has to be changed by somebody.
+        // A move can wait for a slot. The other problems need intervention.
         Severity severity = problem.equals("BUSY_RETRY") ? Severity.WARNING : Severity.ERROR;
         return new Objection(problem, refusal.text(), refusal.remedy(), severity);
     }

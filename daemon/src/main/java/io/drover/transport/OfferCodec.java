@@ -6,7 +6,7 @@ import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.proto.v1.Offer;
 
-/** An offer on the wire. */
+/** Converts offers to and from the wire format. */
 final class OfferCodec {
     private OfferCodec() {}
 

@@ -21,28 +21,27 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** What the source of a move asks the agent of its target, and has it do. Blocks; any thread but the loop. */
+/** Calls from a move's source to the target's agent. They block, so use any thread but the loop. */
 public final class TargetInquiries {
     private static final int RESPONSE_BYTES_MAX = 256 << 10;
     private static final Duration SHORTEST = Duration.ofSeconds(1);
     private static final Duration HAND_OVER = Duration.ofMinutes(2);
     private static final Duration TARGET = Duration.ofSeconds(6);
-    /** A name that no operation has. */
+    /** An ID that no real operation has. */
     private static final OperationId NOBODY = new OperationId("dry-run");
 
     private final MovePlace place;
     private final Channels channels;
 
-    /** Over these channels. */
     public TargetInquiries(MovePlace place, Channels channels) {
         this.place = place;
         this.channels = channels;
     }
 
     /**
-     * What is asked about one move.
+     * A question about one move.
      *
-     * @param step how far that is
+     * @param step how far the move has progressed
      */
     record Question(VmId vm, NodeId target, StoragePlan plan, Step step, long endNanos) {
         Duration left() {
@@ -51,17 +50,17 @@ public final class TargetInquiries {
         }
     }
 
-    /** How far the move is about which a target is asked. */
+    /** The stage of the move that a target is asked about. */
     enum Step {
-        /** Nobody makes one. */
+        /** No move is in progress. */
         NONE,
-        /** The VM is off, and its registration is about to go. */
+        /** The VM is off, and its registration is about to be handed over. */
         REGISTRATION,
-        /** The VM runs, and its hypervisor has prepared it at the target. */
+        /** The VM is running, and its hypervisor has prepared it on the target. */
         PREPARED
     }
 
-    /** What the target's hypervisor has against a guest, by what this node's says of it. */
+    /** Returns the target hypervisor's objections to a guest, as described by this node's hypervisor. */
     List<Objection> compared(Question question, byte[] guest) {
         NodeId target = question.target();
         String address = place.node()
@@ -97,7 +96,7 @@ public final class TargetInquiries {
         return question.left().compareTo(TARGET) < 0 ? question.left() : TARGET;
     }
 
-    /** What the target says; a target that does not answer is an objection too. */
+    /** Returns the target's answer. A failure to answer becomes an objection. */
     Reception reception(VmSpec vm, Question question) {
         Optional<String> address = place.node().address(question.target());
         if (address.isEmpty()) {
@@ -124,20 +123,20 @@ public final class TargetInquiries {
     }
 
     /**
-     * Hands the registration of a VM that is off here over to another node's host, once that has been told and has said
-     * whether it has the VM already. Blocks.
+     * Hands a powered-off VM's registration to another node's host, after notifying that host and learning whether it
+     * already has the VM. Blocks.
      */
     public void handOver(VmSpec vm, NodeId owner) {
         if (!place.hypervisor().migration().isHeld(vm)) {
-            return; // A target that is told of a registration waits for it.
+            return; // A notified target would wait for the registration.
         }
         place.hypervisor().migration().handOver(vm, () -> told(vm, owner, Step.REGISTRATION), HAND_OVER);
     }
 
     /**
-     * Has another node's host fit what this one has prepared there of a VM that it sends. Blocks.
+     * Asks the target host to adapt the VM that this host has prepared there. Blocks.
      *
-     * @throws HypervisorException if it does not fit, or nobody can say
+     * @throws HypervisorException if the VM does not fit or the outcome is unknown
      */
     public void fit(VmSpec vm, NodeId target) {
         Reception there = told(vm, target, Step.PREPARED);

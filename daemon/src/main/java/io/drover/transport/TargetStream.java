@@ -12,7 +12,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A stream that a source has opened, from the target's end. Safe for any thread. */
+/** The target's end of a stream opened by a source. Thread-safe. */
 final class TargetStream implements MoveStreams.Stream, StreamObserver<MigrateRequest> {
     private final ServerCallStreamObserver<MigrateResponse> responses;
     private final MoveStreams.Offers offers;

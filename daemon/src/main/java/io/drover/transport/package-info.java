@@ -1,6 +1,6 @@
 /**
- * gRPC between agents: the channels that they share, and the migration sessions, which run the engine's machines over
- * the ports. What is decided is decided in the engine; here is only how it travels.
+ * gRPC between agents: the shared channels and the migration streams. The engine makes the decisions, and this package
+ * only carries them.
  */
 @NullMarked
 package io.drover.transport;

@@ -10,14 +10,14 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * One enumeration, from its beginning to its end marker. Hosts are asked to send as many rows with each answer as fit,
- * the first answer included; they may send one at a time.
+ * Runs one enumeration to its end marker. Hosts are asked for as many rows as fit in each response, including the
+ * first, but may send one at a time.
  */
 final class CimEnumeration {
-    /** Reasons for a host to refuse the quick way, which the plain way may not meet. */
+    /** Failures of an optimized enumeration that a plain one may avoid. */
     private static final Set<Kind> PLAIN_MAY_WORK = EnumSet.of(Kind.ENCODING_LIMIT, Kind.SCHEMA_VALIDATION);
 
-    /** Answers without rows and without an end, one after the other, that are borne. */
+    /** How many consecutive responses with no rows and no end marker are tolerated. */
     private static final int EMPTY_ANSWERS_MAX = 10;
 
     private static final Duration RELEASE_TIME = Duration.ofSeconds(2);
@@ -37,7 +37,7 @@ final class CimEnumeration {
         this.batch = query.batch();
     }
 
-    /** Gives each item, as the host wrote it, to the consumer. */
+    /** Passes each raw item to the consumer. */
     void run(boolean references, Consumer<XmlElement> each) {
         Page page = begin(references);
         int empty = 0;
@@ -87,7 +87,7 @@ final class CimEnumeration {
         }
     }
 
-    /** A pull moves the host on, so that it is never repeated. */
+    /** A pull advances the host's cursor, so it is never retried. */
     private Page pull(String context) {
         return page(envelopes.pull(query, context, batch, deadline), "PullResponse", false, Optional.of(context));
     }
@@ -107,7 +107,7 @@ final class CimEnumeration {
                 next.or(() -> context));
     }
 
-    /** The first answer has these in the namespace of WS-Management, the others in that of enumeration. */
+    /** The first response uses the WS-Management namespace for these, later ones the enumeration namespace. */
     private static Optional<XmlElement> either(XmlElement response, String name) {
         return response.child(WsmanNames.ENUMERATION, name).or(() -> response.child(WsmanNames.WSMAN, name));
     }
@@ -123,20 +123,20 @@ final class CimEnumeration {
         each.accept(item);
     }
 
-    /** Tells the host to forget the rest. If that fails it forgets by itself after a minute. */
+    /** Releases the enumeration. If that fails, the host expires it after a minute. */
     private void release(String context) {
         try {
             Deadline soon = deadline.atMost(RELEASE_TIME);
             session.call(envelopes.release(query, context, soon), false, soon);
         } catch (CimException e) {
-            // What made the listing end matters more.
+            // The error that ended the enumeration matters more.
         }
     }
 
     /**
-     * What one answer brought.
+     * The contents of one response.
      *
-     * @param context for the next one
+     * @param context the context for the next pull
      */
     private record Page(List<XmlElement> items, boolean end, Optional<String> context) {}
 }

@@ -6,54 +6,54 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call that brought no answer, or a fault as its answer. The kind is decided by numbers and names of the protocols,
- * never by words that a host writes in its own language; those are kept in {@link #evidence} for a person to read.
+ * Signals that a call got no answer or a fault. The kind is derived from protocol codes and names, never from the
+ * host's localized text, which is kept in {@link #evidence} for display.
  */
-@SuppressWarnings("serial") // Never written: it holds what is there while the process lives.
+@SuppressWarnings("serial") // Never serialized: its state is local to this process.
 public final class CimException extends RuntimeException {
-    /** What went wrong, as far as a caller may want to act on it. */
+    /** The failure categories a caller may want to act on. */
     public enum Kind {
-        /** The host knows who asks, and does not let them do this. */
+        /** The caller is authenticated but not allowed to do this. */
         ACCESS_DENIED,
-        /** The host does not accept who asks: HTTP 401, or a credential that was refused. */
+        /** Authentication failed: HTTP 401 or a rejected credential. */
         UNAUTHORIZED,
-        /** The keys do not fit the class. */
+        /** The keys do not match the class. */
         INVALID_SELECTORS,
-        /** The call was not answered within its time, by our clock or by the host's. */
+        /** The call timed out, either locally or on the host. */
         TIMED_OUT,
-        /** The host read the request and it did not fit the method. */
+        /** The host parsed the request, but it did not match the method. */
         SCHEMA_VALIDATION,
-        /** There is no such object (any more). */
+        /** The object does not exist, or no longer does. */
         NOT_FOUND,
-        /** There is no such namespace or class; on a host without Hyper-V for instance. */
+        /** The namespace or class does not exist, for example on a host without Hyper-V. */
         INVALID_NAMESPACE,
-        /** The host has too much to do for us. */
+        /** The caller has exceeded a quota on the host. */
         QUOTA_LIMIT,
         /** A request or an answer is larger than the host's or the call's limit. */
         ENCODING_LIMIT,
-        /** The host's enumeration has been forgotten: it was left alone too long, or the service was restarted. */
+        /** The host dropped the enumeration because it was idle too long or the service restarted. */
         ENUMERATION_EXPIRED,
-        /** The host failed in itself, or in a way that has no name here; see the codes. */
+        /** The host had an internal or unclassified error; see the codes. */
         INTERNAL_ERROR,
-        /** No connection, or one that broke. */
+        /** The connection could not be made or broke. */
         TRANSPORT,
-        /** The two sides could not agree on TLS, or the host is not the one that it should be. */
+        /** TLS negotiation failed, or the host's identity is wrong. */
         TLS,
-        /** The host's answer is not what the protocol says, or larger than this side takes. */
+        /** The response violates the protocol or exceeds this client's size limit. */
         PROTOCOL,
-        /** All connections are in use, for as long as the call could wait. */
+        /** No connection became free in time. */
         BUSY,
         /** The thread was interrupted, or the session closed. */
         CANCELLED,
         /** Kerberos: no ticket, and nothing to get one with. */
         KERBEROS_NO_CREDENTIALS,
-        /** Kerberos: the key or password is not the one that the KDC has. */
+        /** Kerberos: the key or password does not match the KDC's. */
         KERBEROS_WRONG_KEY,
         /** Kerberos: the ticket has expired. */
         KERBEROS_TICKET_EXPIRED,
         /** Kerberos: the KDC does not know the service {@code HTTP/<host>}, or the host does not have its key. */
         KERBEROS_WRONG_SERVICE,
-        /** Kerberos: the clocks of two machines differ by more than they may. */
+        /** Kerberos: the clock skew between two machines is too large. */
         KERBEROS_CLOCK_SKEW,
         /** Kerberos: no KDC answers. */
         KERBEROS_KDC_UNREACHABLE,
@@ -91,51 +91,49 @@ public final class CimException extends RuntimeException {
         this.remedy = known.remedy;
     }
 
-    /** What went wrong. */
     public Kind kind() {
         return kind;
     }
 
     /**
-     * Whether the host may have done what was asked although no answer says so: the request, or a part of it, was sent
-     * and what became of it is not known. False means that it has certainly not been done by this call. Only of
-     * interest for {@link CimSession#invoke}.
+     * Returns whether the host may have carried out the request without confirming it, because all or part of it was
+     * sent. False means that this call definitely had no effect. Only relevant to {@link CimSession#invoke}.
      */
     public boolean isOutcomeUnknown() {
         return outcomeUnknown;
     }
 
-    /** The code of {@code f:WSManFault}, unsigned, such as 2150858778. */
+    /** Returns the unsigned {@code f:WSManFault} code, such as 2150858778. */
     public OptionalLong wsmanCode() {
         return wsmanCode;
     }
 
-    /** The HRESULT of WMI, unsigned, such as 0x80041002. */
+    /** Returns the unsigned WMI HRESULT, such as 0x80041002. */
     public OptionalLong wmiCode() {
         return wmiCode;
     }
 
-    /** The error code of Kerberos (RFC 4120, section 7.5.9), such as 37. */
+    /** Returns the Kerberos error code (RFC 4120, section 7.5.9), such as 37. */
     public OptionalLong kerberosCode() {
         return kerberosCode;
     }
 
-    /** What the host wrote, in whatever language, shortened; for people only. */
+    /** Returns the host's message, shortened and possibly localized. For display only. */
     public Optional<String> evidence() {
         return evidence;
     }
 
-    /** What an administrator can do about it. */
+    /** Returns advice for an administrator. */
     public Optional<String> remedy() {
         return remedy;
     }
 
-    /** A failure of this kind, for those who implement {@link CimSession}, tests too. */
+    /** Starts building a failure, for implementations of {@link CimSession} and for tests. */
     public static Builder of(Kind kind, String what) {
         return new Builder(kind, what);
     }
 
-    /** The same failure of a call that may have been carried out. */
+    /** Returns this failure marked as possibly carried out. */
     CimException withOutcomeUnknown() {
         return outcomeUnknown ? this : new CimException(this);
     }
@@ -144,7 +142,7 @@ public final class CimException extends RuntimeException {
         return of(Kind.PROTOCOL, what).build();
     }
 
-    /** Collects what is known of a failure. */
+    /** Collects the details of a failure. */
     public static final class Builder {
         private final Kind kind;
         private final String what;
@@ -197,13 +195,12 @@ public final class CimException extends RuntimeException {
             return this;
         }
 
-        /** What made it fail. */
         public Builder cause(Throwable failure) {
             cause = failure;
             return this;
         }
 
-        /** The exception; its message has all of it in one line. */
+        /** Builds the exception, with all details in a one-line message. */
         public CimException build() {
             StringBuilder message = new StringBuilder(what);
             wsmanCode.ifPresent(code -> message.append("; WS-Management code ").append(code));

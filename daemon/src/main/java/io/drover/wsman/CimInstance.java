@@ -4,31 +4,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** An object as a host described it. Immutable, for any thread. */
+/** An object as described by a host. Immutable and thread-safe. */
 public final class CimInstance extends CimProperties {
     private final CimClass cimClass;
 
     /**
-     * An object.
+     * Creates an instance.
      *
-     * @param cimClass its class
-     * @param values its properties in their order; one that is nil has the value {@link CimValue.Nil}
+     * @param values the properties in order; a nil property has the value {@link CimValue.Nil}
      */
     public CimInstance(CimClass cimClass, Map<String, ? extends List<CimValue>> values) {
         super(values);
         this.cimClass = cimClass;
     }
 
-    /** Its class. */
     public CimClass cimClass() {
         return cimClass;
     }
 
     /**
-     * A pointer to this object.
+     * Returns a reference to this object.
      *
-     * @param keys the names of the properties that are the class's keys
-     * @throws CimException of kind {@link CimException.Kind#PROTOCOL} if one of them has no value
+     * @param keys the names of the class's key properties
+     * @throws CimException of kind {@link CimException.Kind#PROTOCOL} if a key has no value
      */
     public CimReference reference(List<String> keys) {
         return CimReference.of(cimClass, keys.stream().collect(Collectors.toMap(each -> each, this::requiredText)));

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A call of a method with its parameters, which are sent in the order in which they were set: use that of the method's
- * signature. A parameter that is not set is not sent, which is how it is left out; an empty array likewise. Immutable.
+ * A method call. Parameters are sent in the order they were set, which should match the method's signature. Unset
+ * parameters and empty arrays are omitted. Immutable.
  */
 public final class CimInvocation {
     private final CimReference target;
@@ -22,26 +22,24 @@ public final class CimInvocation {
     }
 
     /**
-     * Begins a call.
+     * Starts building a call.
      *
      * @param target the object; see {@link CimClass#singleton} for services
-     * @param method the method's name, in its exact case
+     * @param method the case-sensitive method name
      */
     public static Builder of(CimReference target, String method) {
         return new Builder(target, method);
     }
 
-    /** The object. */
     public CimReference target() {
         return target;
     }
 
-    /** The method's name. */
     public String method() {
         return method;
     }
 
-    /** The parameters, in their order, as they are written; not to be changed. */
+    /** Returns the parameters in wire form and order. The map is unmodifiable. */
     public Map<String, List<CimValue>> parameters() {
         return parameters;
     }
@@ -62,39 +60,39 @@ public final class CimInvocation {
             this.method = CimNames.checked("method", method);
         }
 
-        /** A string. */
+        /** Sets a string. */
         public Builder text(String name, String value) {
             return texts(name, List.of(value));
         }
 
-        /** An array of strings. */
+        /** Sets a string array. */
         public Builder texts(String name, List<String> values) {
             return put(name, values.stream().<CimValue>map(CimValue.Text::new).toList());
         }
 
-        /** A whole number with or without a sign. */
+        /** Sets a signed or unsigned integer. */
         public Builder number(String name, long value) {
             return text(name, Long.toString(value));
         }
 
-        /** A number without a sign, given by its 64 bits. */
+        /** Sets an unsigned integer from its 64 bits. */
         public Builder unsigned(String name, long bits) {
             return text(name, Long.toUnsignedString(bits));
         }
 
-        /** An array of whole numbers. */
+        /** Sets an integer array. */
         public Builder numbers(String name, List<? extends Number> values) {
             return texts(
                     name,
                     values.stream().map(each -> Long.toString(each.longValue())).toList());
         }
 
-        /** True or false. */
+        /** Sets a boolean. */
         public Builder bool(String name, boolean value) {
             return text(name, Boolean.toString(value));
         }
 
-        /** An array of bytes, as a number each. */
+        /** Sets a byte array, sent as one number per byte. */
         public Builder bytes(String name, byte[] value) {
             List<String> numbers = new ArrayList<>(value.length);
             for (byte each : value) {
@@ -103,28 +101,27 @@ public final class CimInvocation {
             return texts(name, numbers);
         }
 
-        /** A pointer to an object. */
+        /** Sets an object reference. */
         public Builder reference(String name, CimReference value) {
             return references(name, List.of(value));
         }
 
-        /** An array of pointers to objects. */
+        /** Sets an array of object references. */
         public Builder references(String name, List<CimReference> values) {
             return put(
                     name, values.stream().<CimValue>map(CimValue.Reference::new).toList());
         }
 
-        /** An object in a parameter of type string. */
+        /** Embeds an object in a string parameter. */
         public Builder instance(String name, InstanceText value) {
             return text(name, value.text());
         }
 
-        /** Objects in a parameter of type array of strings. */
+        /** Embeds objects in a string array parameter. */
         public Builder instances(String name, List<InstanceText> values) {
             return texts(name, values.stream().map(InstanceText::text).toList());
         }
 
-        /** The call. */
         public CimInvocation build() {
             return new CimInvocation(this);
         }

@@ -3,7 +3,7 @@ package io.drover.wsman;
 import io.drover.answer.RemoteText;
 import java.util.regex.Pattern;
 
-/** Names of classes, properties, methods and parameters: what is checked here needs no quoting anywhere. */
+/** Validates class, property, method and parameter names. A valid name never needs quoting. */
 final class CimNames {
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
 

@@ -10,19 +10,19 @@ import java.util.regex.Pattern;
  * @param path names joined by slashes, such as {@code root/cimv2}; backslashes are turned into slashes
  */
 public record CimNamespace(String path) {
-    // Before the constants, which are checked by it.
+    // Must precede the constants it validates.
     private static final Pattern PATH = Pattern.compile("[A-Za-z][A-Za-z0-9_]*(/[A-Za-z0-9_]+)*");
 
-    /** Where Hyper-V's classes are. */
+    /** The namespace of Hyper-V's classes. */
     public static final CimNamespace VIRTUALIZATION = new CimNamespace("root/virtualization/v2");
 
-    /** Where the operating system and the machine are. */
+    /** The namespace of the operating system and hardware. */
     public static final CimNamespace CIMV2 = new CimNamespace("root/cimv2");
 
-    /** Where the network adapters are. */
+    /** The namespace of the network adapters. */
     public static final CimNamespace STANDARD_CIMV2 = new CimNamespace("root/StandardCimv2");
 
-    /** Refuses what is not a path of names. */
+    /** Rejects invalid paths. */
     public CimNamespace {
         path = path.replace('\\', '/');
         if (!PATH.matcher(path).matches()) {
@@ -30,12 +30,12 @@ public record CimNamespace(String path) {
         }
     }
 
-    /** The class of this name in this namespace. */
+    /** Returns the named class in this namespace. */
     public CimClass cimClass(String name) {
         return new CimClass(this, name);
     }
 
-    /** Namespaces are the same whatever the case of their letters. */
+    /** Compares case-insensitively. */
     @Override
     public boolean equals(Object other) {
         return other instanceof CimNamespace that && path.equalsIgnoreCase(that.path);

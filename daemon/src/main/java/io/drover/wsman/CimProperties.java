@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Named values, read by type. Names are compared in their exact case, as in XML. An accessor gives nothing for a
- * property that is absent or nil, the two being alike on the wire for arrays; a value that is not of the asked type is
- * a {@link CimException} of kind {@link CimException.Kind#PROTOCOL}. Immutable, for any thread.
+ * Named values with typed accessors. Names are case-sensitive, as in XML. Accessors return empty for both absent and
+ * nil properties, which look alike on the wire for arrays. A value of the wrong type throws a {@link CimException} of
+ * kind {@link CimException.Kind#PROTOCOL}. Immutable and thread-safe.
  */
 public abstract sealed class CimProperties permits CimInstance, CimResult {
     private static final BigInteger UINT64_MAX = BigInteger.ONE.shiftLeft(64).subtract(BigInteger.ONE);
@@ -31,49 +31,49 @@ public abstract sealed class CimProperties permits CimInstance, CimResult {
         this.values = Collections.unmodifiableMap(copy);
     }
 
-    /** Names of all properties that came, nil ones too, in the order in which they came. */
+    /** Returns all property names in the order received, including nil properties. */
     public final Set<String> names() {
         return values.keySet();
     }
 
-    /** Whether the property came at all, perhaps nil. */
+    /** Returns whether the property is present, even if nil. */
     public final boolean has(String name) {
         return values.containsKey(name);
     }
 
-    /** The values as they came: none if the property did not, one for a scalar. */
+    /** Returns the raw values: none if the property is absent, one for a scalar. */
     public final List<CimValue> values(String name) {
         return values.getOrDefault(name, List.of());
     }
 
-    /** A string. */
+    /** Reads a string. */
     public final Optional<String> text(String name) {
         return scalar(name, "text", value -> textOf(name, value));
     }
 
-    /** A string without which nothing makes sense, a key for instance. */
+    /** Reads a mandatory string, such as a key. */
     public final String requiredText(String name) {
         return text(name).orElseThrow(() -> CimException.protocol(this + " has no " + name + " (expected: text)"));
     }
 
-    /** An array of strings; empty if there is none. */
+    /** Reads a string array, empty if absent. */
     public final List<String> texts(String name) {
         return array(name, value -> textOf(name, value));
     }
 
-    /** A number from 0 to 65535. */
+    /** Reads a number from 0 to 65535. */
     public final OptionalInt uint16(String name) {
         return scalar(name, "uint16", value -> (int) number(name, value, 0xFFFFL))
                 .map(OptionalInt::of)
                 .orElseGet(OptionalInt::empty);
     }
 
-    /** An array of numbers from 0 to 65535; empty if there is none. */
+    /** Reads an array of numbers from 0 to 65535, empty if absent. */
     public final List<Integer> uint16s(String name) {
         return array(name, value -> (int) number(name, value, 0xFFFFL));
     }
 
-    /** A number from 0 to 4294967295. */
+    /** Reads a number from 0 to 4294967295. */
     public final OptionalLong uint32(String name) {
         return scalar(name, "uint32", value -> number(name, value, 0xFFFFFFFFL))
                 .map(OptionalLong::of)
@@ -81,8 +81,8 @@ public abstract sealed class CimProperties permits CimInstance, CimResult {
     }
 
     /**
-     * A number from 0 to 2^64 - 1, as its 64 bits: one from 2^63 on is negative here, see
-     * {@link Long#compareUnsigned}. Masks want it so; for sizes use {@link #count}.
+     * Reads a number from 0 to 2^64 - 1 as raw bits, so values from 2^63 up are negative; see
+     * {@link Long#compareUnsigned}. This suits masks. For sizes use {@link #count}.
      */
     public final OptionalLong uint64(String name) {
         return scalar(name, "uint64", value -> unsigned(name, value).longValue())
@@ -90,7 +90,7 @@ public abstract sealed class CimProperties permits CimInstance, CimResult {
                 .orElseGet(OptionalLong::empty);
     }
 
-    /** A number of things, bytes for instance, from 0 to 2^63 - 1; what is larger is as good as that. */
+    /** Reads a non-negative count, such as a size in bytes, capped at 2^63 - 1. */
     public final OptionalLong count(String name) {
         return scalar(
                         name,
@@ -102,7 +102,7 @@ public abstract sealed class CimProperties permits CimInstance, CimResult {
                 .orElseGet(OptionalLong::empty);
     }
 
-    /** A whole number with a sign, of up to 64 bits. */
+    /** Reads a signed integer of up to 64 bits. */
     public final OptionalLong sint64(String name) {
         return scalar(name, "sint64", value -> {
                     try {
@@ -115,7 +115,7 @@ public abstract sealed class CimProperties permits CimInstance, CimResult {
                 .orElseGet(OptionalLong::empty);
     }
 
-    /** True or false, in letters of any case. */
+    /** Reads a boolean, ignoring case. */
     public final Optional<Boolean> bool(String name) {
         return scalar(name, "boolean", value -> {
             String text = textOf(name, value).strip();
@@ -129,19 +129,19 @@ public abstract sealed class CimProperties permits CimInstance, CimResult {
         });
     }
 
-    /** An array of bytes, which hosts write as one number each or as one text in base64; empty if there is none. */
+    /** Reads a byte array, sent as one number per byte or as one base64 string. Empty if absent. */
     public final byte[] bytes(String name) {
         return Octets.of(texts(name)).orElseThrow(() -> wrong(name, "numbers from 0 to 255, or base64"));
     }
 
-    /** A point in time. The year 1601, by which hosts say never, is nothing. */
+    /** Reads a timestamp. Returns empty for the year 1601, which hosts use to mean never. */
     public final Optional<Instant> instant(String name) {
         return scalar(name, "datetime", value -> textOf(name, value))
                 .map(text -> CimTime.instant(text).orElseThrow(() -> wrong(name, "a point in time")))
                 .filter(each -> !each.equals(CimTime.NEVER));
     }
 
-    /** An interval. */
+    /** Reads an interval. */
     public final Optional<Duration> interval(String name) {
         return scalar(
                 name,
@@ -149,17 +149,17 @@ public abstract sealed class CimProperties permits CimInstance, CimResult {
                 value -> CimTime.interval(textOf(name, value)).orElseThrow(() -> wrong(name, "an interval")));
     }
 
-    /** A pointer to an object. */
+    /** Reads an object reference. */
     public final Optional<CimReference> reference(String name) {
         return scalar(name, "reference", value -> referenceOf(name, value));
     }
 
-    /** An array of pointers to objects; empty if there is none. */
+    /** Reads an array of object references, empty if absent. */
     public final List<CimReference> references(String name) {
         return array(name, value -> referenceOf(name, value));
     }
 
-    /** An array of objects inside of this one; empty if there is none. */
+    /** Reads an array of embedded objects, empty if absent. */
     public final List<CimInstance> embedded(String name) {
         return array(name, value -> {
             if (value instanceof CimValue.Embedded embedded) {
@@ -216,7 +216,7 @@ public abstract sealed class CimProperties permits CimInstance, CimResult {
 
     private BigInteger unsigned(String name, CimValue value) {
         String text = textOf(name, value).strip();
-        // The length is checked first: reading a number of a million digits takes its time.
+        // Check the length first, because parsing a million digits is slow.
         if (text.isEmpty() || text.length() > 20 || !text.chars().allMatch(each -> each >= '0' && each <= '9')) {
             throw wrong(name, "a number from 0");
         }

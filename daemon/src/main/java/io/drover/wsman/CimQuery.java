@@ -5,19 +5,18 @@ import java.util.stream.Collectors;
 /**
  * A query for objects.
  *
- * @param namespace where
  * @param wql the query: {@code SELECT}, {@code ASSOCIATORS OF} or {@code REFERENCES OF}
- * @param rowsMax how many rows are taken at most; if the host has more, the call fails, from 1
- * @param batch how many rows the host is asked for at once, from 1; a host may send fewer
+ * @param rowsMax the row limit, at least 1; the call fails if the host has more
+ * @param batch the rows requested at a time, at least 1; a host may send fewer
  */
 public record CimQuery(CimNamespace namespace, String wql, int rowsMax, int batch) {
     /** More objects of one class than any host has. */
     public static final int ROWS_MAX = 10_000;
 
-    /** As many instances of 150 lines fit into the smallest envelope; a larger batch makes the host split or fail. */
+    /** This many 150-line instances fit the smallest envelope. A larger batch makes the host split or fail. */
     public static final int BATCH = 50;
 
-    /** Refuses a query without limits. */
+    /** Rejects a blank query and limits below 1. */
     public CimQuery {
         if (wql.isBlank()) {
             throw new IllegalArgumentException("query is empty (expected: WQL)");
@@ -27,17 +26,17 @@ public record CimQuery(CimNamespace namespace, String wql, int rowsMax, int batc
         }
     }
 
-    /** A query with the usual limits. */
+    /** Creates a query with the default limits. */
     public static CimQuery of(CimNamespace namespace, String wql) {
         return new CimQuery(namespace, wql, ROWS_MAX, BATCH);
     }
 
-    /** All objects of a class and of those derived from it. */
+    /** Selects all objects of a class and its subclasses. */
     public static CimQuery all(CimClass cimClass) {
         return of(cimClass.namespace(), "SELECT * FROM " + cimClass.name());
     }
 
-    /** The objects of a class of which a property of type string has a value. */
+    /** Selects the objects of a class whose string property has the given value. */
     public static CimQuery where(CimClass cimClass, String property, String value) {
         return of(
                 cimClass.namespace(),
@@ -46,11 +45,11 @@ public record CimQuery(CimNamespace namespace, String wql, int rowsMax, int batc
     }
 
     /**
-     * The objects that an association leads to.
+     * Selects associated objects.
      *
-     * @param from the object to begin at
-     * @param association the class of the association
-     * @param result the class of the objects
+     * @param from the starting object
+     * @param association the association class
+     * @param result the class of the results
      */
     public static CimQuery associators(CimReference from, CimClass association, CimClass result) {
         String keys = from.keys().entrySet().stream()
@@ -62,17 +61,15 @@ public record CimQuery(CimNamespace namespace, String wql, int rowsMax, int batc
                         + " ResultClass=" + result.name());
     }
 
-    /** The same query with another limit of rows. */
     public CimQuery withRowsMax(int rows) {
         return new CimQuery(namespace, wql, rows, batch);
     }
 
-    /** The same query with another size of batches. */
     public CimQuery withBatch(int rows) {
         return new CimQuery(namespace, wql, rowsMax, rows);
     }
 
-    /** A string of WQL: in single quotes, with backslashes before quotes and backslashes. */
+    /** Returns a single-quoted WQL string literal, escaping quotes and backslashes. */
     public static String quoted(String value) {
         return "'" + value.replace("\\", "\\\\").replace("'", "\\'") + "'";
     }

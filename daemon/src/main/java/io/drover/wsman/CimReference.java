@@ -8,11 +8,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A pointer to one object: its class and the keys that tell it from the others. Names of keys are compared without
- * regard to case, as hosts do; values are compared as they are.
+ * A reference to one object by class and keys. Key names are case-insensitive, as on hosts. Values are compared
+ * exactly.
  */
 public final class CimReference {
-    /** A selector by which some hosts name the namespace once more. It is not a key. */
+    /** A selector in which some hosts repeat the namespace. It is not a key. */
     private static final String NAMESPACE_SELECTOR = "__cimnamespace";
 
     private final CimClass cimClass;
@@ -26,45 +26,42 @@ public final class CimReference {
         this.keys = Collections.unmodifiableMap(sorted);
     }
 
-    /** The object with these keys. */
     public static CimReference of(CimClass cimClass, Map<String, String> keys) {
         return new CimReference(cimClass, keys);
     }
 
-    /** The object with one key. */
     public static CimReference of(CimClass cimClass, String key, String value) {
         return new CimReference(cimClass, Map.of(key, value));
     }
 
     /**
-     * The object at a WMI object path, such as {@code \\HOST\root\cimv2:Win32_Service.Name="vmms"}; the host is dropped.
+     * Parses a WMI object path, such as {@code \\HOST\root\cimv2:Win32_Service.Name="vmms"}, and drops the host.
      *
-     * @throws IllegalArgumentException if it is not a full path of an object
+     * @throws IllegalArgumentException if it is not a full object path
      */
     public static CimReference parsePath(String path) {
         return new ObjectPath(path).parse();
     }
 
-    /** Its class. */
     public CimClass cimClass() {
         return cimClass;
     }
 
-    /** Its keys and their values, by name; not to be changed. */
+    /** Returns an unmodifiable map of key names to values. */
     public Map<String, String> keys() {
         return keys;
     }
 
-    /** The value of one key. */
+    /** Returns the value of one key. */
     public Optional<String> key(String name) {
         return Optional.ofNullable(keys.get(name));
     }
 
     /**
-     * The WMI object path, which properties of type string that point to objects want. Values are written as strings,
-     * which fits the keys of all classes of Hyper-V.
+     * Returns the WMI object path, for string properties that refer to objects. Key values are written as strings,
+     * which suits all Hyper-V classes.
      *
-     * @param host the name of the host that has the object, as in the host's own paths
+     * @param host the name of the object's host, as in that host's own paths
      */
     public String path(String host) {
         return "\\\\" + host + "\\" + relativePath();
@@ -86,7 +83,7 @@ public final class CimReference {
 
     @Override
     public int hashCode() {
-        // Not the names of the keys: their case does not count.
+        // Key names are left out because they are case-insensitive.
         return Objects.hash(cimClass, keys.size());
     }
 

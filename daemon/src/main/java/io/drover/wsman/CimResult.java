@@ -3,15 +3,14 @@ package io.drover.wsman;
 import java.util.List;
 import java.util.Map;
 
-/** What a method gave back: a number, and its out parameters as properties. Immutable, for any thread. */
+/** A method's return code and out parameters, as properties. Immutable and thread-safe. */
 public final class CimResult extends CimProperties {
     private final String method;
 
     /**
-     * What a method gave back.
+     * Creates a result.
      *
-     * @param method its name
-     * @param values its out parameters, {@code ReturnValue} with them
+     * @param values the out parameters, including {@code ReturnValue}
      */
     public CimResult(String method, Map<String, ? extends List<CimValue>> values) {
         super(values);
@@ -19,10 +18,9 @@ public final class CimResult extends CimProperties {
     }
 
     /**
-     * The method's own word on how it went, 0 for done; what other numbers mean is the method's affair. A refusal by
-     * the method is not an exception.
+     * Returns the method's status: 0 for success, otherwise method-specific. A refusal by the method does not throw.
      *
-     * @throws CimException of kind {@link CimException.Kind#PROTOCOL} if it gave none
+     * @throws CimException of kind {@link CimException.Kind#PROTOCOL} if the value is missing
      */
     public long returnValue() {
         return uint32("ReturnValue")

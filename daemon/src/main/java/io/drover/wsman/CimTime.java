@@ -11,18 +11,16 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Points in time and intervals in their two spellings: ISO 8601 on the wire, DMTF (DSP0004) in {@code INSTANCE} texts.
- */
+/** Handles timestamps and intervals: ISO 8601 on the wire, DMTF (DSP0004) in {@code INSTANCE} texts. */
 final class CimTime {
-    /** How hosts say that something never happened. */
+    /** The value hosts use to mean never. */
     static final Instant NEVER = Instant.parse("1601-01-01T00:00:00Z");
 
     private static final Pattern DMTF_TIME =
             Pattern.compile("(\\d{4})(\\d{2})(\\d{2})(\\d{2})(\\d{2})(\\d{2})\\.(\\d{6})([+-])(\\d{3})");
     private static final Pattern DMTF_INTERVAL = Pattern.compile("(\\d{8})(\\d{2})(\\d{2})(\\d{2})\\.(\\d{6}):000");
 
-    /** Years and months have no length of their own; hosts write none, or none of them. */
+    /** Years and months have no fixed length. Hosts omit them or send zero. */
     private static final Pattern NO_YEARS_NO_MONTHS = Pattern.compile("^P(0+Y)?(0+M)?(?=[0-9T])");
 
     private static final Duration INTERVAL_MAX = Duration.ofDays(100_000_000L);
@@ -39,7 +37,7 @@ final class CimTime {
         }
     }
 
-    /** What has no zone is in UTC, as hosts send it. */
+    /** A time without a zone is UTC, which is what hosts send. */
     private static Instant iso(String text) {
         boolean zoned = text.matches(".*(Z|z|[+-]\\d\\d:\\d\\d)");
         return zoned
@@ -114,7 +112,7 @@ final class CimTime {
                 interval.toNanosPart() / 1000);
     }
 
-    /** The DMTF spelling of a point in time or an interval in any spelling. */
+    /** Converts a timestamp or interval in either format to DMTF. */
     static Optional<String> toDmtf(String text) {
         return instant(text).map(CimTime::dmtf).or(() -> interval(text).map(CimTime::dmtf));
     }

@@ -20,12 +20,12 @@ public enum CimType {
     REAL64,
     DATETIME;
 
-    /** The name on the wire. */
+    /** Returns the name used on the wire. */
     public String wireName() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The type of this name, in any case. */
+    /** Looks up a type by name, ignoring case. */
     public static Optional<CimType> of(String wireName) {
         for (CimType each : values()) {
             if (each.name().equalsIgnoreCase(wireName)) {

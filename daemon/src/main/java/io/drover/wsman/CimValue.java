@@ -1,38 +1,22 @@
 package io.drover.wsman;
 
 /**
- * One value as it came over the wire, which does not say of which type it is: who reads it must know, and the accessors
- * of {@link CimProperties} are for that.
+ * A raw value from the wire, which carries no type. The reader must know the type and use the matching accessor of
+ * {@link CimProperties}.
  */
 public sealed interface CimValue {
-    /** There is a property, and it has no value. */
+    /** A property that is present but has no value. */
     record Nil() implements CimValue {}
 
-    /**
-     * A string, number, boolean, or byte.
-     *
-     * @param text as it came
-     */
+    /** A string, number, boolean or byte, as received. */
     record Text(String text) implements CimValue {}
 
-    /**
-     * A point in time or an interval.
-     *
-     * @param text as it came: ISO 8601, or DMTF in an {@code INSTANCE} text
-     */
+    /** A timestamp or interval as received: ISO 8601, or DMTF in an {@code INSTANCE} text. */
     record Time(String text) implements CimValue {}
 
-    /**
-     * A pointer to an object.
-     *
-     * @param target the object
-     */
+    /** A reference to an object. */
     record Reference(CimReference target) implements CimValue {}
 
-    /**
-     * An object inside of another one.
-     *
-     * @param instance the object
-     */
+    /** An object nested in another. */
     record Embedded(CimInstance instance) implements CimValue {}
 }

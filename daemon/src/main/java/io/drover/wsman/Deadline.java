@@ -2,7 +2,7 @@ package io.drover.wsman;
 
 import java.time.Duration;
 
-/** The end of a call's time, on the clock that no one sets. */
+/** A call's deadline on the monotonic clock. */
 final class Deadline {
     private final Duration whole;
     private final long endNs;
@@ -19,13 +19,13 @@ final class Deadline {
         return new Deadline(within, System.nanoTime() + within.toNanos());
     }
 
-    /** At most so much of what remains. */
+    /** Returns this deadline, capped at the given time from now. */
     Deadline atMost(Duration limit) {
         long limitNs = System.nanoTime() + limit.toNanos();
         return limitNs - endNs < 0 ? new Deadline(limit, limitNs) : this;
     }
 
-    /** What remains; 0 if nothing does. */
+    /** Returns the time left, or 0 once expired. */
     long remainingNs() {
         return Math.max(0, endNs - System.nanoTime());
     }
@@ -34,7 +34,7 @@ final class Deadline {
         return remainingNs() == 0;
     }
 
-    /** How long it was in the beginning. */
+    /** Returns the original timeout. */
     Duration whole() {
         return whole;
     }

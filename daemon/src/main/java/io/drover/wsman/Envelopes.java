@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Writes requests. */
+/** Builds request envelopes. */
 final class Envelopes {
     /**
-     * What the host is told of time is a little less than what there is, so that its own word on being late arrives:
-     * it says that the request was read, which silence does not.
+     * The host gets slightly less time than the call has, so that its own timeout fault arrives. Unlike silence, that
+     * fault shows that the request was read.
      */
     private static final int TIME_PERCENT = 90;
 
@@ -26,8 +26,8 @@ final class Envelopes {
     /**
      * A request.
      *
-     * @param what what it asks, for texts of failures
-     * @param messageId what the answer must refer to; empty if it need not
+     * @param what a description for error messages
+     * @param messageId the ID the response must refer to; empty if not required
      * @param document the envelope
      */
     record Request(String what, String messageId, String document) {}
@@ -61,9 +61,9 @@ final class Envelopes {
     }
 
     /**
-     * Begins a listing.
+     * Starts an enumeration.
      *
-     * @param batch how many rows may be in an answer; 0 to ask for the plain way, which hosts answer with one at a time
+     * @param batch the most rows per response; 0 for a plain enumeration, which returns one at a time
      */
     Request enumerate(CimQuery query, boolean references, int batch, Deadline deadline) {
         StringBuilder body = new StringBuilder("<n:Enumerate>");
@@ -119,7 +119,7 @@ final class Envelopes {
         return new Request("asking who answers", "", xml);
     }
 
-    /** With WQL the resource is every class of the namespace; a real host refuses a single one. */
+    /** With WQL the resource must be all classes of the namespace. A real host rejects a single class. */
     private static String everyClass(CimQuery query) {
         return CimClass.URI_PREFIX + query.namespace().path() + "/*";
     }
@@ -177,7 +177,7 @@ final class Envelopes {
         if (value instanceof CimValue.Text text) {
             XmlText.element(xml, element, text.text());
         } else if (value instanceof CimValue.Reference reference) {
-            // Without a:EndpointReference around it: with it a real host finds the schema violated.
+            // Omit the a:EndpointReference wrapper, which a real host rejects as a schema violation.
             xml.append('<').append(element).append('>');
             XmlText.element(xml, "a:Address", WsmanNames.ANONYMOUS);
             xml.append("<a:ReferenceParameters>");

@@ -10,8 +10,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * What kind of failure a host reports. WMI's own code is believed first, being the nearest to the cause; then that of
- * WS-Management (the numbers of {@code wsmerror.h}), then the name of the SOAP fault. No word of a text counts.
+ * Classifies a host's faults. The WMI code takes precedence because it is closest to the cause, then the WS-Management
+ * code (from {@code wsmerror.h}), then the SOAP fault name. Message text is never used.
  */
 final class Faults {
     private static final Map<Long, Kind> WMI = Map.ofEntries(
@@ -22,7 +22,7 @@ final class Faults {
             Map.entry(0x8004100EL, Kind.INVALID_NAMESPACE),
             Map.entry(0x80041010L, Kind.INVALID_NAMESPACE), // no such class
             Map.entry(0x80041008L, Kind.SCHEMA_VALIDATION), // invalid parameter
-            Map.entry(0x8004102FL, Kind.SCHEMA_VALIDATION), // invalid parameter of a method
+            Map.entry(0x8004102FL, Kind.SCHEMA_VALIDATION), // invalid method parameter
             Map.entry(0x80041017L, Kind.SCHEMA_VALIDATION), // invalid query
             Map.entry(0x8004103AL, Kind.INVALID_SELECTORS), // invalid object path
             Map.entry(0x80041069L, Kind.TIMED_OUT),
@@ -63,7 +63,7 @@ final class Faults {
                             2150859037L,
                             2150859038L)),
             Map.entry(Kind.NOT_FOUND, List.of(2150858752L)),
-            // The filter's class or namespace does not exist: what a host without Hyper-V answers.
+            // The filter's class or namespace does not exist, as on a host without Hyper-V.
             Map.entry(Kind.INVALID_NAMESPACE, List.of(2150858778L, 2150858811L)),
             Map.entry(
                     Kind.QUOTA_LIMIT,
@@ -101,7 +101,7 @@ final class Faults {
             Map.entry("InvalidEnumerationContext", Kind.ENUMERATION_EXPIRED),
             Map.entry("InternalError", Kind.INTERNAL_ERROR));
 
-    /** Of an action these say that it may have been done, or may yet be. */
+    /** After these faults, an action may have run or may still run. */
     private static final Set<Kind> SAY_NOTHING_OF_THE_OUTCOME =
             Set.of(Kind.TIMED_OUT, Kind.INTERNAL_ERROR, Kind.ENCODING_LIMIT, Kind.PROTOCOL);
 
@@ -113,7 +113,7 @@ final class Faults {
         return Map.copyOf(codes);
     }
 
-    /** The fault in an envelope's body, if that is what it holds. */
+    /** Returns the fault in an envelope's body, if any. */
     static Optional<CimException> in(XmlElement body, String what) {
         return body.child(WsmanNames.SOAP, "Fault").map(fault -> read(fault, what));
     }
@@ -127,7 +127,7 @@ final class Faults {
                 .map(OptionalLong::of)
                 .orElseGet(OptionalLong::empty);
         if (wsman.isEmpty() && wmi.isPresent() && WSMAN.containsKey(wmi.getAsLong())) {
-            // Some faults have the error of WMI alone, with the number of WinRM in it.
+            // Some faults have only a WMI error, which holds the WinRM code.
             wsman = wmi;
             wmi = OptionalLong.empty();
         }
@@ -162,7 +162,7 @@ final class Faults {
                 .flatMap(Faults::unsigned);
     }
 
-    /** The innermost subcode, without its prefix. */
+    /** Returns the innermost subcode without its prefix. */
     private static String subcode(XmlElement fault) {
         Optional<XmlElement> at =
                 fault.child(WsmanNames.SOAP, "Code").flatMap(each -> each.child(WsmanNames.SOAP, "Subcode"));
@@ -187,7 +187,7 @@ final class Faults {
         return message.filter(each -> !each.isBlank()).or(() -> reason).orElse("");
     }
 
-    /** Codes are written as numbers of 32 bits, by some with a sign. */
+    /** Codes are 32-bit numbers, sometimes written as signed. */
     private static Optional<Long> unsigned(String text) {
         try {
             return Optional.of(Long.parseLong(text.strip()) & 0xFFFFFFFFL);

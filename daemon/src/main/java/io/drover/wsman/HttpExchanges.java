@@ -23,8 +23,8 @@ import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 
 /**
- * Sends requests to one host and brings back its answers, over a bounded number of connections with one request at a
- * time on each: HTTP/1.1, no redirects, no proxy. For any thread.
+ * Sends requests to one host over a bounded number of connections, one request at a time on each. Uses HTTP/1.1 with no
+ * redirects and no proxy. Thread-safe.
  */
 final class HttpExchanges implements AutoCloseable {
     private static final int UNAUTHORIZED = 401;
@@ -56,7 +56,7 @@ final class HttpExchanges implements AutoCloseable {
         return thread;
     }
 
-    /** An answer: HTTP's code, and the whole of the body. */
+    /** An HTTP status and the complete body. */
     static final class Answer {
         private final int status;
         private final byte[] body;
@@ -75,7 +75,7 @@ final class HttpExchanges implements AutoCloseable {
         }
     }
 
-    /** A connection that did not bring an answer. */
+    /** A connection failed without delivering a response. */
     private static final class Broken extends Exception {
         private static final long serialVersionUID = 1;
         private final boolean sent;
@@ -87,10 +87,10 @@ final class HttpExchanges implements AutoCloseable {
     }
 
     /**
-     * Makes one request. If a kept connection turns out to have been closed by the host, it is made once more; but only
-     * if nothing had been sent, or if doing it twice is as good as once.
+     * Sends a request. If the host had closed a pooled connection, retries once, but only if nothing was sent or the
+     * request is idempotent.
      *
-     * @param repeatable whether doing it twice is as good as doing it once
+     * @param repeatable whether the request is idempotent
      * @throws CimException if there is no answer
      */
     Answer send(Envelopes.Request request, boolean repeatable, Deadline deadline) {
@@ -125,7 +125,7 @@ final class HttpExchanges implements AutoCloseable {
         }
         try {
             Optional<Answer> answer = sendProven(request, deadline, true);
-            // Refused at the door, it was not carried out, whatever it is: it may be sent once more.
+            // A request that failed authentication did not run, so it is always safe to resend.
             return answer.isPresent()
                     ? answer.get()
                     : sendProven(request, deadline, false).orElseThrow();
@@ -135,10 +135,10 @@ final class HttpExchanges implements AutoCloseable {
     }
 
     /**
-     * Sends a request with a proof.
+     * Sends an authenticated request.
      *
      * @param mayRenew whether another attempt is possible
-     * @return empty if it was refused for a proof in whose place there may be another
+     * @return empty if the credential was rejected and a fresh one may be available
      */
     private Optional<Answer> sendProven(Envelopes.Request request, Deadline deadline, boolean mayRenew)
             throws Broken, InterruptedException {
@@ -185,7 +185,7 @@ final class HttpExchanges implements AutoCloseable {
             throw cancelled(request, body.mayHaveBeenSent(), "interrupted");
         } finally {
             underWay.remove(body);
-            // Of an answer that has not come it ends the connection, of one that has nothing.
+            // Closes the connection if the response is still pending, and otherwise does nothing.
             answer.cancel(true);
         }
     }
@@ -245,7 +245,7 @@ final class HttpExchanges implements AutoCloseable {
         return false;
     }
 
-    /** The innermost of a chain of causes is the one that knows. */
+    /** The innermost cause is the most informative. */
     private static String reason(Throwable failure) {
         Throwable cause = failure;
         while (cause.getCause() != null && !(cause instanceof CertificateException)) {
@@ -266,8 +266,8 @@ final class HttpExchanges implements AutoCloseable {
     }
 
     /**
-     * Ends what is under way. Java 17's client has no end of its own: idle connections and the thread that watches them
-     * go when this object is garbage.
+     * Cancels requests in flight. Java 17's client cannot be closed, so its idle connections and their thread remain
+     * until this object is garbage collected.
      */
     @Override
     public void close() {

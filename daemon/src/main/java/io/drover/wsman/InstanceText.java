@@ -12,19 +12,18 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * An object in a parameter of type string: the {@code INSTANCE} element of CIM-XML (DSP0201) as text, which is the one
- * form that Hyper-V's methods take. It carries the type of each property, and hosts refuse a wrong one. Immutable.
+ * An object embedded in a string parameter as a CIM-XML (DSP0201) {@code INSTANCE} element, the only form Hyper-V's
+ * methods accept. Each property carries its type, and hosts reject a wrong one. Immutable.
  */
 public final class InstanceText {
     /**
      * A property.
      *
-     * @param type of the value, or of each one of an array
-     * @param array whether it is an array
-     * @param values as they are written: one, or those of the array
+     * @param type the type of the value, or of an array's elements
+     * @param values the single value or the array's elements, in wire form
      */
     public record Property(CimType type, boolean array, List<String> values) {
-        /** Refuses a scalar that is not one value. */
+        /** Rejects a scalar without exactly one value. */
         public Property {
             values = List.copyOf(values);
             if (!array && values.size() != 1) {
@@ -41,17 +40,15 @@ public final class InstanceText {
         this.properties = Collections.unmodifiableMap(new LinkedHashMap<>(properties));
     }
 
-    /** Begins an object of this class. */
+    /** Starts building an object of this class. */
     public static Builder of(String className) {
         return new Builder(className);
     }
 
     /**
-     * Begins with an object as a host described it, to be changed and sent back. What is nil or not of a type that can
-     * be written is left out.
+     * Starts from an object read from a host, to modify and send back. Nil properties and unwritable types are omitted.
      *
-     * @param instance the object
-     * @param typeOf the type of a property; nothing leaves the property out
+     * @param typeOf returns a property's type, or empty to omit it
      * @param isArray whether a property is an array
      */
     public static Builder of(
@@ -64,31 +61,29 @@ public final class InstanceText {
     }
 
     /**
-     * Reads such a text.
+     * Parses an instance text.
      *
-     * @throws CimException of kind {@link CimException.Kind#PROTOCOL} if it is none, or is larger or deeper than one can
-     *     be
+     * @throws CimException of kind {@link CimException.Kind#PROTOCOL} if it is invalid, too large or too deep
      */
     public static InstanceText parse(String text) {
         return InstanceTextReader.read(text);
     }
 
-    /** The class's name. */
     public String className() {
         return className;
     }
 
-    /** Its properties, in their order; not to be changed. Those that are nil are not among them. */
+    /** Returns the non-nil properties in order. The map is unmodifiable. */
     public Map<String, Property> properties() {
         return properties;
     }
 
-    /** The text to be sent. */
+    /** Returns the text to send. */
     public String text() {
         return InstanceTextWriter.write(this);
     }
 
-    /** The object, for reading it by type. */
+    /** Converts this to an instance with typed accessors. */
     public CimInstance instance(CimNamespace namespace) {
         Map<String, List<CimValue>> values = new LinkedHashMap<>();
         properties.forEach((name, property) -> values.put(
@@ -120,7 +115,7 @@ public final class InstanceText {
         return className + properties.keySet();
     }
 
-    /** Collects properties; one that is set again has the later value. */
+    /** Collects properties. Setting one again replaces its value. */
     public static final class Builder {
         private final String className;
         private final Map<String, Property> properties = new LinkedHashMap<>();
@@ -129,68 +124,67 @@ public final class InstanceText {
             this.className = CimNames.checked("class", className);
         }
 
-        /** A string. */
+        /** Sets a string. */
         public Builder string(String name, String value) {
             return put(name, CimType.STRING, value);
         }
 
-        /** An array of strings. */
+        /** Sets a string array. */
         public Builder strings(String name, List<String> values) {
             return array(name, CimType.STRING, values);
         }
 
-        /** True or false. */
+        /** Sets a boolean. */
         public Builder bool(String name, boolean value) {
             return put(name, CimType.BOOLEAN, value ? "TRUE" : "FALSE");
         }
 
-        /** A number from 0 to 255. */
+        /** Sets a number from 0 to 255. */
         public Builder uint8(String name, int value) {
             return number(name, CimType.UINT8, value, 0xFF);
         }
 
-        /** A number from 0 to 65535. */
+        /** Sets a number from 0 to 65535. */
         public Builder uint16(String name, int value) {
             return number(name, CimType.UINT16, value, 0xFFFF);
         }
 
-        /** A number from 0 to 4294967295. */
+        /** Sets a number from 0 to 4294967295. */
         public Builder uint32(String name, long value) {
             return number(name, CimType.UINT32, value, 0xFFFFFFFFL);
         }
 
-        /** A number without a sign, given by its 64 bits. */
+        /** Sets an unsigned integer from its 64 bits. */
         public Builder uint64(String name, long bits) {
             return put(name, CimType.UINT64, Long.toUnsignedString(bits));
         }
 
-        /** A point in time, to the microsecond. */
+        /** Sets a timestamp, to the microsecond. */
         public Builder time(String name, Instant value) {
             return put(name, CimType.DATETIME, CimTime.dmtf(value));
         }
 
-        /** An interval from 0 to 99999999 days, to the microsecond. */
+        /** Sets an interval from 0 to 99999999 days, to the microsecond. */
         public Builder interval(String name, Duration value) {
             return put(name, CimType.DATETIME, CimTime.dmtf(value));
         }
 
-        /** A value of any type, as it is to be written. */
+        /** Sets a value of any type, given in wire form. */
         public Builder put(String name, CimType type, String value) {
             return put(name, new Property(type, false, List.of(value)));
         }
 
-        /** An array of any type, as its values are to be written. */
+        /** Sets an array of any type, given in wire form. */
         public Builder array(String name, CimType type, List<String> values) {
             return put(name, new Property(type, true, values));
         }
 
-        /** Leaves a property out, which is how the host is told nothing about it. */
+        /** Removes a property, so that it is not sent to the host. */
         public Builder without(String name) {
             properties.remove(name);
             return this;
         }
 
-        /** The object. */
         public InstanceText build() {
             return new InstanceText(className, properties);
         }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads {@code INSTANCE} texts, of hosts too. Qualifiers and values of other kinds are passed over. */
+/** Parses {@code INSTANCE} texts, including those from hosts. Skips qualifiers and other kinds of value. */
 final class InstanceTextReader {
     private static final int CHARACTERS_MAX = 1 << 20;
 

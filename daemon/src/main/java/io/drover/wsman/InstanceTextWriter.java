@@ -33,7 +33,7 @@ final class InstanceTextWriter {
         xml.append("</").append(element).append('>');
     }
 
-    /** Refuses text that XML cannot hold at all. */
+    /** Rejects text that XML cannot represent. */
     static void check(String className, String name, String value) {
         if (!XmlText.isWritable(value)) {
             throw new IllegalArgumentException(

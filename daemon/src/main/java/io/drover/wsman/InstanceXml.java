@@ -7,31 +7,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads objects and references in the form in which hosts send them. */
+/** Parses objects and references as hosts send them. */
 final class InstanceXml {
-    /** What hosts append to the name of a class for the name of its type in XML Schema. */
+    /** Hosts append this to a class name to form its XML Schema type name. */
     private static final String TYPE_SUFFIX = "_Type";
 
-    /** What a host wraps the properties into if a query asked for some of them only. */
+    /** The element that wraps the properties when a query selects only some of them. */
     private static final String FRAGMENT = "XmlFragment";
 
     private InstanceXml() {}
 
     /**
-     * An object.
+     * Parses an object.
      *
-     * @param namespace where it was looked for, which an object without a namespace of its own is in
+     * @param namespace the queried namespace, used if the object names none
      */
     static CimInstance instance(XmlElement element, CimNamespace namespace) {
         return new CimInstance(classOf(element, namespace), properties(element, namespace));
     }
 
-    /** Out parameters of a method. */
+    /** Parses a method's out parameters. */
     static CimResult result(String method, XmlElement output, CimNamespace namespace) {
         return new CimResult(method, properties(output, namespace));
     }
 
-    /** A reference, with {@code a:EndpointReference} around it or without. */
+    /** Parses a reference, with or without an {@code a:EndpointReference} wrapper. */
     static CimReference reference(XmlElement element) {
         XmlElement inner =
                 element.child(WsmanNames.ADDRESSING, "EndpointReference").orElse(element);
@@ -54,7 +54,7 @@ final class InstanceXml {
         }
     }
 
-    /** The value of a key that is a reference itself, as associations have them, is kept as its path. */
+    /** A key that is itself a reference, as in associations, is stored as its path. */
     private static void selector(Map<String, String> keys, XmlElement selector) {
         if (!selector.is(WsmanNames.WSMAN, "Selector")) {
             return;
@@ -104,8 +104,8 @@ final class InstanceXml {
     }
 
     /**
-     * The class is in the element's own namespace or, if the element is a parameter, in that of the properties: the
-     * namespace of an embedded object's properties is its class. The type that it declares is the third witness.
+     * Finds the class from the element's XML namespace or, for a parameter, from its properties' namespace, which names
+     * an embedded object's class. The declared type is the third source.
      */
     private static CimClass classOf(XmlElement element, CimNamespace namespace) {
         return uriClass(element.namespace())

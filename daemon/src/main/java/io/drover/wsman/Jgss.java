@@ -8,13 +8,13 @@ import org.ietf.jgss.GSSManager;
 import org.ietf.jgss.Oid;
 
 /**
- * Which of the JDK's two implementations of the GSS-API is at work. The JDK decides that once for a process, by a system
- * property that its class {@code GSSManagerImpl} reads when it is loaded: so it is set here before the first manager is
- * made, and nobody has to start the process with it. Without a Subject, native JGSS takes the system's tickets also if
- * {@code javax.security.auth.useSubjectCredsOnly} is not false, which therefore stays as it is. For any thread.
+ * Selects one of the JDK's two GSS-API implementations. The JDK chooses once per process, from a system property that
+ * {@code GSSManagerImpl} reads when loaded. This class sets it before the first manager is created, so no launch flag
+ * is needed. {@code javax.security.auth.useSubjectCredsOnly} is left alone, because without a Subject native JGSS uses
+ * the system's tickets even if it is not false. Thread-safe.
  */
 final class Jgss {
-    /** Read by the JDK as {@link Boolean#getBoolean} does. */
+    /** The JDK reads this like {@link Boolean#getBoolean}. */
     static final String NATIVE = "sun.security.jgss.native";
 
     private static final String OF_JAVA = "SunJGSS";
@@ -25,10 +25,10 @@ final class Jgss {
     private Jgss() {}
 
     /**
-     * For the tickets that the system keeps for the account of this process: the system's library, on Windows the
-     * JDK's bridge to SSPI.
+     * Returns a manager for the system's tickets for this process's account. It uses the native library, which on
+     * Windows is the JDK's SSPI bridge.
      *
-     * @throws CimException if this process cannot have it any more, or was told not to
+     * @throws CimException if it is too late to select native JGSS, or it was disabled
      */
     static synchronized GSSManager ofSystem(String service) {
         if (!hasBegun && System.getProperty(NATIVE) == null) {
@@ -47,8 +47,8 @@ final class Jgss {
     }
 
     /**
-     * For tickets that were fetched by this process or read from a cache: the JDK's own Kerberos, also where the process
-     * uses the system's library for others.
+     * Returns a manager for tickets this process fetched or read from a cache. It uses the JDK's own Kerberos, even if
+     * the process uses the native library for other tickets.
      */
     static synchronized GSSManager ofJava(Oid mechanism) throws GSSException {
         begin();

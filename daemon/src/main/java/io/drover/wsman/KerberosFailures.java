@@ -15,16 +15,15 @@ import javax.security.auth.login.LoginException;
 import org.ietf.jgss.GSSException;
 
 /**
- * What kind of failure JGSS reports. Its own exceptions carry hardly more than "failure": the error code of RFC 4120 is
- * in their cause, {@code sun.security.krb5.KrbException}, in {@code returnCode()}. That package is not exported, so
- * that the method can be called only in a process started with
- * {@code --add-exports java.security.jgss/sun.security.krb5=ALL-UNNAMED}. In any other the number is read from where
- * {@code KrbException.getMessage} puts it: the text of the code, then the number in parentheses, then the rest. The JDK
- * does not translate these texts, and only the number is used. KerberosTest has both ways, against a real KDC.
+ * Classifies JGSS failures. JGSS exceptions say little more than "failure". The RFC 4120 error code is in
+ * {@code returnCode()} of their cause, {@code sun.security.krb5.KrbException}. That package is not exported, so calling
+ * the method requires {@code --add-exports java.security.jgss/sun.security.krb5=ALL-UNNAMED}. Otherwise the code is
+ * parsed from {@code KrbException.getMessage}, which has the code's text, the number in parentheses, then the rest. The
+ * JDK does not localize these texts, and only the number is used. KerberosTest covers both paths against a real KDC.
  *
- * <p>With the system's tickets (native JGSS) there is no code to be had: the JDK's bridge to SSPI drops the status of
- * Windows and reports a bare failure, and the library of MIT renumbers its codes behind SPNEGO. What is left there is
- * the major status, which tells a missing ticket from all else, and the advice to ask the system itself.
+ * <p>With the system's tickets (native JGSS) no code is available: the JDK's SSPI bridge drops the Windows status and
+ * reports a bare failure, and the MIT library renumbers its codes behind SPNEGO. That leaves the major status, which
+ * distinguishes a missing ticket from other failures, and advice to ask the system itself.
  */
 final class KerberosFailures {
     private static final String KRB_EXCEPTION = "sun.security.krb5.KrbException";
@@ -92,7 +91,7 @@ final class KerberosFailures {
         return last.getMessage() == null ? last.getClass().getSimpleName() : last.getMessage();
     }
 
-    /** The code of a system's library, which nobody can look up in its text. */
+    /** Formats the native library's status code, which its message does not reveal. */
     private static String minor(Throwable failure) {
         return failure instanceof GSSException gss && gss.getMinor() != 0 && gss.getMinor() != -1
                 ? ", minor status " + gss.getMinor()
@@ -117,7 +116,7 @@ final class KerberosFailures {
         };
     }
 
-    /** Without a code it is the type of the exception that tells. */
+    /** Classifies by exception type when there is no code. */
     private static Kind withoutCode(Throwable failure) {
         for (Throwable each = failure; each != null; each = each.getCause()) {
             if (each instanceof SocketException

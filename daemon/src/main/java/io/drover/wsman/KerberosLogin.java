@@ -14,8 +14,8 @@ import javax.security.auth.login.LoginException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ticket with which tickets for services are fetched: taken from its source when it is first needed, and again when
- * it has expired. Confined to one thread.
+ * Holds the ticket-granting ticket, obtained from its source on first use and again after it expires. Confined to one
+ * thread.
  */
 final class KerberosLogin {
     private static final String MODULE = "com.sun.security.auth.module.Krb5LoginModule";
@@ -31,9 +31,9 @@ final class KerberosLogin {
     }
 
     /**
-     * Who asks, with a ticket that is good now.
+     * Returns a subject with a currently valid ticket.
      *
-     * @throws LoginException if there is none to be had
+     * @throws LoginException if no ticket is available
      */
     Subject subject() throws LoginException {
         Subject present = subject;
@@ -49,7 +49,7 @@ final class KerberosLogin {
         return made;
     }
 
-    /** Whether there is a ticket no more, though there was one: held before, or in the cache. */
+    /** Returns whether the missing ticket once existed, either here or in the cache. */
     boolean hasExpired() {
         if (logins > 0) {
             return true;
@@ -62,12 +62,12 @@ final class KerberosLogin {
                         .isPresent();
     }
 
-    /** How many logins there have been: as long as it is the same, so are the tickets. */
+    /** Returns the login count. While it is unchanged, so are the tickets. */
     int logins() {
         return logins;
     }
 
-    /** Lets go of all tickets, also of those for services. */
+    /** Discards all tickets, including service tickets. */
     void forget() {
         Subject present = subject;
         subject = null;
@@ -76,7 +76,7 @@ final class KerberosLogin {
                 try {
                     each.destroy();
                 } catch (DestroyFailedException e) {
-                    // It is garbage in any case.
+                    // The ticket is being discarded anyway.
                 }
             }
         }
@@ -88,7 +88,7 @@ final class KerberosLogin {
                         !each.isDestroyed() && each.getServer().getName().startsWith("krbtgt/") && each.isCurrent());
     }
 
-    /** Never asks a person: a daemon has none at its terminal. */
+    /** Never prompts, because a daemon runs unattended. */
     private Configuration configuration() {
         Map<String, String> options = new HashMap<>();
         options.put("doNotPrompt", "true");

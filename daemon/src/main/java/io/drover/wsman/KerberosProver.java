@@ -24,8 +24,8 @@ import org.ietf.jgss.GSSName;
 import org.ietf.jgss.Oid;
 
 /**
- * Kerberos in SPNEGO by the JDK's JGSS, a token with each request. Tickets are fetched on a thread of its own, because
- * the JDK waits for a silent KDC as long as its own configuration says, and cannot be interrupted in that.
+ * Authenticates with Kerberos over SPNEGO using JGSS, one token per request. Tickets are fetched on a dedicated thread,
+ * because the JDK waits uninterruptibly for a silent KDC until its own configured timeout.
  */
 final class KerberosProver implements Prover {
     private static final String SPNEGO = "1.3.6.1.5.5.2";
@@ -99,7 +99,7 @@ final class KerberosProver implements Prover {
         } catch (LoginException e) {
             throw login.hasExpired() ? KerberosFailures.expired(service(), e) : KerberosFailures.of(service(), e);
         } catch (PrivilegedActionException e) {
-            // What failed may be an old ticket. The next request begins with a new one.
+            // The cause may be a stale ticket, so the next request gets a new one.
             login.forget();
             throw KerberosFailures.of(service(), e.getCause() == null ? e : e.getCause());
         }
@@ -120,7 +120,7 @@ final class KerberosProver implements Prover {
         }
     }
 
-    /** Of requests that were refused together one forgets, and the others take what was fetched since. */
+    /** If several requests are rejected together, one discards the tickets and the rest use the new ones. */
     private void forget(int refused) {
         try {
             thread.execute(() -> {
@@ -129,7 +129,7 @@ final class KerberosProver implements Prover {
                 }
             });
         } catch (RejectedExecutionException e) {
-            // The next attempt says whether the session is closed, or has too much to do.
+            // The next attempt reports whether the session is closed or overloaded.
         }
     }
 
@@ -142,7 +142,7 @@ final class KerberosProver implements Prover {
         thread.shutdownNow();
     }
 
-    /** The token for one request, and what the host's own must fit to. */
+    /** One request's token, and the context that verifies the host's reply. */
     private final class Token implements Proof {
         private final GSSContext context;
         private final String token;
@@ -171,7 +171,7 @@ final class KerberosProver implements Prover {
                 if (reply.isPresent() && !context.isEstablished()) {
                     context.initSecContext(reply.get(), 0, reply.get().length);
                 }
-                // A 401 without a reason in its token is reported as what it is, by those who know the rest of it.
+                // A 401 with no reason in its token is reported by the caller, which has the full response.
                 if (status != 401 && settings.mutual() && !(context.isEstablished() && context.getMutualAuthState())) {
                     throw KerberosFailures.unproven(service());
                 }
@@ -187,7 +187,7 @@ final class KerberosProver implements Prover {
             try {
                 context.dispose();
             } catch (GSSException e) {
-                // It is garbage in any case.
+                // The context is being discarded anyway.
             }
         }
     }

@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.Flow;
 
 /**
- * A request's body that notes whether the HTTP client has asked for it. It does so only when it has a connection, and
- * without its body a request makes no host do anything: as long as it was not asked for, nothing has been done.
+ * A request body that records whether the HTTP client has asked for it, which happens only once connected. A host does
+ * nothing without the body, so until then the request has had no effect.
  */
 final class NotedBody implements BodyPublisher {
     private final BodyPublisher bytes;

@@ -4,7 +4,7 @@ import io.drover.answer.RemoteText;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Reads a WMI object path from left to right. */
+/** Parses a WMI object path from left to right. */
 final class ObjectPath {
     private final String path;
     private int at;

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** Feeds a watchdog for as long as that leaves it time to reset the host before somebody else starts its guests. */
+/** Feeds a watchdog only while it could still reset the host before another node starts the guests. */
 final class Feeding {
     private final GuardPage page;
     private final Watchdog watchdog;
@@ -17,9 +17,9 @@ final class Feeding {
     private boolean isToldTooLate;
 
     /**
-     * Of a watchdog that has been armed.
+     * Wraps an armed watchdog.
      *
-     * @param timeout how long after the last feed it resets the host
+     * @param timeout the time from the last feed to the host reset
      */
     Feeding(GuardPage page, Watchdog watchdog, Duration timeout, BiConsumer<Severity, String> tell) {
         this.page = page;
@@ -28,7 +28,7 @@ final class Feeding {
         this.tell = tell;
     }
 
-    /** The lease lives until these deadlines; empty: nobody has set any yet. */
+    /** Handles a lease that is valid until these deadlines. Empty means none are set yet. */
     void leaseLives(Optional<Deadlines> deadlines, long now) {
         if (deadlines.isEmpty() || isInTime(deadlines.get(), now)) {
             feed();
@@ -36,9 +36,9 @@ final class Feeding {
     }
 
     /**
-     * Whether the watchdog, fed for the last time now, would reset the host before the time for the hardest kill after the
-     * end of the lease is over. One whose time is too long for the cluster's leases is fed all the same: it would reset a
-     * host that is well.
+     * Returns whether a last feed now would reset the host before the end of the lease plus the kill time. A watchdog
+     * whose timeout is too long for the cluster's leases is fed anyway, because it would otherwise reset a healthy
+     * host.
      */
     private boolean isInTime(Deadlines deadlines, long now) {
         long margin = timeout.minus(page.killTime()).toNanos();
@@ -54,7 +54,7 @@ final class Feeding {
         return isTooLate || now + margin - deadlines.killAt() < 0;
     }
 
-    /** Nothing executes that must not. */
+    /** Feeds the watchdog. Call only when no guest is running that must not. */
     void feed() {
         try {
             watchdog.feed();
@@ -67,7 +67,7 @@ final class Feeding {
         }
     }
 
-    /** Stands the watchdog down: there is nothing left to guard. */
+    /** Disarms the watchdog when there is nothing left to guard. */
     void release() {
         try {
             watchdog.release();

@@ -5,16 +5,16 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 /**
- * How a guard gets hold of guests: by a way of its own, so that an agent that hangs is not in it. The rules are those of
- * {@code hypervisor.Restraint}; a stage ends once the call has, and fails if it did. No call waits for another one.
+ * The guard's own access to guests, which a hung agent cannot block. The rules of {@code hypervisor.Restraint} apply.
+ * Each stage completes or fails with its call, and no call waits for another.
  */
 public interface Grip {
-    /** The guests that are in this host's memory, and of each whether it executes, or could begin to by itself. */
+    /** Lists the guests in this host's memory, and whether each is running or could start by itself. */
     CompletionStage<Map<VmId, CompletionStage<Boolean>>> guests();
 
-    /** Holds a guest where it is, its memory in place. */
+    /** Pauses a guest, keeping it in memory. */
     CompletionStage<Void> hold(VmId vm);
 
-    /** Ends a guest in the hardest way. */
+    /** Kills a guest by the most forceful means. */
     CompletionStage<Void> kill(VmId vm);
 }

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Looks at the deadlines again and again, and has done what {@link GuardWatch} decides by them: with all guests at once, none
- * of which waits for another. On a loop of its own.
+ * Polls the deadlines and carries out the decisions of {@link GuardWatch}. All guests are handled concurrently, so none
+ * waits for another. Runs on its own loop.
  */
 public final class Guard {
     private static final Duration REHEARSE_EVERY = Duration.ofSeconds(10);
@@ -36,27 +36,27 @@ public final class Guard {
     private Optional<Deadlines> last;
     private Duty before = Duty.NONE;
 
-    /** Number of the list that is asked for now; 0 if none is. */
+    /** The number of the pending list request, or 0 if there is none. */
     private long listing;
 
     private long lists;
     private long listedAt;
     private boolean isActDue;
 
-    /** When the guests were asked for that are known now. */
+    /** When the current guest list was requested. */
     private long lookedAt;
 
     private volatile boolean isEnding;
 
-    /** The guests in memory, as listed last since that matters; empty: nobody can tell. */
+    /** The guests in memory, as last listed while the list mattered. Empty means unknown. */
     private volatile Optional<List<VmId>> guests = Optional.empty();
 
     /**
-     * A guard.
+     * Creates a guard.
      *
-     * @param watchdog fed while the lease lives, and while every guest is known to stand still
-     * @param watchdogTimeout how long after the last feed it resets the host
-     * @param version of this program, which the agent looks at
+     * @param watchdog fed while the lease is valid, and while it is known that no guest runs
+     * @param watchdogTimeout the time from the last feed to the host reset
+     * @param version this program's version, which the agent checks
      */
     public Guard(
             Loop loop,
@@ -74,26 +74,26 @@ public final class Guard {
         this.holding = new Stopwatch(page::setHolding);
         this.killing = new Stopwatch(page::setKilling);
         this.feeding = new Feeding(page, watchdog, watchdogTimeout, this::tell);
-        // At once: an agent's disk may be emptied before the first look.
+        // Read now: the agent's disk may be wiped before the first poll.
         this.last = page.read();
     }
 
-    /** Begins to look, again and again. */
+    /** Starts polling. */
     public void start(Duration every) {
         loop.every(every, this::look);
     }
 
-    /** Whether there is anything left to guard: an agent, or guests as far as is known. Any thread may ask. */
+    /** Returns whether an agent or, as far as is known, any guest is left to guard. Thread-safe. */
     public boolean isNeeded() {
         return !page.isStopped() || hasGuests();
     }
 
-    /** Whether guests are in memory, or nobody can tell. Any thread may ask. */
+    /** Returns true if guests are in memory or that is unknown. Thread-safe. */
     public boolean hasGuests() {
         return guests.filter(List::isEmpty).isEmpty();
     }
 
-    /** This process is to end: from now on it is looked who is there, whatever the lease says. Any thread. */
+    /** Prepares for exit: from now on guests are listed regardless of the lease. Thread-safe. */
     public void end() {
         isEnding = true;
     }
@@ -104,7 +104,7 @@ public final class Guard {
         last = page.read().or(() -> last);
         Duty duty = duty(now);
         if (duty != before) {
-            // A list that was asked for while the lease lived is not waited for.
+            // Do not wait for a list that was requested while the lease was valid.
             listing = 0;
             tell(duty);
             before = duty;
@@ -113,12 +113,11 @@ public final class Guard {
             forget();
             feeding.leaseLives(last, now);
         } else {
-            // A list of guests that does not come keeps nobody waiting who is known already.
+            // A slow list request must not delay action on guests that are already known.
             act();
         }
-        // While the lease lives it matters only to an end of this process who is there. Whoever is asked now and then
-        // answers
-        // at once when it does matter: connections are open, and everything has been gone through.
+        // While the lease is valid, the guest list only matters if this process is to exit. Listing occasionally keeps
+        // connections open and code paths warm, so the answer is fast when it does matter.
         boolean matters = duty != Duty.NONE || page.isStopped() || isEnding;
         if (!matters) {
             guests = Optional.empty();
@@ -188,7 +187,7 @@ public final class Guard {
         actSoon();
     }
 
-    /** Answers that have come together are acted on together. */
+    /** Batches answers that arrive together. */
     private void actSoon() {
         if (!isActDue) {
             isActDue = true;
@@ -228,7 +227,7 @@ public final class Guard {
             log.detail(() -> "vm " + vm + " is not held: " + failure.get().getMessage());
             return;
         }
-        // An agent whose lease lives again may have cleared the mark while the host was still busy with this guest.
+        // The agent may have regained its lease and cleared the mark while the host was pausing this guest.
         page.setHeld(true);
         watch.held(vm, loop.nanos());
         holding.done(vm::equals, loop.nanos());
@@ -250,8 +249,8 @@ public final class Guard {
     }
 
     /**
-     * Ends the watch in order. While there are guests the watchdog is not stood down: nobody else would hold them, and the
-     * next guard feeds it in time. Any thread.
+     * Stops guarding cleanly. The watchdog stays armed while there are guests, because nothing else would stop them and
+     * the next guard will feed it in time. Thread-safe.
      */
     public void release() {
         if (hasGuests()) {

@@ -4,15 +4,12 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/**
- * The agent's look at its guard: whether there is one that looks at the deadlines, and it is of the agent's own version.
- * Safe for any thread.
- */
+/** The agent's check that a guard is polling the deadlines and has the agent's version. Thread-safe. */
 public final class GuardCheck {
-    /** A guard looks forty times a second, and may wait for a busy processor. */
+    /** A guard polls forty times a second, but may have to wait for a busy processor. */
     static final Duration SILENCE = Duration.ofSeconds(2);
 
-    /** One that says nothing gets so long to begin, or to wake up, before it is replaced. */
+    /** How long a silent guard has to start or wake up before it is replaced. */
     static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final GuardPage page;
@@ -22,10 +19,10 @@ public final class GuardCheck {
     private long askedAt;
 
     /**
-     * A look at the guard of a page. What guards have said of themselves before does not count.
+     * Creates a check for a page's guard, discarding any earlier guard's heartbeat and version.
      *
-     * @param version of the agent
-     * @param nanos the monotonic clock that all processes of the host share
+     * @param version the agent's version
+     * @param nanos the monotonic clock shared by all processes on the host
      */
     public GuardCheck(GuardPage page, String version, LongSupplier nanos) {
         this.page = page;
@@ -40,7 +37,7 @@ public final class GuardCheck {
         patientSince = nanos.getAsLong();
     }
 
-    /** Why the node should be given no VMs; goes after its name. Empty if its guard is well. */
+    /** Returns why the node should get no VMs, worded to follow its name. Empty if the guard is healthy. */
     public Optional<String> trouble() {
         if (isSilentFor(SILENCE, page.beat())) {
             return Optional.of("has no guard to pause its VMs if its agent hangs");
@@ -51,13 +48,13 @@ public final class GuardCheck {
     }
 
     /**
-     * Why the guard's process has to be ended and started anew; empty if it has not. To be asked about once a second by
-     * whoever does that: the next guard is given its time from then on.
+     * Returns why the guard process must be restarted, or empty. The caller that restarts it should ask about once a
+     * second. The next guard's grace period starts when a reason is returned.
      */
     public synchronized Optional<String> reasonToReplace() {
         long now = nanos.getAsLong();
         if (now - askedAt > PATIENCE.toNanos()) {
-            // The host was suspended: its guard wakes up in this moment, too, and is needed as never before.
+            // The host was suspended. Its guard is also just waking up, and is needed most right now.
             patientSince = now;
         }
         askedAt = now;

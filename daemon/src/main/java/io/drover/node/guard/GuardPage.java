@@ -9,14 +9,14 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What agent and guard tell each other, in memory that both see: neither ever waits for the other, and a process that is
- * killed or stopped in the middle leaves what it said last. Of no use after a restart of the host. Safe for any thread; one
- * process writes deadlines, and in it one thread.
+ * Shared memory between agent and guard. Neither ever waits for the other, and a process that is killed or suspended
+ * leaves its last values behind. The contents are useless after a reboot. Thread-safe, but only one thread of one
+ * process may write deadlines.
  *
- * <p>The deadlines stand under a counter that is odd while they change, with a checksum. Every other word stands for itself.
+ * <p>The deadlines are protected by a checksum and a counter that is odd during a write. Every other word is
+ * independent.
  */
 public final class GuardPage {
-    /** Bytes of memory that it takes. */
     public static final int BYTES = 4096;
 
     private static final VarHandle WORD = MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.nativeOrder());
@@ -46,35 +46,35 @@ public final class GuardPage {
     /** One past the last word that is in use. */
     private static final int END = 136;
 
-    /** What was measured is one word: microseconds, and above them the number of guests. */
+    /** A measurement is one word: microseconds in the low bits, the guest count above them. */
     private static final int MICROS_BITS = 40;
 
     private final ByteBuffer page;
 
     /**
-     * How long the guard took for something that it did with several guests at once, by the host's own word.
+     * How long the guard took to act on a batch of guests, as confirmed by the host.
      *
-     * @param time from the look at which it was found to be needed until it was done with the last of them; below 12 days
-     * @param guests how many they were, from 1
+     * @param time from the poll that found the need until the last guest was done; under 12 days
+     * @param guests the number of guests, at least 1
      */
     public record Taken(Duration time, int guests) {}
 
-    /** An empty one, in this process's own memory. */
+    /** Creates an empty page in private memory. */
     public GuardPage() {
         this(ByteBuffer.allocate(BYTES));
     }
 
-    /** On memory that may have been written before. */
+    /** Wraps memory that may already hold data. */
     public GuardPage(ByteBuffer page) {
         this.page = page;
     }
 
-    /** Mark of the run of the host for which it was begun; 0 if it never was. */
+    /** Returns the ID of the boot the page was initialized for, or 0 if it never was. */
     public long boot() {
         return get(AT_MAGIC) == MAGIC ? get(AT_BOOT) : 0;
     }
 
-    /** Begins an empty one, for a run of the host. */
+    /** Clears the page and initializes it for a boot. */
     public void begin(long boot) {
         set(AT_MAGIC, 0);
         for (int at = AT_BOOT; at < END; at += Long.BYTES) {
@@ -84,9 +84,9 @@ public final class GuardPage {
         set(AT_MAGIC, MAGIC);
     }
 
-    /** Agent: the guests have to be let go of then. */
+    /** Publishes the self-fencing deadlines. Called by the agent. */
     public void write(Deadlines deadlines) {
-        long count = get(AT_COUNT) | 1; // An agent that was killed in the middle has left it odd.
+        long count = get(AT_COUNT) | 1; // The counter is already odd if an agent was killed during a write.
         set(AT_COUNT, count);
         set(AT_INCARNATION, deadlines.incarnation());
         set(AT_HOLD, deadlines.holdAt());
@@ -97,10 +97,10 @@ public final class GuardPage {
     }
 
     /**
-     * The deadlines as written last.
+     * Reads the latest deadlines.
      *
-     * @return empty if none were written yet, or whoever writes them stands still in the middle of it: then those that
-     *     were read before hold
+     * @return empty if none were written yet or the writer stalled during a write, in which case the deadlines read
+     *     earlier still apply
      */
     public Optional<Deadlines> read() {
         for (int tries = 0; tries < READ_TRIES; tries++) {
@@ -127,43 +127,43 @@ public final class GuardPage {
         return sum;
     }
 
-    /** Whether guests that are paused are held by the lease, and not by a person. */
+    /** Returns whether paused guests were paused because of the lease rather than by an operator. */
     public boolean isHeld() {
         return get(AT_HELD) != 0;
     }
 
-    /** Set before the first guest is held, by whoever holds it; cleared by the agent once none is held any more. */
+    /** The process that pauses guests sets the mark first. The agent clears it once none is paused for the lease. */
     public void setHeld(boolean held) {
         set(AT_HELD, held ? 1 : 0);
     }
 
-    /** Whether the agent has stopped as it was told to, and has not been started again. */
+    /** Returns whether the agent stopped on request and has not restarted. */
     public boolean isStopped() {
         return get(AT_STOPPED) != 0;
     }
 
-    /** The agent stops, or has started. */
+    /** Records that the agent is stopping or has started. */
     public void setStopped(boolean stopped) {
         set(AT_STOPPED, stopped ? 1 : 0);
     }
 
-    /** When the guard last looked, by the monotonic clock; 0 if it never did. */
+    /** Returns the monotonic time of the guard's last poll, or 0 if it never polled. */
     public long beat() {
         return get(AT_BEAT);
     }
 
-    /** A guard of this version looks. */
+    /** Records a poll by a guard of this version. */
     public void setBeat(long now, String version) {
         set(AT_VERSION, mark(version));
         set(AT_BEAT, now);
     }
 
-    /** Whether the guard that looked last is of a version. Those before 0.2 do not say it, and are of no version. */
+    /** Returns whether the last guard to poll has this version. Guards before 0.2 report none and never match. */
     public boolean isGuardOf(String version) {
         return get(AT_VERSION) == mark(version);
     }
 
-    /** Agent: what a guard has said of itself so far does not count any more. */
+    /** Discards the guard's heartbeat and version. Called by the agent. */
     public void forgetGuard() {
         set(AT_BEAT, 0);
         set(AT_VERSION, 0);
@@ -173,51 +173,50 @@ public final class GuardPage {
         return 1L << Integer.SIZE | Integer.toUnsignedLong(version.hashCode());
     }
 
-    /** When the monotonic clock stood at zero, by the wall clock as seen last: seconds since 1970; 0 if nobody said. */
+    /** Returns the last observed wall-clock time of the monotonic clock's zero, in Unix seconds, or 0 if unset. */
     public long zeroAt() {
         return get(AT_ZERO);
     }
 
-    /** Whoever has the page: it stood at zero then. */
+    /** Records when the monotonic clock was zero. Any user of the page may call this. */
     public void setZeroAt(long seconds) {
         set(AT_ZERO, seconds);
     }
 
-    /** How long the hardest way of ending a guest takes by the cluster's settings; zero until {@link #setTerms}. */
+    /** Returns how long a forced kill takes according to the cluster settings. Zero until {@link #setTerms}. */
     public Duration killTime() {
         return Duration.ofNanos(get(AT_KILL_TIME));
     }
 
     /**
-     * What is left until {@link Deadlines#killAt} at the least on a node whose renewals get through; zero until {@link
-     * #setTerms}.
+     * Returns the minimum time left to {@link Deadlines#killAt} while renewals succeed. Zero until {@link #setTerms}.
      */
     public Duration fresh() {
         return Duration.ofNanos(get(AT_FRESH));
     }
 
-    /** The cluster's settings have these lengths. */
+    /** Publishes these durations from the cluster settings. */
     public void setTerms(Duration killTime, Duration fresh) {
         set(AT_KILL_TIME, killTime.toNanos());
         set(AT_FRESH, fresh.toNanos());
     }
 
-    /** How long it took to hold guests, when the guard had to do that last; empty if it never had to. */
+    /** Returns how long the guard last took to pause guests, or empty if it never had to. */
     public Optional<Taken> holding() {
         return taken(AT_HOLDING);
     }
 
-    /** Guard: so long it took to hold them. */
+    /** Records how long the guard took to pause guests. */
     public void setHolding(Taken taken) {
         set(AT_HOLDING, taken);
     }
 
-    /** How long it took until guests were gone that had to be ended, when the guard did that last; empty if it never did. */
+    /** Returns how long the guests the guard last killed took to disappear, or empty if it never killed any. */
     public Optional<Taken> killing() {
         return taken(AT_KILLING);
     }
 
-    /** Guard: so long it took until they were gone. */
+    /** Records how long the guests the guard killed took to disappear. */
     public void setKilling(Taken taken) {
         set(AT_KILLING, taken);
     }

@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Times something that is done with several guests at once, from the look at which it was found to be needed to the moment
- * at which it is done with all of them. Not safe for several threads.
+ * Times an action on a batch of guests, from the poll that found the need until the last guest is done. Not
+ * thread-safe.
  */
 public final class Stopwatch {
     private final Consumer<Taken> tell;
@@ -21,15 +21,15 @@ public final class Stopwatch {
     private long since;
 
     /**
-     * One that stands.
+     * Creates an idle stopwatch.
      *
-     * @param tell is given what was measured, unless it was with fewer guests than before since {@link #reset}
+     * @param tell receives each measurement, unless a larger batch was measured since {@link #reset}
      */
     public Stopwatch(Consumer<Taken> tell) {
         this.tell = tell;
     }
 
-    /** It begins with one more guest, for a reason that was looked up then. */
+    /** Adds a guest to the batch, with the time of the poll that found the need. */
     public void begin(VmId vm, long lookedAt) {
         if (left.isEmpty()) {
             begun.clear();
@@ -39,7 +39,7 @@ public final class Stopwatch {
         left.add(vm);
     }
 
-    /** It is done with these guests. */
+    /** Marks the matching guests as done. */
     public void done(Predicate<VmId> which, long now) {
         boolean isLast = left.removeIf(which) && left.isEmpty();
         boolean isLarge =
@@ -51,7 +51,7 @@ public final class Stopwatch {
         }
     }
 
-    /** Nothing of it counts any more. */
+    /** Discards the batch and earlier measurements. */
     public void reset() {
         left.clear();
         largest = Optional.empty();

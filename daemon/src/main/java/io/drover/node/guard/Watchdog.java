@@ -2,15 +2,15 @@ package io.drover.node.guard;
 
 import java.io.IOException;
 
-/** A timer outside of the operating system that resets the host unless it is fed. One thread. */
+/** A timer outside the operating system that resets the host unless it is fed. Not thread-safe. */
 public interface Watchdog {
-    /** Begins its time anew. */
+    /** Restarts the timer. */
     void feed() throws IOException;
 
-    /** Stands it down: from now on it resets nothing. */
+    /** Disarms the timer. */
     void release() throws IOException;
 
-    /** Of a host without one. */
+    /** Used on a host without a watchdog. */
     Watchdog NONE = new Watchdog() {
         @Override
         public void feed() {}

@@ -1,6 +1,6 @@
 /**
- * The guard: it holds a node's guests to the end of its lease when the agent does not. It knows nothing of the cluster; it
- * is given moments, and acts on them. A process of its own on a host.
+ * The guard enforces the end of a node's lease on its guests when the agent does not. It knows nothing about the
+ * cluster and only acts on the deadlines it is given. On a host it is a separate process.
  */
 @NullMarked
 package io.drover.node.guard;

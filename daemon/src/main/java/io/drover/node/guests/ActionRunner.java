@@ -34,8 +34,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Carries out what a node's core decides, for one incarnation: reads and writes records, calls the hypervisor, and brings
- * back how it went. On the node's loop.
+ * Carries out the core's decisions for one incarnation: reads and writes records, calls the hypervisor, and reports the
+ * outcomes. Runs on the node's loop.
  */
 final class ActionRunner {
     private final NodeId self;
@@ -47,15 +47,15 @@ final class ActionRunner {
     private final NodeObserver observer;
     private final Log log;
     private final Consumer<NodeEvent> back;
-    /** By its id, each stop that is under way. */
+    /** Stops in progress, by ID. */
     private final Map<Long, Stop> stops = new HashMap<>();
 
     private int calls;
 
     /**
-     * For one incarnation.
+     * Creates a runner.
      *
-     * @param back takes outcomes
+     * @param back receives outcomes
      */
     ActionRunner(KeeperPorts ports, LeasePermits permits, Consumer<NodeEvent> back) {
         this.self = ports.self();
@@ -69,7 +69,7 @@ final class ActionRunner {
         this.back = back;
     }
 
-    /** A stop that holds until somebody thinks better of it. Whoever makes the call looks from another thread. */
+    /** Permits a stop until it is cancelled. The hypervisor call checks it from another thread. */
     private static final class Stop implements Permit {
         private volatile boolean isCalledOff;
 
@@ -83,12 +83,12 @@ final class ActionRunner {
         }
     }
 
-    /** Whether no call of the hypervisor is under way. */
+    /** Returns whether no hypervisor call is in progress. */
     boolean isIdle() {
         return calls == 0;
     }
 
-    /** Begins what was decided. */
+    /** Starts carrying out a decision. */
     void carryOut(NodeDecision decision) {
         if (decision instanceof NodeDecision.Read read) {
             read(read.subject(), read.id());
@@ -218,9 +218,9 @@ final class ActionRunner {
     }
 
     /**
-     * Follows a call.
+     * Tracks a call.
      *
-     * @param counted what it does because of the lease, to be counted if it succeeds
+     * @param counted the lease action to count if the call succeeds
      */
     private void call(VmId vm, long id, CompletionStage<Void> call, Optional<LeaseAction> counted) {
         calls++;

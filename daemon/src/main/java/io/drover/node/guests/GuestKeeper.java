@@ -29,8 +29,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Brings a {@link NodeCore} its events, one at a time, and has its decisions carried out. Decides nothing. For one
- * incarnation; on the node's loop.
+ * Feeds events to a {@link NodeCore} one at a time and dispatches its decisions, making none itself. Serves one
+ * incarnation and runs on the node's loop.
  */
 public final class GuestKeeper {
     private final Loop loop;
@@ -53,31 +53,31 @@ public final class GuestKeeper {
     private boolean isFeeding;
     private boolean isClosed;
 
-    /** Does what concerns other parts of the node. On its loop. */
+    /** Callbacks to the rest of the node, run on its loop. */
     public interface Neighbourhood {
-        /** Something that a report says may have changed. */
+        /** Signals that the reported state may have changed. */
         void changed();
 
-        /** The node has to join anew. */
+        /** Makes the node rejoin. */
         void rejoin(String why);
 
-        /** Begin to send a guest, as its record says; {@link NodeEvent.MigrationEnded} follows even if that fails. */
+        /** Starts sending a guest as its record asks. {@link NodeEvent.MigrationEnded} follows even on failure. */
         void beginMove(Versioned<VmRecord> record);
 
-        /** Begin to move a guest's files, as its record asks; nothing if that is under way. */
+        /** Starts moving a guest's files as its record asks, unless that is already in progress. */
         void moveStorage(Versioned<VmRecord> record);
 
-        /** Take no offer of this attempt any more. */
+        /** Rejects any further offer for this attempt. */
         void voidAttempt(VmId vm, OperationId operation, int attempt);
 
-        /** A VM's record was read: a move may be waiting for it. */
+        /** Signals that a VM's record was read. A move may be waiting for it. */
         void recordRead(VmId vm);
 
-        /** The node holds its lease from now on, or does not. */
+        /** Signals that the node gained or lost its lease. */
         void leaseIs(boolean isHeld);
     }
 
-    /** For the incarnation of a lease. Does nothing before {@link #start}. */
+    /** Creates a keeper for the lease's incarnation. It is idle until {@link #start}. */
     public GuestKeeper(KeeperPorts ports, NodeLease lease, Neighbourhood others) {
         this.loop = ports.loop();
         this.store = ports.store();
@@ -96,9 +96,9 @@ public final class GuestKeeper {
     }
 
     /**
-     * Begins: watches the records that the core goes by, and tells it that the node has joined.
+     * Watches the records the core uses and notifies the core that the node has joined.
      *
-     * @param lateStarts of the keeper before, see {@link NodeCore#lateStarts}
+     * @param lateStarts from the previous keeper; see {@link NodeCore#lateStarts}
      */
     public void start(Map<VmId, Instant> lateStarts) {
         toldMark = lease.isHoldMarkSet();
@@ -118,19 +118,19 @@ public final class GuestKeeper {
         feed(new NodeEvent.Tick());
     }
 
-    /** {@link NodeCore#lateStarts}. */
+    /** See {@link NodeCore#lateStarts}. */
     public Map<VmId, Instant> lateStarts() {
         return core.lateStarts();
     }
 
-    /** Tells the core nothing more, and lets no guest begin to execute any more. */
+    /** Stops feeding the core and revokes all permits to run a guest. */
     public void close() {
         isClosed = true;
         permits.close();
         endings.forEach(Runnable::run);
     }
 
-    /** Brings an event. */
+    /** Delivers an event to the core. */
     public void feed(NodeEvent event) {
         if (isClosed) {
             return;
@@ -160,7 +160,7 @@ public final class GuestKeeper {
         tick();
     }
 
-    /** The lease before everything else: what was allowed at the last event may not be any more. */
+    /** Checks the lease first, because what was allowed at the last event may no longer be. */
     private void observeLease() {
         LeaseState state = lease.state();
         if (state != toldLease) {
@@ -212,64 +212,63 @@ public final class GuestKeeper {
 
     // ---- questions
 
-    /** Whether the hypervisor has been looked at. */
+    /** Returns whether the hypervisor has been polled. */
     public boolean hasLooked() {
         return core.hasLooked();
     }
 
-    /** What the hypervisor said last of each guest. */
+    /** Returns each guest's last status from the hypervisor. */
     public Collection<GuestStatus> inventory() {
         return core.guests();
     }
 
-    /** Whether this host's disk says that a guest is the cluster's, so that lease and guard hold it. */
+    /** Returns whether this host's disk lists the guest as clustered, so that lease and guard cover it. */
     public boolean isListed(VmId vm) {
         return core.isListed(vm);
     }
 
-    /** Whether that stays so for long enough to write a record, though there is none. */
+    /** Returns whether a guest with no record stays listed long enough to write one. */
     public boolean isExpected(VmId vm) {
         return core.isExpected(vm);
     }
 
-    /** The VMs that do not execute here and may be started at any moment, by the records that have been read. */
+    /** Returns the VMs that are not running here but may start at any moment, given the records read so far. */
     public List<VmId> mayStart() {
         return core.mayStart();
     }
 
-    /** What is wrong with a VM here; empty if nothing is. */
+    /** Returns a VM's problem on this node, or an empty string. */
     public String trouble(VmId vm) {
         return core.trouble(vm);
     }
 
-    /** Bytes that each guest holds. */
+    /** Returns each guest's memory in bytes. */
     public Map<VmId, Long> memoryTaken() {
         Map<VmId, Long> taken = new HashMap<>();
         core.guests().forEach(guest -> taken.put(guest.vm(), guest.memory()));
         return taken;
     }
 
-    /** The cluster's settings, as last read. */
+    /** Returns the cluster settings as last read. */
     public ClusterSettings settings() {
         return core.settings();
     }
 
-    /** Why the node may not receive a guest now; empty if it may. */
+    /** Returns why the node cannot receive a guest now, or empty if it can. */
     public Optional<String> notReceiving() {
         return core.notReceiving();
     }
 
-    /** Whether the lease is held at this moment. */
     public boolean isLeaseHeld() {
         return lease.state() == LeaseState.HELD;
     }
 
-    /** The right to let a guest execute, for as long as the lease of this incarnation is held without a break. */
+    /** Issues a permit to run a guest, valid while this incarnation holds its lease without interruption. */
     public Permit permit() {
         return permits.issue();
     }
 
-    /** Whether no call of the hypervisor is under way. */
+    /** Returns whether no hypervisor call is in progress. */
     public boolean isIdle() {
         return runner.isIdle();
     }

@@ -9,15 +9,13 @@ import io.drover.node.port.Loop;
 import io.drover.node.port.NodeObserver;
 
 /**
- * What a node keeps its guests with.
+ * The guest keeper's dependencies.
  *
- * @param self the node
- * @param loop the node's
- * @param store the records
+ * @param loop the node's loop
  * @param guests this host's hypervisor
- * @param moves the same, for what leaves and comes
- * @param log tells people
- * @param observer measures
+ * @param moves the hypervisor's migration calls
+ * @param log messages for operators
+ * @param observer collects metrics
  */
 public record KeeperPorts(
         NodeId self, Loop loop, RecordStore store, Guests guests, GuestMoves moves, Log log, NodeObserver observer) {}

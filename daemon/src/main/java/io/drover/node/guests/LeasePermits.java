@@ -5,21 +5,21 @@ import io.drover.node.port.Permit;
 import java.util.function.Supplier;
 
 /**
- * Issues the permits by which guests may begin to execute: each holds while the lease of this incarnation does, and has
- * done ever since. On the node's loop; any thread may ask a permit.
+ * Issues permits to run guests. A permit is valid while this incarnation has held its lease continuously since it was
+ * issued. Runs on the node's loop, but any thread may check a permit.
  */
 final class LeasePermits {
     private final Supplier<LeaseState> lease;
 
-    /** How often the lease has been lost: what was decided before the last time is not done any more. */
+    /** Counts lease losses. Decisions made before the latest loss are not carried out. */
     private volatile int losses;
 
     private volatile boolean isClosed;
 
     /**
-     * Permits of one incarnation.
+     * Creates the issuer for one incarnation.
      *
-     * @param lease how the node stands to that incarnation's lease at the moment of the question; asked by any thread
+     * @param lease supplies that incarnation's current lease state; called from any thread
      */
     LeasePermits(Supplier<LeaseState> lease) {
         this.lease = lease;
@@ -34,7 +34,7 @@ final class LeasePermits {
         return () -> !isClosed && losses == lossesThen && isLeaseHeld();
     }
 
-    /** The lease stands like this from now on. */
+    /** Records a change of lease state. */
     @SuppressWarnings("NonAtomicVolatileUpdate") // written by one loop only
     void leaseIs(LeaseState state) {
         if (state != LeaseState.HELD) {
@@ -42,7 +42,7 @@ final class LeasePermits {
         }
     }
 
-    /** The incarnation is over: none holds any more. */
+    /** Invalidates all permits when the incarnation ends. */
     void close() {
         isClosed = true;
     }

@@ -4,9 +4,9 @@ import io.drover.coordination.Versioned;
 import io.drover.engine.agent.SeenVm;
 import io.drover.model.VmRecord;
 
-/** A VM's record with all that a write needs. */
+/** A VM record with everything needed to update it. */
 record StoredVm(Versioned<VmRecord> stored) implements SeenVm {
-    /** What the core was given. */
+    /** Unwraps a record that was passed to the core. */
     static Versioned<VmRecord> of(SeenVm seen) {
         return ((StoredVm) seen).stored;
     }

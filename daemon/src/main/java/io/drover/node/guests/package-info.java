@@ -1,6 +1,6 @@
 /**
- * Keeping a node's guests as their records say: brings {@code engine.agent.NodeCore} its events, and has its decisions
- * carried out.
+ * Keeps a node's guests in line with their records by feeding events to {@code engine.agent.NodeCore} and carrying out
+ * its decisions.
  */
 @NullMarked
 package io.drover.node.guests;

@@ -11,18 +11,18 @@ import io.drover.node.guard.GuardPage;
 import java.time.Duration;
 
 /**
- * What the guard is told of a lease.
+ * Publishes lease information to the guard.
  *
- * @param page where it reads that
+ * @param page where the guard reads it
  */
 record GuardNotes(GuardPage page) {
-    /** By these the guard knows how long a watchdog may be fed. */
+    /** Publishes the terms that determine how long the guard may feed a watchdog. */
     void terms(LeaseTerms terms) {
         Duration shortest = new Drift(terms.driftPpm()).shortest(terms.duration());
         page.setTerms(terms.killTime(), ReleaseTime.room(shortest, terms));
     }
 
-    /** The lease ends then. Once it has been gone for long, the agent has some time to save what is paused. */
+    /** Publishes the deadlines. Once the lease is long expired, the agent gets some time to save paused guests. */
     void end(LeaseHolder holder, LeaseMoments latest, long now) {
         if (latest.exists()) {
             Deadlines end = deadlines(holder.incarnation(), latest, holder.terms());
@@ -37,7 +37,7 @@ record GuardNotes(GuardPage page) {
                 incarnation, moments.pausesAt() + grace, moments.endsAt(), moments.givesUpAt() + 2 * grace);
     }
 
-    /** What the agent has for itself before the guard holds guests in its place. */
+    /** Returns how long the agent has to pause guests before the guard does it instead. */
     static long grace(LeaseTerms terms) {
         return terms.pauseBefore().toNanos() / 2;
     }

@@ -3,10 +3,10 @@ package io.drover.node.lease;
 import java.time.Duration;
 
 /**
- * What is left of the lease of an earlier process or incarnation, as times from now; negative if they are over.
+ * The deadlines of an earlier process's or incarnation's lease, relative to now. Past deadlines are negative.
  *
- * @param pausesIn until guests are to be paused
- * @param endsIn until nothing may execute
+ * @param pausesIn until guests must be paused
+ * @param endsIn until no guest may run
  * @param givesUpIn until paused guests are turned off
  */
 public record InheritedTimes(Duration pausesIn, Duration endsIn, Duration givesUpIn) {}

@@ -5,25 +5,25 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What was counted last of a node's lease. Moments are of the monotonic clock, in nanoseconds.
+ * The latest tally of a node's lease. Times are nanoseconds on the monotonic clock.
  *
- * @param incarnation as which the node asks
- * @param own its lease
- * @param inherited what is left of the lease of the process or incarnation before
- * @param revoked whether it is promised nothing more
+ * @param incarnation the incarnation the node renews as
+ * @param own that incarnation's lease
+ * @param inherited the remainder of the previous process's or incarnation's lease
+ * @param revoked whether the incarnation gets no more promises
  */
 record LeaseCount(long incarnation, LeaseMoments own, LeaseMoments inherited, boolean revoked) {
-    /** How an incarnation stands to its lease: {@link LeaseState#NONE} before this one has been promised anything. */
+    /** Returns an incarnation's lease state, which is {@link LeaseState#NONE} before its first promise. */
     LeaseState state(long asked, long now) {
         return incarnation == asked ? own.state(now) : LeaseState.NONE;
     }
 
-    /** Time until the lease ends; negative if it has, empty if there is none. */
+    /** Returns the time left on the lease: negative if it has ended, empty if there is none. */
     Optional<Duration> left(long now) {
         return own.exists() ? Optional.of(Duration.ofNanos(own.endsAt() - now)) : Optional.empty();
     }
 
-    /** What an incarnation inherits. It may have joined already, and not be counted for yet. */
+    /** Returns what an incarnation inherits. It may have joined but not be in the tally yet. */
     Optional<InheritedTimes> inherited(long asked, long now) {
         LeaseMoments left = incarnation == asked ? inherited : inherited.orLater(own);
         return left.exists()

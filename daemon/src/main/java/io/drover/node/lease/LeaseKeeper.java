@@ -22,11 +22,11 @@ import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps this node's lease. Asks all voters again and again, counts their promises, and tells the end of the lease to the
- * guard before it tells anybody else. Public methods may be called by any thread.
+ * Maintains this node's lease. It polls all voters, counts their promises, and always publishes the end of the lease to
+ * the guard first. Public methods are thread-safe.
  *
- * <p>From its start until the node has joined it renews the lease of the incarnation before, if the host has not been
- * started since: so an agent that is merely restarted lets go of nothing, even while the coordination service is away.
+ * <p>Until the node joins, the keeper renews the previous incarnation's lease, unless the host has rebooted since. An
+ * agent restart therefore causes no self-fencing, even while the coordination service is down.
  */
 public final class LeaseKeeper {
 
@@ -46,7 +46,7 @@ public final class LeaseKeeper {
     private final RenewalCalls renewals;
     private final PlannedAbsence absence;
 
-    // On the lease's loop only.
+    // Confined to the lease's loop.
     private LeaseHolder holder;
     private final long lastIncarnation;
     private Disk.LeaseRecord kept;
@@ -54,7 +54,7 @@ public final class LeaseKeeper {
     private boolean toldHoldMark;
     private Loop.@Nullable Repeated renewing;
 
-    /** What was promised to incarnations before this one counts no more. */
+    /** Whether promises to earlier incarnations have stopped counting. */
     private boolean isEarlierOver;
 
     private boolean hasJoined;
@@ -67,14 +67,14 @@ public final class LeaseKeeper {
     private volatile Runnable onChange = () -> {};
 
     /**
-     * A keeper that does nothing before {@link #start}.
+     * Creates a keeper that is idle until {@link #start}.
      *
-     * @param loop for the lease alone
-     * @param desk this node as a voter
-     * @param access this node's and all other voters
+     * @param loop a loop dedicated to the lease
+     * @param desk this node's voter
+     * @param access reaches all voters, including this node's
      * @param page where the guard reads the end of the lease
-     * @param kept what was on the disk at the start
-     * @param chance from 0 to 1, 1 not included
+     * @param kept the record found on disk at startup
+     * @param chance supplies random numbers in [0, 1)
      */
     public LeaseKeeper(
             Loop loop,
@@ -110,11 +110,11 @@ public final class LeaseKeeper {
         this.count = new LeaseCount(holder.incarnation(), LeaseMoments.NONE, left, false);
     }
 
-    /** Begins to renew. */
+    /** Starts renewing. */
     public void start() {
         page.setStopped(false);
         loop.execute(this::askAll);
-        // Not all nodes at the same moment.
+        // Add jitter so that nodes do not all renew at once.
         long first = (long) (kept.terms().renewEvery().toNanos() * chance.getAsDouble());
         loop.after(Duration.ofNanos(first), this::renewAgainAndAgain);
         loop.every(TIDY, () -> noted("tidy", desk.tidy()));
@@ -128,7 +128,7 @@ public final class LeaseKeeper {
         renew();
     }
 
-    /** Asks all voters now, beside the times at which it does so by itself. */
+    /** Renews with all voters now, in addition to the schedule. */
     public void renew() {
         loop.execute(() -> {
             askAll();
@@ -140,12 +140,12 @@ public final class LeaseKeeper {
         });
     }
 
-    /** Calls back, on the lease's loop, when anything may have changed. Replaces the one before. */
+    /** Replaces the listener that runs on the lease's loop when anything may have changed. */
     public void onChange(Runnable next) {
         onChange = next;
     }
 
-    /** The node has joined: it asks as this incarnation from now on. */
+    /** Switches renewals to the incarnation the node has joined as. */
     public void joined(long later) {
         if (later == 1) {
             desk.isNew();
@@ -163,13 +163,13 @@ public final class LeaseKeeper {
         });
     }
 
-    /** The records name these voters. This node learns of them also as a voter. */
+    /** Passes the voter set from the records to the lease and to this node's voter. */
     public void votersAre(VoterSet found) {
         loop.execute(() -> learn(found));
         noted("keep the voters", desk.learn(found));
     }
 
-    /** Something new is known about how long it takes to let go of the guests: it is begun that much earlier. */
+    /** Updates the estimate of how long self-fencing takes, so that it starts that much earlier. */
     public void letsGo(Consumer<ReleaseEstimate> news) {
         loop.execute(() -> {
             news.accept(release);
@@ -183,15 +183,15 @@ public final class LeaseKeeper {
         counted();
     }
 
-    /** Why this node should be given no more guests: letting go of those that it has takes longer than a lease leaves. */
+    /** Returns a reason to refuse new guests if self-fencing already takes longer than the lease allows. */
     public Optional<String> tooSlowToLetGo() {
         return isSlow ? Optional.of("needs longer to pause its VMs than lease.duration allows") : Optional.empty();
     }
 
     /**
-     * The cluster's settings have these terms.
+     * Applies the terms from the cluster settings.
      *
-     * @param longest by which somebody may still go
+     * @param longest the longest terms that may still be in use
      */
     public void termsAre(LeaseTerms next, LeaseTerms longest) {
         desk.longestLeaseIs(longest.duration());
@@ -210,7 +210,7 @@ public final class LeaseKeeper {
         noted("keep the length of leases", desk.termsAre(next).thenRun(() -> loop.execute(() -> terms = next)));
     }
 
-    /** Nodes are reached there; those that are not among them, where they were before. */
+    /** Updates node addresses. Nodes missing from the map keep their old address. */
     public void addressesAre(Map<NodeId, String> found) {
         loop.execute(() -> {
             Disk.LeaseRecord next = kept.with(found);
@@ -221,72 +221,72 @@ public final class LeaseKeeper {
         });
     }
 
-    /** By which this node goes, as a voter too. */
+    /** Returns the terms this node and its voter use. */
     public LeaseTerms terms() {
         return terms;
     }
 
-    /** How the node stands to its lease now, by this moment's clock. */
+    /** Returns the lease state at the current clock time. */
     public LeaseState state() {
         return count.own().state(loop.nanos());
     }
 
-    /** The same for one incarnation: {@link LeaseState#NONE} before this one has been promised anything. */
+    /** Returns an incarnation's lease state, which is {@link LeaseState#NONE} before its first promise. */
     public LeaseState state(long incarnation) {
         return count.state(incarnation, loop.nanos());
     }
 
-    /** Whether a voter has said that it promises an incarnation nothing more. */
+    /** Returns whether a voter has reported the incarnation as revoked. */
     public boolean isRevoked(long incarnation) {
         return count.isRevoked(incarnation);
     }
 
-    /** Time until the lease ends; negative if it has, empty if there is none. */
+    /** Returns the time left on the lease: negative if it has ended, empty if there is none. */
     public Optional<Duration> left() {
         return count.left(loop.nanos());
     }
 
-    /** What is left of the lease of the process or incarnation before the given one; empty if nothing is. */
+    /** Returns the remainder, if any, of the lease of the process or incarnation before the given one. */
     public Optional<InheritedTimes> inherited(long incarnation) {
         return count.inherited(incarnation, loop.nanos());
     }
 
     /**
-     * By how much the clock by which this node decides is ahead of the time of most voters; negative: behind it. Zero if it is
-     * right, and while that is not known. Leases do not go by it.
+     * Returns how far this node's decision clock is ahead of most voters' time; negative if it is behind. Zero means
+     * correct or unknown. Leases do not use that clock.
      */
     public Duration clockAhead() {
         return renewals.clockAhead();
     }
 
-    /** The voters by which it counts. On the lease's loop. */
+    /** Returns the voters whose promises count. Call on the lease's loop. */
     public VoterSet voters() {
         return holder.voters();
     }
 
-    /** As which it asks. */
+    /** Returns the incarnation the node renews as. */
     public long incarnation() {
         return count.incarnation();
     }
 
-    /** With which an agent of this data folder had joined last when this one was started; 0: none had. */
+    /** Returns the last incarnation that joined from this data folder before this agent started, or 0 if none. */
     public long lastIncarnation() {
         return lastIncarnation;
     }
 
-    /** Whether paused guests are held by the lease and not by a person. */
+    /** Returns whether paused guests were paused because of the lease rather than by an operator. */
     public boolean isHoldMarkSet() {
         return page.isHeld();
     }
 
-    /** Sets or clears that mark. It survives the end of this process. */
+    /** Sets or clears the hold mark, which outlives this process. */
     public void setHoldMark(boolean isSet) {
         page.setHeld(isSet);
         loop.execute(() -> toldHoldMark = isSet);
     }
 
     private void askAll() {
-        // Timers stood still while the host was suspended; the lease did not.
+        // Timers stop while the host is suspended, but the lease keeps running out.
         check();
         learn(desk.voters());
         judgeOwnVote();
@@ -308,7 +308,7 @@ public final class LeaseKeeper {
         return terms.renewEvery().multipliedBy(3);
     }
 
-    /** Takes an answer into account, if it is to the lease that is still the present one. */
+    /** Handles a voter's answer, unless the lease has been replaced since the request. */
     private void answered(LeaseHolder asking, NodeId voter, long sentAt, VoterCalls.Renewed renewed) {
         if (asking != holder) {
             return;
@@ -339,17 +339,17 @@ public final class LeaseKeeper {
         }
     }
 
-    /** The end of the lease may be another one: the guard is told first, for it acts when this process does not. */
+    /** Recomputes the end of the lease. The guard is notified first, because it acts if this process does not. */
     private void counted() {
         LeaseMoments own = LeaseMoments.of(holder);
-        // What was promised to an agent that was stopped in order lives for long. Who counts on it no more says so.
+        // Promises to a cleanly stopped agent last a long time, so report when they are no longer relied on.
         isEarlierOver |= hasJoined && own.state(loop.nanos()) == LeaseState.HELD;
         LeaseMoments inherited = isEarlierOver ? own : count.inherited();
         LeaseMoments before = count.own();
         guard.end(holder, own.orLater(inherited), loop.nanos());
         judgeOwnVote();
         count = new LeaseCount(holder.incarnation(), own, inherited, holder.isRevoked());
-        // Further answers to the same round prolong it by next to nothing.
+        // Later answers in the same round barely extend the lease.
         long step = holder.terms().renewEvery().toNanos() / 2;
         if (before.exists() && own.endsAt() - before.endsAt() > step) {
             observer.leaseRenewed(Duration.ofNanos(before.endsAt() - loop.nanos()));
@@ -357,7 +357,7 @@ public final class LeaseKeeper {
         check();
     }
 
-    /** Tells a change of state, and comes back when the next one is due. */
+    /** Reports a state change and schedules a check for the next one. */
     private void check() {
         long now = loop.nanos();
         LeaseState state = count.own().state(now);
@@ -374,16 +374,16 @@ public final class LeaseKeeper {
         disk.keep(next);
     }
 
-    /** Whether the voters that live would be no majority without this node, and another node counts on one. */
+    /** Returns whether the live voters need this node for a majority that another node relies on. */
     public boolean isVoteNeeded() {
-        // The desk is asked now: another node may have renewed there since this one last did.
+        // Ask the local voter now: another node may have renewed there since this node last did.
         return completesMajority && desk.isNeeded(lately(terms), PlannedAbsence.ABSENCE_LEFT);
     }
 
     /**
-     * Has the voters promise for {@link PlannedAbsence#ABSENCE}, so that guests go on until the next agent comes.
+     * Requests promises for {@link PlannedAbsence#ABSENCE}, so that guests run until the next agent starts.
      *
-     * @return ends once a majority has; never, if none does
+     * @return a stage that completes once a majority has promised, and never otherwise
      */
     public CompletionStage<Void> goAway() {
         CompletableFuture<Void> promised = new CompletableFuture<>();

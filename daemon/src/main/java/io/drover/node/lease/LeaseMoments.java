@@ -8,11 +8,11 @@ import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
 /**
- * When a lease ends, on the monotonic clock, in nanoseconds.
+ * A lease's deadlines, in nanoseconds on the monotonic clock.
  *
- * @param exists whether there is one at all; the moments mean something only then
- * @param pausesAt when guests have to be paused
- * @param endsAt when nothing may execute any more
+ * @param exists whether there is a lease; if not, the deadlines are meaningless
+ * @param pausesAt when guests must be paused
+ * @param endsAt when no guest may run any longer
  * @param givesUpAt when paused guests are turned off
  */
 record LeaseMoments(boolean exists, long pausesAt, long endsAt, long givesUpAt) {
@@ -24,13 +24,13 @@ record LeaseMoments(boolean exists, long pausesAt, long endsAt, long givesUpAt) 
                 : NONE;
     }
 
-    /** Of a lease of which the guard was told; the inverse of {@link GuardNotes#deadlines}. */
+    /** Recovers a lease from the guard's deadlines; the inverse of {@link GuardNotes#deadlines}. */
     static LeaseMoments of(Deadlines told, LeaseTerms terms) {
         long grace = GuardNotes.grace(terms);
         return new LeaseMoments(true, told.holdAt() - grace, told.killAt(), told.clearAt() - 2 * grace);
     }
 
-    /** The later of the two. */
+    /** Returns whichever lease ends later. */
     LeaseMoments orLater(LeaseMoments other) {
         if (!exists) {
             return other;
@@ -49,7 +49,7 @@ record LeaseMoments(boolean exists, long pausesAt, long endsAt, long givesUpAt) 
         return now - givesUpAt < 0 ? LeaseState.NONE : LeaseState.GIVEN_UP;
     }
 
-    /** When the state changes by itself next; empty if it does not. */
+    /** Returns when the state next changes by itself, or empty if it never will. */
     OptionalLong changesAt(long now) {
         return exists
                 ? LongStream.of(pausesAt, endsAt, givesUpAt)

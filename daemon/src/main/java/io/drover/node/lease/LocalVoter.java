@@ -23,65 +23,65 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 
 /**
- * This node as a voter. Safe for any thread. A renewal never waits for the disk: it changes nothing that is kept there.
- * What rests on the disk is answered once it is there; if it cannot be written, nothing is answered.
+ * This node's voter. Thread-safe. A renewal never waits for the disk, because it changes no persistent state. An answer
+ * that depends on the disk is given after the write, and not at all if the write fails.
  */
 public final class LocalVoter {
-    /** No node is promised more beyond the usual length. */
+    /** The most by which a promise may exceed the usual length. */
     public static final Duration LONGER_MOST = Duration.ofMinutes(1);
 
     private final LongSupplier nanoTime;
     private final Disk disk;
 
-    /** Guarded by this, as all that is not final. */
+    /** Guarded by this, as are all non-final fields. */
     private final LeaseVoter voter;
 
     private final List<CompletableFuture<Void>> unwritten = new ArrayList<>();
     private boolean isWriting;
 
-    /** What it promises for has to be on the disk before the first promise. */
+    /** The promise length must be on disk before the first promise is made. */
     private boolean isOpen;
 
-    /** What promises that may still live were made for at the most. */
+    /** The longest length of any promise that may still be valid. */
     private Duration longest;
 
-    /** Since when nothing longer than now is promised. */
+    /** The time since which no promise has exceeded the current length. */
     private long longestSince;
 
-    /** What a process of this voter before this one may have promised for, if nothing of that was on its disk. */
+    /** The promise length an earlier process of this voter may have used, if the disk had no record of it. */
     private Duration before = Duration.ZERO;
 
     private final long startedAt;
 
-    /** By node: when it was promised more than the usual length last. A process before this one may have done so until its end. */
+    /** When each node last got an extended promise. An earlier process may have made one just before it exited. */
     private final Map<NodeId, Long> longerAt = new HashMap<>();
 
     /**
-     * Whether it is open for how long a process of this voter before this one may have promised: nothing was on its disk. It
-     * may be new, or have lost it.
+     * Whether the disk was blank, leaving the length of an earlier process's promises unknown. The voter may be new, or
+     * may have lost its disk.
      */
     private boolean isBlank;
 
-    /** Requests since the start that got a promise, and that got none. */
+    /** Requests granted and refused since startup. */
     private long granted;
 
     private long refused;
 
-    /** Of the coordinator that the records name; 0 while that is not known. */
+    /** The coordinator's epoch according to the records, or 0 if unknown. */
     private long epoch;
 
     private Instant recordsSince = Instant.EPOCH;
 
-    /** What is known to be on the disk. */
+    /** The record known to be on disk. */
     private volatile Disk.VoterRecord written;
 
     /**
-     * A voter that has just started. For one lease from now on it counts every node as promised. It promises nothing before
+     * Creates a voter. For one lease duration it assumes that every node holds a promise. It promises nothing before
      * {@link #open}.
      *
-     * @param terms by which it promises until it learns of others
-     * @param kept what is on its disk
-     * @param nanoTime a monotonic clock, nanoseconds
+     * @param terms the terms to use until it learns of others
+     * @param kept the record on disk
+     * @param nanoTime a monotonic clock in nanoseconds
      */
     public LocalVoter(NodeId self, LeaseTerms terms, Disk.VoterRecord kept, Disk disk, LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
@@ -96,12 +96,12 @@ public final class LocalVoter {
         this.isBlank = kept.longestPromise().isZero();
     }
 
-    /** The node has joined for the first time there is: it has promised nothing before this process. */
+    /** Notes that the node joined for the first time ever, so no earlier process made promises. */
     public synchronized void isNew() {
         inherits(voter.length());
     }
 
-    /** No voter has promised for longer than this of late, beside what some nodes need more. */
+    /** Sets the longest recent promise length of any voter, excluding per-node extensions. */
     public synchronized void longestLeaseIs(Duration length) {
         voter.usuallyPromised(length);
         if (isBlank) {
@@ -116,7 +116,7 @@ public final class LocalVoter {
         var unused = keep();
     }
 
-    /** Begins to vote; the stage fails if the disk cannot be written. */
+    /** Starts voting. The stage fails if the disk cannot be written. */
     public CompletionStage<Void> open() {
         return keep().thenRun(() -> {
             synchronized (this) {
@@ -125,7 +125,7 @@ public final class LocalVoter {
         });
     }
 
-    /** A node asks for a promise. */
+    /** Handles a node's request for a promise. */
     public synchronized Renewal renew(VoterCalls.Request asked) {
         Renewal answer = renew(asked.node(), asked.incarnation(), asked.votersVersion(), asked.least());
         if (asked.isEarlierOver()) {
@@ -136,10 +136,10 @@ public final class LocalVoter {
     }
 
     /**
-     * The same, from a node that may still count on what it was promised before.
+     * Handles a request from a node that may still rely on its earlier promises.
      *
-     * @param wanted how long it should be at least; zero: as long as usual. It is so long once this voter has on its disk
-     *     that it promises for so long
+     * @param wanted the minimum length, or zero for the usual one; honored once this voter has written that length to
+     *     disk
      */
     public synchronized Renewal renew(NodeId node, long incarnation, long votersVersion, Duration wanted) {
         Duration least = wanted.compareTo(voter.length()) > 0 ? extended(node, incarnation, wanted) : Duration.ZERO;
@@ -155,19 +155,19 @@ public final class LocalVoter {
                 answer, voter.lengthFor(least), voter.memory().voters().version());
     }
 
-    /** How long a promise may be now that should be longer than usual; what it may be later is being written down. */
+    /** Returns how long an extended promise may be now, and starts persisting the length allowed later. */
     private Duration extended(NodeId node, long incarnation, Duration wanted) {
         Duration next = TimeOrder.shorter(wanted, voter.length().plus(LONGER_MOST));
         longerAt.put(node, nanoTime.getAsLong());
         if (kept(voter.memory(), node, incarnation).compareTo(next) < 0) {
-            // In whole seconds, for what a node needs changes a little all the time.
+            // Round up to whole seconds, because the length a node needs keeps fluctuating.
             voter.remember(node, new LongPromise(incarnation, Duration.ofSeconds(next.toSeconds() + 1)));
             var unused = keep();
         }
         return TimeOrder.shorter(next, kept(written.memory(), node, incarnation));
     }
 
-    /** How long a promise a memory covers. */
+    /** Returns the promise length that a memory covers. */
     private static Duration kept(VoterMemory memory, NodeId node, long incarnation) {
         return Optional.ofNullable(memory.longer().get(node))
                 .filter(known -> known.incarnation() >= incarnation)
@@ -175,7 +175,7 @@ public final class LocalVoter {
                 .orElse(Duration.ZERO);
     }
 
-    /** The records name the coordinator of this epoch. Nobody from before it is listened to. */
+    /** Sets the coordinator's epoch from the records. Earlier coordinators are refused. */
     public synchronized void epochIs(Epoch found) {
         epoch = found.number();
         recordsSince = found.recordsSince();
@@ -183,18 +183,18 @@ public final class LocalVoter {
         var unused = keepWhatIsNew();
     }
 
-    /** Whether the records were made anew since this node went by them first: those were lost. */
+    /** Returns whether the records this node first used were lost and recreated. */
     public synchronized boolean remembersOtherRecords() {
         return recordsSince.isAfter(Instant.EPOCH)
                 && !recordsSince.equals(voter.memory().recordsSince());
     }
 
-    /** The highest epoch that the records have ever had, as far as this node has seen. */
+    /** Returns the highest epoch this node has ever seen in the records. */
     public synchronized long highestEpoch() {
         return voter.memory().epoch();
     }
 
-    /** Why whoever says that it coordinates in an epoch does not; empty if it may. It may know of a later one first. */
+    /** Returns an error if the caller's epoch is stale. A later epoch is fine: the caller may learn of it first. */
     private Optional<IllegalStateException> notCoordinator(long asking) {
         long least = Math.max(1, epoch);
         return asking >= least
@@ -204,12 +204,12 @@ public final class LocalVoter {
     }
 
     /**
-     * The coordinator takes a node over.
+     * Revokes an incarnation so that the coordinator can fence its node.
      *
-     * @param asking its epoch; one that is over is refused
-     * @return how long from then the last promise to it ends, negative if it ended before, once the revocation is on the
-     *     disk; fails if it could not be written: all the same nothing is promised any more. Fails as well while a voter
-     *     that has lost its disk does not know how long leases have been
+     * @param asking the coordinator's epoch; a stale one is refused
+     * @return once the revocation is on disk, the time until the node's last promise ends, negative if it has ended.
+     *     Fails if the write fails, though promises still stop. Also fails while a voter that lost its disk does not
+     *     know how long leases have been
      */
     public CompletionStage<Duration> revoke(NodeId node, long incarnation, long asking) {
         synchronized (this) {
@@ -232,10 +232,10 @@ public final class LocalVoter {
     }
 
     /**
-     * The coordinator names a set of voters, and what has been revoked; answered once both are on the disk.
+     * Handles the coordinator's voter set and revocations, and answers once both are on disk.
      *
-     * @param revoked by node: the incarnation to which nothing is promised any more
-     * @param asking its epoch; one that is over is refused
+     * @param revoked the revoked incarnation of each node
+     * @param asking the coordinator's epoch; a stale one is refused
      */
     public CompletionStage<VoterCalls.Announced> announce(VoterSet announced, Map<NodeId, Long> revoked, long asking) {
         String refusal;
@@ -249,7 +249,7 @@ public final class LocalVoter {
         return keepWhatIsNew().thenApply(unused -> new VoterCalls.Announced(votersOnDisk(), refusal));
     }
 
-    /** The records name a set of voters. The stage fails if it could not be written. */
+    /** Learns a voter set from the records. The stage fails if it cannot be written. */
     public CompletionStage<Void> learn(VoterSet found) {
         synchronized (this) {
             voter.learn(found);
@@ -257,7 +257,7 @@ public final class LocalVoter {
         return keepWhatIsNew();
     }
 
-    /** Leases are of another length from now on. The stage fails if that could not be written, and nothing changes. */
+    /** Changes the lease length. If the write fails, the stage fails and nothing changes. */
     public CompletionStage<Void> termsAre(LeaseTerms terms) {
         Duration next = terms.duration();
         synchronized (this) {
@@ -267,7 +267,7 @@ public final class LocalVoter {
             longest = longest.compareTo(next) > 0 ? longest : next;
             longestSince = nanoTime.getAsLong();
         }
-        // Were it to be started again, it would have to wait for the longest of what it has promised.
+        // After a restart the voter would have to wait out its longest promise.
         return keep().thenRun(() -> {
             synchronized (this) {
                 voter.lengthIs(next);
@@ -276,7 +276,7 @@ public final class LocalVoter {
         });
     }
 
-    /** Once nothing that was promised for longer is alive any more, the next start need not wait for it. */
+    /** Forgets longer promises once they have expired, so that the next start need not wait for them. */
     public CompletionStage<Void> tidy() {
         synchronized (this) {
             long now = nanoTime.getAsLong();
@@ -313,7 +313,7 @@ public final class LocalVoter {
         return isKept ? NOTHING_TO_KEEP : keep();
     }
 
-    /** Ends once all that is known now is on the disk. */
+    /** Completes once the current state is on disk. */
     private CompletionStage<Void> keep() {
         CompletableFuture<Void> kept = new CompletableFuture<>();
         synchronized (this) {
@@ -327,12 +327,12 @@ public final class LocalVoter {
         return kept;
     }
 
-    /** One write at a time; those who came while it was under way wait for the next. */
+    /** Runs one write at a time. Callers that arrive during a write wait for the next. */
     private void write() {
         Disk.VoterRecord next;
         List<CompletableFuture<Void>> served;
         synchronized (this) {
-            // A voter that has lost its disk does not forget that when it is started again.
+            // A voter that lost its disk must still know that after a restart.
             next = new Disk.VoterRecord(voter.memory(), isBlank ? Duration.ZERO : TimeOrder.longer(longest, before));
             served = List.copyOf(unwritten);
             unwritten.clear();
@@ -359,37 +359,37 @@ public final class LocalVoter {
 
     // ---- what is known
 
-    /** Whether nothing is being written. */
+    /** Returns whether no write is in progress. */
     public synchronized boolean isIdle() {
         return !isWriting;
     }
 
-    /** The newest set that it knows. */
+    /** Returns the newest known voter set. */
     public synchronized VoterSet voters() {
         return voter.memory().voters();
     }
 
-    /** The version of the newest set that is on its disk; 0 if there is none. */
+    /** Returns the version of the newest voter set on disk, or 0 if there is none. */
     public long votersOnDisk() {
         return written.memory().voters().version();
     }
 
-    /** Promises made since the start. */
+    /** Returns the number of promises made since startup. */
     public synchronized long granted() {
         return granted;
     }
 
-    /** Requests since the start that got no promise. */
+    /** Returns the number of requests refused since startup. */
     public synchronized long refused() {
         return refused;
     }
 
-    /** As {@link LeaseVoter#isNeeded} has it. */
+    /** See {@link LeaseVoter#isNeeded}. */
     synchronized boolean isNeeded(Duration lately, Duration enough) {
         return voter.isNeeded(lately, enough, nanoTime.getAsLong());
     }
 
-    /** The last request of each node: signs of life. */
+    /** Returns each node's last request, which serves as a heartbeat. */
     public synchronized List<RenewalSeen> renewals() {
         return voter.renewals(nanoTime.getAsLong());
     }

@@ -9,30 +9,28 @@ import java.util.Optional;
 import java.util.SortedSet;
 
 /**
- * A node's lease as far as its VMs are concerned, for one incarnation. Safe for any thread; nothing blocks.
+ * One incarnation's lease, as it affects the node's VMs. Thread-safe and non-blocking.
  *
- * @param keeper which keeps it
- * @param incarnation whose lease
- * @param disk where it is kept which guests it holds
+ * @param disk stores the list of guests the lease covers
  */
 public record NodeLease(LeaseKeeper keeper, long incarnation, Disk disk) {
     /**
-     * How the node stands to its lease at this moment, by the monotonic clock and not by what somebody noticed last.
-     * {@link LeaseState#NONE} before the voters have promised this very incarnation anything.
+     * Returns the lease state, computed from the monotonic clock rather than cached. It is {@link LeaseState#NONE}
+     * until the voters have made promises to this particular incarnation.
      */
     public LeaseState state() {
         return keeper.state(incarnation);
     }
 
-    /** Whether a voter has said that it promises this incarnation nothing more. */
+    /** Returns whether a voter has reported this incarnation as revoked. */
     public boolean isRevoked() {
         return keeper.isRevoked(incarnation);
     }
 
     /**
-     * What is left of the lease of the process or incarnation before.
+     * Returns the remainder of the previous process's or incarnation's lease.
      *
-     * @param now by the agent's clock, in which the answer is given
+     * @param now the time on the agent's clock, which the result also uses
      */
     public Optional<InheritedLease> inherited(Instant now) {
         return keeper.inherited(incarnation)
@@ -40,27 +38,27 @@ public record NodeLease(LeaseKeeper keeper, long incarnation, Disk disk) {
                         now.plus(left.pausesIn()), now.plus(left.endsIn()), now.plus(left.givesUpIn())));
     }
 
-    /** Whether paused guests are held by the lease and not by a person. */
+    /** Returns whether paused guests were paused because of the lease rather than by an operator. */
     public boolean isHoldMarkSet() {
         return keeper.isHoldMarkSet();
     }
 
-    /** Sets or clears that mark; it survives the end of the process from the return of this call on. */
+    /** Sets or clears the hold mark. Once this returns, the change outlives the process. */
     public void setHoldMark(boolean isSet) {
         keeper.setHoldMark(isSet);
     }
 
-    /** Which guests it holds, by the last {@link #keepClustered}; empty if that is not known. */
+    /** Returns the covered guests from the last {@link #keepClustered}, or empty if unknown. */
     public Optional<SortedSet<VmId>> clustered() {
         return disk.clustered();
     }
 
-    /** Writes down which guests it holds; whoever comes later, and the guard, go by that from the return of this call on. */
+    /** Persists the list of covered guests. Once this returns, the guard and later processes use it. */
     public void keepClustered(SortedSet<VmId> guests) {
         disk.keepClustered(guests);
     }
 
-    /** Calls back, on the lease's loop, when one of the above may have changed. Replaces the listener before. */
+    /** Replaces the listener that runs on the lease's loop when any of this state may have changed. */
     public void onChange(Runnable listener) {
         keeper.onChange(listener);
     }

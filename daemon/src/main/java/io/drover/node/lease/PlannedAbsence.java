@@ -9,10 +9,10 @@ import java.util.concurrent.CompletableFuture;
 /** Obtains the long promise that keeps guests running while their agent is stopped. Runs on the lease's loop. */
 public final class PlannedAbsence {
 
-    /** An agent that is stopped in order is waited for as long as this. */
+    /** How long the cluster waits for a cleanly stopped agent. */
     public static final Duration ABSENCE = LocalVoter.LONGER_MOST;
 
-    /** A node that has so much of that left needs no voter. */
+    /** A node with this much of that time left needs no voter. */
     static final Duration ABSENCE_LEFT = ABSENCE.dividedBy(2);
 
     private static final Duration ASK_AGAIN = Duration.ofMillis(50);
@@ -33,14 +33,14 @@ public final class PlannedAbsence {
         askUntilPromised();
     }
 
-    /** A voter has granted a renewal, and this much of the lease is left. */
+    /** Handles a granted renewal that leaves this much time on the lease. */
     void renewed(Duration left) {
         if (left.compareTo(ABSENCE_LEFT) > 0) {
             goneAway.ifPresent(promised -> promised.complete(null));
         }
     }
 
-    /** A voter promises for long only once it has written that down. */
+    /** Retries, because a voter makes a long promise only after persisting it. */
     private void askUntilPromised() {
         if (goneAway.filter(promised -> !promised.isDone()).isPresent()) {
             askAll.run();

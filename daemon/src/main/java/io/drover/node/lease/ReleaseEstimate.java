@@ -9,18 +9,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How long this host needs to let go of the guests that it has now, by what its agents and guards have measured since it was
- * started. On the lease's loop.
+ * Estimates how long this host needs to pause or turn off its current guests, from what its agents and guards have
+ * measured since boot. Runs on the lease's loop.
  */
 public final class ReleaseEstimate {
-    /** A host that was too slow once, perhaps in a busy moment, is given VMs again after this. */
+    /** How long a host gets no VMs after one slow measurement, which may just reflect a busy moment. */
     private static final Duration CLOSED_FOR = Duration.ofMinutes(5);
 
     private final GuardPage page;
     private int guests;
     private Duration slowestLook = Duration.ZERO;
 
-    /** What was last measured, by the guard as well, and when it was first seen here. */
+    /** The latest measurements, including the guard's, and when they were first seen here. */
     private List<GuardPage.Taken> known = List.of();
 
     private long knownSince;
@@ -30,38 +30,38 @@ public final class ReleaseEstimate {
     }
 
     /**
-     * So many guests execute here.
+     * Records the number of running guests.
      *
-     * @param look how long it took to find that out
+     * @param look how long the poll took
      */
     void guestsAre(int number, Duration look) {
         guests = number;
-        // A busy moment counts for a while: others may follow.
+        // A slow poll fades gradually, because more may follow.
         Duration faded = slowestLook.multipliedBy(7).dividedBy(8);
         slowestLook = look.compareTo(faded) > 0 ? look : faded;
     }
 
-    /** So long it took to pause guests, all at once. */
+    /** Records the time taken to pause a batch of guests. */
     void pausingTook(GuardPage.Taken taken) {
         page.setHolding(taken);
     }
 
-    /** So long it took to turn guests off, all at once. */
+    /** Records the time taken to turn off a batch of guests. */
     void turningOffTook(GuardPage.Taken taken) {
         page.setKilling(taken);
     }
 
-    /** What it takes at this moment. */
+    /** Returns the current estimate. */
     ReleaseTime now() {
         return measured().busy(slowestLook);
     }
 
     /**
-     * Whether a lease leaves too little time for it. That a look takes long does not count: hosts that were busy in the same
-     * moment would all be closed, and leave no place for their VMs. Neither does what was measured with more than twice as many
-     * guests, or some minutes ago.
+     * Returns whether the lease leaves too little time to self-fence. Slow polls are ignored, or hosts that were busy
+     * together would all close and leave nowhere for their VMs. So are measurements that are several minutes old or had
+     * more than twice as many guests.
      *
-     * @param nowNanos monotonic, from any fixed moment
+     * @param nowNanos monotonic time from any fixed origin
      */
     boolean isTooLongFor(LeaseTerms terms, long nowNanos) {
         List<GuardPage.Taken> last = Stream.of(page.holding(), page.killing())

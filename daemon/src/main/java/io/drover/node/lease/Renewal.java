@@ -6,14 +6,13 @@ import io.drover.node.port.VoterCalls;
 import java.time.Duration;
 
 /**
- * The answer to a renewal.
+ * A voter's answer to a renewal.
  *
- * @param answer what the voter says
- * @param promised for how long, if it is granted
- * @param votersVersion the newest set that it knows
+ * @param promised the length of the promise, if granted
+ * @param votersVersion the version of the newest set the voter knows
  */
 public record Renewal(LeaseVoter.Answer answer, Duration promised, long votersVersion) {
-    /** The same as whoever asks is told it. */
+    /** Converts this to the form the caller receives. */
     public VoterCalls.Renewed toRenewed() {
         return new VoterCalls.Renewed(
                 answer instanceof LeaseVoter.Answer.Granted,

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 
 /** Sends renewals to voters, counts their answers and compares their clocks. Runs on the lease's loop. */
 final class RenewalCalls {
-    /** A renewal that has not been answered when the next but one is due is of no more use. */
+    /** The call timeout as a share of the renewal interval. A late answer is of no use. */
     private static final double CALL_SHARE = 0.9;
 
     private final VoterClocks clocks = new VoterClocks();
@@ -36,7 +36,7 @@ final class RenewalCalls {
         this.voters = voters;
     }
 
-    /** See {@link LeaseKeeper#clockAhead}. Any thread may ask. */
+    /** See {@link LeaseKeeper#clockAhead}. Thread-safe. */
     Duration clockAhead() {
         return clockAhead;
     }

@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** A host's guests. What it takes to let go of them is measured whenever it happens, and told to the node's lease. */
+/** Wraps a host's guests to time every pause and turn-off and report the times to the node's lease. */
 public final class TimedGuests implements Guests {
     private final Guests guests;
     private final Loop loop;
@@ -24,9 +24,9 @@ public final class TimedGuests implements Guests {
     private final Stopwatch turningOff;
 
     /**
-     * Measures on the node's loop, which makes every call.
+     * Creates a wrapper that measures on the node's loop, which makes every call.
      *
-     * @param guests by which the calls are carried out
+     * @param guests the delegate
      */
     public TimedGuests(Guests guests, Loop loop, LeaseKeeper lease) {
         this.guests = guests;
@@ -42,7 +42,7 @@ public final class TimedGuests implements Guests {
             if (failure == null) {
                 watch.done(vm::equals, loop.nanos());
             } else {
-                // A call that nobody answered says nothing about those that work.
+                // An unanswered call says nothing about how long successful ones take.
                 watch.reset();
             }
         });

@@ -10,14 +10,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/** Asks voters by their names: this node itself, and others where they were reached last. Safe for any thread. */
+/** Calls voters by name: this node directly, others at their last known address. Thread-safe. */
 public final class VoterAccess {
     private final NodeId self;
     private final LocalVoter own;
     private final VoterCalls others;
     private volatile Map<NodeId, String> addresses;
 
-    /** With the addresses that are known at the start. */
+    /** Starts with the addresses known at startup. */
     public VoterAccess(NodeId self, LocalVoter own, VoterCalls others, Map<NodeId, String> addresses) {
         this.self = self;
         this.own = own;
@@ -25,34 +25,32 @@ public final class VoterAccess {
         this.addresses = addresses;
     }
 
-    /** Voters are reached there from now on. */
+    /** Replaces the voters' addresses. */
     void addressesAre(Map<NodeId, String> found) {
         addresses = found;
     }
 
-    /** This node. */
     NodeId self() {
         return self;
     }
 
-    /** The newest set of voters that this node knows. */
+    /** Returns the newest voter set this node knows. */
     public VoterSet known() {
         return own.voters();
     }
 
-    /** Whether a voter is this node. */
     boolean isSelf(NodeId voter) {
         return voter.equals(self);
     }
 
-    /** Asks a voter to promise; see {@link VoterCalls#renew}. */
+    /** Asks a voter for a promise; see {@link VoterCalls#renew}. */
     CompletionStage<VoterCalls.Renewed> renew(NodeId voter, VoterCalls.Request request, Duration deadline) {
         return isSelf(voter)
                 ? CompletableFuture.completedStage(own.renew(request).toRenewed())
                 : at(voter, address -> others.renew(address, request, deadline));
     }
 
-    /** Has a voter promise nothing more to an incarnation; see {@link VoterCalls#revoke}. */
+    /** Asks a voter to revoke an incarnation; see {@link VoterCalls#revoke}. */
     public CompletionStage<Duration> revoke(
             NodeId voter, NodeId node, long incarnation, long epoch, Duration deadline) {
         return isSelf(voter)
@@ -60,7 +58,7 @@ public final class VoterAccess {
                 : at(voter, address -> others.revoke(address, node, incarnation, epoch, deadline));
     }
 
-    /** Names a set of voters to a voter; see {@link VoterCalls#announce}. */
+    /** Announces a voter set to a voter; see {@link VoterCalls#announce}. */
     public CompletionStage<VoterCalls.Announced> announce(
             NodeId voter, VoterSet voters, Map<NodeId, Long> revoked, long epoch, Duration deadline) {
         return isSelf(voter)

@@ -12,24 +12,24 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the voters' clocks show, against that of this node. Deadlines that are stored go by the time of most voters: one clock
- * that is off ends none too soon, and none too late, whoever coordinates. Leases have nothing to do with it. For one thread.
+ * Compares the voters' clocks with this node's. Stored deadlines use the majority's time, so one wrong clock cannot
+ * expire them early or late, whichever node coordinates. Leases are unaffected. Not thread-safe.
  */
 final class VoterClocks {
-    /** Clocks that differ by less are taken for equal: so much they may without a time service. */
+    /** Smaller differences are ignored. Clocks may drift this much without a time service. */
     static final Duration TOLERANCE = Duration.ofSeconds(5);
 
-    /** A longer way there and back leaves open when the clock was read. */
+    /** A longer round trip makes it unclear when the clock was read. */
     private static final Duration TRIP_MOST = Duration.ofSeconds(1);
 
     private final Map<NodeId, Duration> aheadOf = new HashMap<>();
 
     /**
-     * A voter has answered.
+     * Records a voter's answer.
      *
-     * @param trip since it was asked
-     * @param shown what its clock showed meanwhile
-     * @param own what this node's clock shows now
+     * @param trip the round-trip time
+     * @param shown the voter's time during the call
+     * @param own this node's time now
      */
     void answered(NodeId voter, Duration trip, Instant shown, Instant own) {
         if (trip.compareTo(TRIP_MOST) <= 0) {
@@ -38,8 +38,8 @@ final class VoterClocks {
     }
 
     /**
-     * By how much this node's clock is ahead of the time of most voters; negative: behind it. Zero if it is right, and while
-     * that is not known of a majority.
+     * Returns how far this node's clock is ahead of most voters' time; negative if it is behind. Returns zero if it is
+     * correct or fewer than a majority of clocks are known.
      */
     Duration ahead(VoterSet voters) {
         List<Duration> known = new ArrayList<>();
@@ -50,7 +50,7 @@ final class VoterClocks {
         if (known.isEmpty() || known.size() < voters.majority()) {
             return Duration.ZERO;
         }
-        // Of two clocks the one that is behind: nothing ends too soon by it.
+        // Given two clocks, use the one that is behind, so that nothing expires early.
         Duration middle = known.get(known.size() / 2);
         return middle.abs().compareTo(TOLERANCE) < 0 ? Duration.ZERO : middle;
     }

@@ -1,9 +1,9 @@
 /**
- * A node's lease, and the node as a voter. The rules are {@code engine.lease}'s; here promises are asked for, counted and
- * given.
+ * A node's lease and its voter. The rules are in {@code engine.lease}; this package requests, counts and grants
+ * promises.
  *
- * <p>On a host this has a loop of its own: nothing here waits for the rest of the node, so that a busy agent renews and
- * answers as an idle one does.
+ * <p>On a host it has its own loop and never waits for the rest of the node, so a busy agent renews and answers as
+ * promptly as an idle one.
  */
 @NullMarked
 package io.drover.node.lease;

@@ -32,9 +32,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Answers offers: gathers what has to be known, and lets the engine judge it. On the node's loop. */
+/** Answers migration offers by gathering the facts and letting the engine decide. Runs on the node's loop. */
 final class Admissions {
-    // The coordination service may show the source's record to this node a little later.
+    // The source's record may take a moment to become visible to this node.
     private static final Duration RECORD_PATIENCE = Duration.ofSeconds(2);
     private static final Duration RECORD_RETRY = Duration.ofMillis(20);
     private static final int UNDER_WAY_MAX = 64;
@@ -45,7 +45,7 @@ final class Admissions {
     private final Standing standing;
     private final Set<VmId> underWay = new HashSet<>();
 
-    // An attempt has at most one session on its target, ever: one that ended may have left its note already.
+    // An attempt never gets a second session on its target: the first may already have written its note.
     private final Set<Spent> spent = Collections.newSetFromMap(new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;
 
@@ -57,7 +57,7 @@ final class Admissions {
 
     private record Spent(VmId vm, OperationId operation, int attempt) {}
 
-    /** What is going on here. */
+    /** The state of this node's moves. */
     interface Standing {
         boolean hasSession(VmId vm);
 
@@ -65,11 +65,11 @@ final class Admissions {
 
         long memoryPromised(Map<VmId, Long> taken);
 
-        /** Takes the guest; returns its session. */
+        /** Admits the guest and returns its session. */
         MoveSession admit(Versioned<VmRecord> record, MoveStreams.Stream stream);
     }
 
-    /** What the host says of itself. */
+    /** The state reported by the host. */
     private record Gathered(long memoryAvailable, List<GuestStatus> guests, List<DiskSpec> unreachable) {}
 
     Admissions(MovePorts ports, MoveHost host, Standing standing) {
@@ -78,12 +78,12 @@ final class Admissions {
         this.standing = standing;
     }
 
-    /** Whether no offer is being answered. */
+    /** Returns whether no offer is being answered. */
     boolean isIdle() {
         return underWay.isEmpty();
     }
 
-    /** From now on no offer of this attempt is taken; whether none has been that is still dealt with. */
+    /** Rejects further offers for this attempt. Returns false if the VM still has a session. */
     boolean spend(VmId vm, OperationId operation, int attempt) {
         spent.add(new Spent(vm, operation, attempt));
         return !standing.hasSession(vm);
@@ -93,7 +93,7 @@ final class Admissions {
         return new Spent(offer.spec().id(), offer.operation(), offer.attempt());
     }
 
-    /** One offer, from its arrival on: what the source says meanwhile waits for the session. */
+    /** One incoming offer. Messages from the source are buffered until it has a session. */
     private final class Offered {
         private final MigrationOffer offer;
         private final MoveStreams.Stream stream;
@@ -187,7 +187,7 @@ final class Admissions {
         }
     }
 
-    /** Takes an offer; any thread. */
+    /** Handles an offer. Thread-safe. */
     Consumer<MigrationEvent.ForTarget> offered(MigrationOffer offer, MoveStreams.Stream stream) {
         Offered offered = new Offered(offer, stream);
         ports.loop().execute(offered::answer);
@@ -198,7 +198,7 @@ final class Admissions {
     }
 
     private CompletionStage<Gathered> gathered(MigrationOffer offer, StoragePlan plan) {
-        // What comes along is where only the source reaches it; whether its new place can be reached, hosts say.
+        // Disks that move with the guest are reachable only from the source. The hosts check the new location.
         List<DiskSpec> staying = offer.spec().disks().stream()
                 .filter(disk -> plan.place(disk.path()).equals(disk.path()))
                 .toList();
@@ -215,8 +215,8 @@ final class Admissions {
     }
 
     /**
-     * All that would stand in the way of an offer that nobody makes; nothing is kept of it. The stage fails if the hypervisor
-     * cannot be asked. Any thread.
+     * Returns every objection to a hypothetical offer, keeping no state. The stage fails if the hypervisor cannot be
+     * queried. Thread-safe.
      */
     CompletionStage<List<Refusal>> examine(MigrationOffer offer, StoragePlan plan) {
         CompletableFuture<List<Refusal>> found = new CompletableFuture<>();

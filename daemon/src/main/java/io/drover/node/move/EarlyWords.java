@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Passes on what a source says; keeps it for as long as its offer has no session. On the node's loop. */
+/** Forwards a source's messages, buffering them until its offer has a session. Runs on the node's loop. */
 final class EarlyWords {
-    /** What a source may have to say before its offer is answered: a cancel, and the end. */
+    /** Before its offer is answered, a source only needs to send a cancel and end the stream. */
     private static final int MOST = 16;
 
     private final List<MigrationEvent.ForTarget> kept = new ArrayList<>();
@@ -15,9 +15,9 @@ final class EarlyWords {
     private boolean hasEnded;
 
     /**
-     * The source says something.
+     * Handles a message from the source.
      *
-     * @param atNanos when it came, by the monotonic clock
+     * @param atNanos the arrival time on the monotonic clock
      */
     void heard(MigrationEvent.ForTarget event, long atNanos) {
         hasEnded |= event instanceof MigrationEvent.StreamBroken;
@@ -28,12 +28,12 @@ final class EarlyWords {
         }
     }
 
-    /** Whether the stream has ended. */
+    /** Returns whether the stream has ended. */
     boolean hasEnded() {
         return hasEnded;
     }
 
-    /** What was said, and what comes from now on, is for this session. */
+    /** Directs buffered and future messages to this session. */
     void goTo(MoveSession next, long nowNanos) {
         session = next;
         kept.forEach(event -> next.hear(event, nowNanos));

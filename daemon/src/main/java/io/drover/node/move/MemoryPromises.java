@@ -6,7 +6,7 @@ import io.drover.node.port.Loop;
 import java.time.Duration;
 import java.util.Map;
 
-/** The memory that this node has promised to guests that are to come. On the node's loop. */
+/** Tracks the memory this node has reserved for incoming guests. Runs on the node's loop. */
 final class MemoryPromises {
     private final Loop loop;
     private final long startedNanos;
@@ -29,7 +29,7 @@ final class MemoryPromises {
         promises = promises.without(vm);
     }
 
-    /** Bytes promised and not taken yet. */
+    /** Returns the bytes reserved but not yet in use. */
     long outstanding(Map<VmId, Long> taken) {
         promises = promises.expired(uptime());
         return promises.outstanding(taken);

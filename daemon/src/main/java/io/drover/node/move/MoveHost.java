@@ -8,38 +8,36 @@ import io.drover.node.port.Permit;
 import java.util.Map;
 import java.util.Optional;
 
-/** What moves have to know of the node on which they take place, and what they tell it. On the node's loop. */
+/** Lets moves query and notify the node they run on. Called on the node's loop. */
 public interface MoveHost {
-    /** The node's present incarnation. */
+    /** Returns the node's current incarnation. */
     long incarnation();
 
-    /** The cluster's present settings. */
+    /** Returns the current cluster settings. */
     ClusterSettings settings();
 
-    /** host:port of another node's agent, as far as is known; empty if it has no session. */
+    /** Returns the last known host:port of another node's agent, or empty if it has no session. */
     Optional<String> address(NodeId node);
 
-    /** What the host is. */
     HostFacts facts();
 
-    /** Why the node takes nothing new (paused, draining, unhealthy); empty if it does. */
+    /** Returns why the node accepts no new guests (paused, draining, unhealthy), or empty if it does. */
     Optional<String> notAccepting();
 
-    /** Whether the node holds its lease. */
     boolean isLeaseHeld();
 
-    /** The right to let a guest execute, for as long as the present lease is held without a break. */
+    /** Issues a permit to run a guest, valid while the current lease is held without interruption. */
     Permit permit();
 
-    /** Bytes that each guest holds on this host. */
+    /** Returns each guest's memory on this host, in bytes. */
     Map<VmId, Long> memoryTaken();
 
-    /** A move begins: from now on nobody else may touch the VM's guest or its record's phase. */
+    /** Signals the start of a move. From now on only the move may touch the guest or its record's phase. */
     void began(VmId vm);
 
-    /** A move is over. The record says, or will be made to say, who has the guest. */
+    /** Signals the end of a move. The record names the guest's owner, or will be updated to. */
     void ended(VmId vm);
 
-    /** Something that a report says has changed. */
+    /** Signals that the reported state has changed. */
     void changed();
 }

@@ -10,17 +10,15 @@ import io.drover.node.port.MoveStreams;
 import io.drover.node.port.NodeObserver;
 
 /**
- * What moves work with.
+ * The dependencies of moves.
  *
- * @param self the node
- * @param loop the node's
- * @param store the records
+ * @param loop the node's loop
  * @param guests this host's hypervisor
- * @param moves the same, for what leaves and comes
- * @param streams to the agents of targets
- * @param log tells people
- * @param observer measures
- * @param memoryReserve bytes that are never given to guests that come
+ * @param moves the hypervisor's migration calls
+ * @param streams connects to the agents on targets
+ * @param log messages for operators
+ * @param observer collects metrics
+ * @param memoryReserve bytes never given to incoming guests
  */
 public record MovePorts(
         NodeId self,

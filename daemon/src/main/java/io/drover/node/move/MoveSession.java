@@ -31,8 +31,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Runs one side's machine: brings it events one at a time, and carries out its actions. Calls of the hypervisor are made in
- * the order in which they were asked for, one at a time. On the node's loop, but for {@link #post}.
+ * Drives one side's state machine, feeding it events one at a time and carrying out its actions. Hypervisor calls are
+ * made one at a time, in request order. Runs on the node's loop, except for {@link #post}.
  */
 abstract class MoveSession {
     final MovePorts ports;
@@ -46,7 +46,7 @@ abstract class MoveSession {
     private boolean isActing;
     private boolean isOver;
     private Versioned<VmRecord> latest;
-    /** What the machine begins with. */
+    /** The state machine's initial actions. */
     List<MigrationAction> first = List.of();
 
     MoveSession(MovePorts ports, MoveHost host, Versioned<VmRecord> record, Consumer<MoveSession> onOver) {
@@ -64,21 +64,20 @@ abstract class MoveSession {
         run(first);
     }
 
-    /** Gives the machine an event; the actions that follow from it. */
+    /** Passes an event to the state machine and returns the resulting actions. */
     abstract List<MigrationAction> take(MigrationEvent event, Duration at);
 
-    /** Says something to the other side, or does what only this side does. */
+    /** Sends a message to the other side, or runs an action specific to this side. */
     abstract void carryOut(MigrationAction action);
 
-    /** Has the hypervisor do what only this side asks for; ends with the event that says so. */
+    /** Makes a hypervisor call specific to this side and completes with the resulting event. */
     abstract CompletionStage<MigrationEvent> perform(GuestAct act);
 
-    /** Ends the stream: properly, or with an error if a reason is given. */
+    /** Ends the stream cleanly, or with an error if a reason is given. */
     abstract void endStream(Optional<String> error);
 
     abstract MoveProgress progress();
 
-    /** Whether the guest leaves this node. */
     final boolean isSource() {
         return attempt.migrating().source().equals(ports.self());
     }
@@ -87,13 +86,13 @@ abstract class MoveSession {
         return Duration.ofNanos(ports.loop().nanos() - startedNanos);
     }
 
-    /** Brings an event; from any thread. The time is that of this call, not that of its turn. */
+    /** Queues an event from any thread. It is timestamped now, not when it is handled. */
     final void post(MigrationEvent event) {
         Duration at = elapsed();
         ports.loop().execute(() -> handle(event, at));
     }
 
-    /** Ends it without a result; what it has begun with the hypervisor goes on. */
+    /** Ends the session without a result. Hypervisor work already started continues. */
     final void drop(String why) {
         if (!isOver) {
             isOver = true;
@@ -102,7 +101,7 @@ abstract class MoveSession {
         }
     }
 
-    /** Takes an event that came at a moment of the monotonic clock. */
+    /** Handles an event that arrived at the given monotonic time. */
     final void hear(MigrationEvent event, long atNanos) {
         handle(event, Duration.ofNanos(Math.max(0, atNanos - startedNanos)));
     }
@@ -192,7 +191,7 @@ abstract class MoveSession {
         });
     }
 
-    /** Keeps the newest reading, by the same rule as the machine. */
+    /** Keeps the newest record read, by the same rule as the state machine. */
     private void seen(Versioned<VmRecord> reading) {
         if (reading.value().revision() >= latest.value().revision()) {
             latest = reading;
@@ -206,7 +205,7 @@ abstract class MoveSession {
             case LOOK -> this::look;
             case TURN_OFF -> this::turnOff;
             case RESUME -> {
-                // Whatever the machine is told later, the guest must not go on if the lease ends before it does.
+                // Whatever events come later, the guest must not resume if the lease ends first.
                 Permit permit = host.permit();
                 yield () -> done(act, resume(permit));
             }
@@ -214,10 +213,10 @@ abstract class MoveSession {
         };
     }
 
-    /** Lets the guest execute here. */
+    /** Resumes the guest on this host. */
     abstract CompletionStage<Void> resume(Permit permit);
 
-    /** Queues a call; its event, or a failure of the act, comes back. */
+    /** Queues a call. Its result or failure comes back as an event. */
     final void enqueue(GuestAct act, Supplier<CompletionStage<MigrationEvent>> call) {
         acts.add(() -> call.get().exceptionally(failure -> failed(act, failure)));
         next();
@@ -262,7 +261,7 @@ abstract class MoveSession {
                 status.filter(GuestStatus::isSending).isPresent()));
     }
 
-    /** Makes certain that the guest does not execute here, and leaves nothing of it. */
+    /** Ensures that the guest is not running here and removes what remains of it. */
     private CompletionStage<MigrationEvent> turnOff() {
         CompletionStage<Void> off = status().thenCompose(status ->
                         status.isPresent() ? ports.guests().stop(vm, Duration.ZERO, Permit.NOT_NEEDED) : NOTHING)

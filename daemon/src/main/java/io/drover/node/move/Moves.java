@@ -23,17 +23,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The live moves in which this node takes part, in either role: at most one for each VM. On the node's loop, but for what
- * says otherwise.
+ * Manages the live migrations this node is source or target of, at most one per VM. Runs on the node's loop unless
+ * noted otherwise.
  *
- * <p>After a restart there are no sessions; what becomes of a move then is decided by {@link
- * io.drover.engine.migration.Recovery}, by whoever drives this node's VMs. Before this node takes offers, every attempt of
- * which it is the target and that was there before its start must be {@linkplain #voidAttempt made void}.
+ * <p>Sessions do not survive a restart. The code that drives this node's VMs then resolves each move with
+ * {@link io.drover.engine.migration.Recovery}. Before this node accepts offers, every attempt that targets it and
+ * predates its start must be {@linkplain #voidAttempt voided}.
  */
 public final class Moves implements MoveStreams.Offers {
     private static final Duration TICK = Duration.ofMillis(100);
 
-    /** How long a promise of memory lasts without progress. */
+    /** How long a memory reservation lasts without progress. */
     private static final Duration PROMISE = Duration.ofSeconds(30);
 
     private final MovePorts ports;
@@ -43,7 +43,6 @@ public final class Moves implements MoveStreams.Offers {
     private final TreeMap<VmId, MoveSession> sessions = new TreeMap<>();
     private Loop.@Nullable Repeated ticking;
 
-    /** None yet. */
     public Moves(MovePorts ports, MoveHost host) {
         this.ports = ports;
         this.host = host;
@@ -51,26 +50,25 @@ public final class Moves implements MoveStreams.Offers {
         this.admissions = new Admissions(ports, host, new Standing());
     }
 
-    /** Any thread. */
+    /** May be called from any thread. */
     @Override
     public Consumer<MigrationEvent.ForTarget> offered(MigrationOffer offer, MoveStreams.Stream stream) {
         return admissions.offered(offer, stream);
     }
 
-    /** All that would stand in the way of an offer that nobody makes. Any thread. */
+    /** Returns every objection to a hypothetical offer. Thread-safe. */
     public CompletionStage<List<Refusal>> examine(MigrationOffer offer, StoragePlan plan) {
         return admissions.examine(offer, plan);
     }
 
     /**
-     * Begins to move a VM away from this node.
+     * Starts moving a VM away from this node.
      *
-     * @param record the VM's record, migrating from this node
      * @throws IllegalArgumentException if the record is not migrating from this node
      */
     public void begin(Versioned<VmRecord> record) {
         if (sessions.containsKey(record.value().id())) {
-            return; // Its end is told, as that of any other.
+            return; // The existing session reports its end as usual.
         }
         SourceSession session = new SourceSession(ports, host, terms(record.value()), record, this::over);
         add(session);
@@ -78,8 +76,8 @@ public final class Moves implements MoveStreams.Offers {
     }
 
     /**
-     * Asks for the end of a move from this node, if it is still the one that is meant. Too late once the switch-over has
-     * begun: then it goes on, and a reason says so.
+     * Cancels an outgoing move if the operation and attempt still match. Once the switchover has started, the move
+     * continues and the reason is logged.
      */
     public void cancel(VmId vm, OperationId operation, int attempt, String why) {
         source(vm)
@@ -88,7 +86,7 @@ public final class Moves implements MoveStreams.Offers {
                 .ifPresent(session -> session.post(new MigrationEvent.CancelAsked(why)));
     }
 
-    /** How far the copy of a VM is that this node sends. */
+    /** Returns the copy progress of a VM this node is sending. */
     public Optional<MoveProgress> progress(VmId vm) {
         return source(vm).map(MoveSession::progress);
     }
@@ -97,21 +95,18 @@ public final class Moves implements MoveStreams.Offers {
         return Optional.ofNullable(sessions.get(vm)).filter(MoveSession::isSource);
     }
 
-    /** Whether no guest is on its way, and none is offered. */
+    /** Returns whether no move or offer is in progress. */
     public boolean isIdle() {
         return sessions.isEmpty() && admissions.isIdle();
     }
 
-    /** This node holds its lease from now on, or does not: all sessions are told. */
+    /** Notifies all sessions that this node gained or lost its lease. */
     public void leaseIs(boolean isHeld) {
         MigrationEvent event = isHeld ? new MigrationEvent.LeaseHeld() : new MigrationEvent.LeaseLost();
         sessions.values().forEach(session -> session.post(event));
     }
 
-    /**
-     * Cuts all streams and forgets the sessions, of which nobody is told. Guests and records stay as they are, for
-     * recovery.
-     */
+    /** Cuts all streams and silently drops the sessions. Guests and records are left for recovery. */
     public void dropAll(String why) {
         List.copyOf(sessions.values()).forEach(session -> {
             session.drop(why);
@@ -119,17 +114,17 @@ public final class Moves implements MoveStreams.Offers {
         });
     }
 
-    /** The VM's record may have changed. */
+    /** Signals that the VM's record may have changed. */
     public void recordHint(VmId vm) {
         Optional.ofNullable(sessions.get(vm)).ifPresent(session -> session.post(new MigrationEvent.RecordHint()));
     }
 
     /**
-     * From now on this node takes no offer of an attempt: it was there before this agent started, or {@link
-     * io.drover.engine.migration.Recovery} is about to write its note. Without this, a note that is still on its way
-     * could let the source go on with a guest that an offer taken meanwhile has brought here.
+     * Rejects further offers for an attempt, because it predates this agent or
+     * {@link io.drover.engine.migration.Recovery} is about to write its note. Otherwise a note still in flight could
+     * let the source resume a guest that an offer accepted in the meantime has brought here.
      *
-     * @throws IllegalStateException if a session deals with the VM: then no note may be written
+     * @throws IllegalStateException if the VM has a session, in which case no note may be written
      */
     public void voidAttempt(VmId vm, OperationId operation, int attempt) {
         if (!admissions.spend(vm, operation, attempt)) {
@@ -139,9 +134,9 @@ public final class Moves implements MoveStreams.Offers {
     }
 
     /**
-     * Bytes promised to guests that are to arrive and not taken yet.
+     * Returns the bytes reserved for incoming guests but not yet in use.
      *
-     * @param taken bytes that each guest on this host holds now
+     * @param taken the bytes each guest on this host uses now
      */
     public long promisedMemory(Map<VmId, Long> taken) {
         return promises.outstanding(taken);
@@ -178,7 +173,7 @@ public final class Moves implements MoveStreams.Offers {
         }
     }
 
-    /** What admissions ask, and what follows from them. */
+    /** Answers admission queries and starts sessions for admitted guests. */
     private final class Standing implements Admissions.Standing {
         @Override
         public boolean hasSession(VmId vm) {

@@ -26,10 +26,10 @@ import java.util.function.Consumer;
 
 /** The source's side of one move. */
 final class SourceSession extends MoveSession {
-    // The machine ends an overlong copy, and says why; the hypervisor's own limit is for an agent that has died.
+    // The state machine ends an overlong copy and gives the reason. The hypervisor's limit covers a dead agent.
     private static final Duration HYPERVISOR_GRACE = Duration.ofMinutes(1);
 
-    // The copy has a limit of its own; a stream that outlives it by this much is of use to nobody.
+    // The copy has its own timeout. A stream that outlives it by this much is useless.
     private static final Duration STREAM_GRACE = Duration.ofMinutes(10);
 
     private final MigrationTerms terms;

@@ -29,8 +29,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Moves the files of guests that stay here, as their records ask, and writes into the records how that ended. At most one
- * move for each VM. On the node's loop.
+ * Moves the files of guests that stay on this host, as their records request, and records the outcome. There is at most
+ * one move per VM. Runs on the node's loop.
  */
 public final class StorageMoves {
     private static final Duration WRITE_AGAIN = Duration.ofSeconds(1);
@@ -40,16 +40,16 @@ public final class StorageMoves {
     private final Map<VmId, Running> moves = new HashMap<>();
 
     /**
-     * None yet.
+     * Starts with no moves.
      *
-     * @param changed told when a report says something else
+     * @param changed called when the reported state changes
      */
     public StorageMoves(MovePorts ports, Runnable changed) {
         this.ports = ports;
         this.changed = changed;
     }
 
-    /** Begins what a record asks for; nothing if that try has been begun before. */
+    /** Starts the move a record requests, unless that attempt was already started. */
     public void begin(Versioned<VmRecord> record) {
         VmId vm = record.value().id();
         Optional<StorageMove> asked = record.value().storageMove();
@@ -76,7 +76,7 @@ public final class StorageMoves {
         changed.run();
     }
 
-    /** Cancels a move, if it is still the one that is meant. */
+    /** Cancels a move if the operation and attempt still match. */
     public void cancel(VmId vm, OperationId operation, int attempt) {
         Running running = moves.get(vm);
         if (running != null
@@ -88,7 +88,7 @@ public final class StorageMoves {
         }
     }
 
-    /** How far the files of a guest are; empty if they do not move. */
+    /** Returns the progress of a guest's storage move, or empty if there is none. */
     public Optional<MoveProgress> progress(VmId vm) {
         return Optional.ofNullable(moves.get(vm))
                 .filter(running -> !running.isOver)
@@ -112,7 +112,7 @@ public final class StorageMoves {
         changed.run();
     }
 
-    /** Until it is written, or the record says that nobody asks any more. */
+    /** Retries until the result is written or the record no longer requests the move. */
     private void write(Running running, MigrationResult result) {
         ports.loop().when(ports.store().read(RecordKey.of(running.vm)), (found, failure) -> {
             if (failure != null) {
@@ -124,12 +124,12 @@ public final class StorageMoves {
         });
     }
 
-    /** What the record has to say; empty if nothing new. */
+    /** Returns the updated record, or empty if nothing changes. */
     private Optional<VmRecord> next(Running running, VmRecord record, MigrationResult result) {
         if (record.storageMove().equals(Optional.of(running.move))) {
             return Optional.of(record.storageMoved(result));
         }
-        // Nobody asks any more, but the disks are elsewhere all the same: whoever starts it next has to know.
+        // The request is gone, but the disks moved anyway, and the next node to start the VM must know.
         boolean isMine = !(record.phase() instanceof Phase.Migrating)
                 && record.phase().node().equals(Optional.of(ports.self()));
         boolean isNews = result.outcome() == Outcome.SUCCEEDED

@@ -26,7 +26,7 @@ final class TargetSession extends MoveSession {
     private final MoveStreams.Stream stream;
     private final MemoryPromises promises;
     private TargetMigration machine;
-    // Only one call of a session's hypervisor is under way at a time; the last one's result is seen by the next.
+    // A session makes one hypervisor call at a time, and each sees the previous call's result.
     private volatile Optional<GuestMoves.Incoming> incoming = Optional.empty();
 
     TargetSession(

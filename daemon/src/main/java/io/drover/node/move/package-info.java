@@ -1,6 +1,4 @@
-/**
- * Guests that leave and come, and files that move: runs the machines of {@code engine.migration} over the node's ports.
- */
+/** Live migration and storage moves. Drives the {@code engine.migration} state machines over the node's ports. */
 @NullMarked
 package io.drover.node.move;
 

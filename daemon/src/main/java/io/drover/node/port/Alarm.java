@@ -3,8 +3,8 @@ package io.drover.node.port;
 import java.time.Duration;
 
 /**
- * Looks at a moment that moves: mostly away, as the end of a lease does, so that only one look is under way unless an
- * earlier one is needed. On its loop.
+ * A timer for a deadline that mostly moves later, such as the end of a lease. Only one check is pending unless an
+ * earlier one is needed. Runs on its loop.
  */
 public final class Alarm {
     private final Loop loop;
@@ -12,13 +12,13 @@ public final class Alarm {
     private boolean isSet;
     private long at;
 
-    /** One that is not set. */
+    /** Creates an unset alarm. */
     public Alarm(Loop loop, Runnable look) {
         this.loop = loop;
         this.look = look;
     }
 
-    /** Has the look taken at this moment of the monotonic clock or earlier; it sets the next one itself. */
+    /** Schedules the check at or before this monotonic time. The check must set the next alarm itself. */
     public void set(long next) {
         if (isSet && at - next <= 0) {
             return;

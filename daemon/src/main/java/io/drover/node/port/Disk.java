@@ -14,37 +14,37 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 
-/** What a node must not forget when its process or its host ends. Safe for any thread. */
+/** Node state that must survive a process exit or host restart. Thread-safe. */
 public interface Disk {
-    /** Keeps what this node has said as a voter. The stage ends once that survives a loss of power; one write at a time. */
+    /** Persists the voter's state, one write at a time. Completes once the write would survive power loss. */
     CompletionStage<Void> keep(VoterRecord record);
 
-    /** Keeps by what the node asks for its lease; nobody waits for it. */
+    /** Persists the node's renewal parameters without waiting. */
     void keep(LeaseRecord record);
 
-    /** Which guests of this host are the cluster's, by the last {@link #keepClustered}; empty if that is not known. */
+    /** Returns this host's clustered guests from the last {@link #keepClustered}, or empty if unknown. */
     Optional<SortedSet<VmId>> clustered();
 
-    /** Writes down which guests are the cluster's: the guard and the next process go by it once this returns. */
+    /** Persists the list of clustered guests. Once this returns, the guard and the next process use it. */
     void keepClustered(SortedSet<VmId> guests);
 
     /**
-     * What a voter keeps.
+     * A voter's persistent state.
      *
-     * @param memory whom it knows as voters, and what it has revoked
-     * @param longestPromise the longest that a process of this voter may have promised everybody for; zero if none is known
+     * @param memory the known voters and revocations
+     * @param longestPromise the longest promise a process of this voter may have made to all nodes; zero if unknown
      */
     record VoterRecord(VoterMemory memory, Duration longestPromise) {}
 
     /**
-     * By what a node asks for its lease. Only a convenience, so that an agent that is started again while the coordination
-     * service is away keeps its guests: what is wrong in it is refused by the voters.
+     * The parameters a node renews its lease with. They are only a convenience, so that an agent restarted while the
+     * coordination service is down keeps its guests. The voters reject wrong values.
      *
-     * @param incarnation with which the node joined last in this run of its host; 0 if it has not
-     * @param lastIncarnation the same, in whatever run of its host
-     * @param voters by which it counted last
-     * @param terms of leases, as last known
-     * @param addresses host:port of each node that was ever seen, as last known
+     * @param incarnation the last incarnation that joined since the host booted; 0 if none
+     * @param lastIncarnation the last incarnation that joined in any boot
+     * @param voters the voter set last used
+     * @param terms the last known lease terms
+     * @param addresses the last known host:port of every node ever seen
      */
     record LeaseRecord(
             long incarnation,
@@ -52,31 +52,28 @@ public interface Disk {
             VoterSet voters,
             LeaseTerms terms,
             SortedMap<NodeId, String> addresses) {
-        /** Of a node that was never started before. */
+        /** The record of a node that has never run. */
         public static final LeaseRecord NOTHING =
                 new LeaseRecord(0, 0, VoterSet.NONE, LeaseTerms.DEFAULTS, new TreeMap<>());
 
-        /** Copies the map. */
         public LeaseRecord {
             addresses = Collections.unmodifiableSortedMap(new TreeMap<>(addresses));
         }
 
-        /** After the node has joined. */
+        /** Returns the record after joining as this incarnation. */
         public LeaseRecord joined(long later) {
             return new LeaseRecord(later, later, voters, terms, addresses);
         }
 
-        /** With other voters. */
         public LeaseRecord with(VoterSet next) {
             return new LeaseRecord(incarnation, lastIncarnation, next, terms, addresses);
         }
 
-        /** With other terms. */
         public LeaseRecord with(LeaseTerms next) {
             return new LeaseRecord(incarnation, lastIncarnation, voters, next, addresses);
         }
 
-        /** With addresses that are newer than those known; others stay. */
+        /** Returns a copy with these addresses updated and the others kept. */
         public LeaseRecord with(Map<NodeId, String> found) {
             SortedMap<NodeId, String> all = new TreeMap<>(addresses);
             all.putAll(found);

@@ -2,11 +2,11 @@ package io.drover.node.port;
 
 import java.util.concurrent.CompletionException;
 
-/** What stages say of a failure. */
+/** Unwraps the failures of completion stages. */
 public final class Failures {
     private Failures() {}
 
-    /** The failure itself: a stage that follows the one that failed gets it wrapped. */
+    /** Returns the original failure, which dependent stages receive wrapped. */
     public static Throwable cause(Throwable failure) {
         Throwable cause = failure.getCause();
         return failure instanceof CompletionException && cause != null ? cause : failure;

@@ -11,39 +11,39 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 /**
- * How this host's hypervisor moves guests; the rules are those of {@code hypervisor.LiveMigration}, and stages end as those
- * of {@link Guests} do. Listeners are called on any thread.
+ * The migration calls of this host's hypervisor. The rules of {@code hypervisor.LiveMigration} apply, and stages
+ * complete as in {@link Guests}. Listeners are called on any thread.
  */
 public interface GuestMoves {
-    /** Whether the hypervisors let a guest run at the target by themselves. */
+    /** Returns whether the hypervisors resume the guest on the target by themselves. */
     boolean isAtomic();
 
-    /** Whether a host that lives keeps others from starting a VM that it has registered. */
+    /** Returns whether a live host prevents others from starting a VM it has registered. */
     boolean hasRegistrations();
 
-    /** Target: makes ready to receive a guest, with its files where the plan says so. */
+    /** Prepares the target to receive a guest, and its files if the plan says so. */
     CompletionStage<Incoming> receive(VmSpec vm, StoragePlan plan);
 
     /**
-     * Source: begins to send a guest; the stage ends as soon as it has begun.
+     * Starts sending a guest from the source. Completes once sending has started.
      *
-     * @param endpoint what the target's {@link Incoming#endpoint} said
+     * @param endpoint the target's {@link Incoming#endpoint}
      */
     CompletionStage<Outgoing> send(
             VmSpec vm, NodeId target, String endpoint, SendOptions options, SendListener listener);
 
-    /** Source: ends any sending of the guest that an earlier process began. */
+    /** Aborts any send of the guest that an earlier process on the source started. */
     CompletionStage<Void> abandonSending(VmId vm);
 
-    /** Begins to move the files of a guest that stays here; the stage ends as soon as it has begun. */
+    /** Starts moving the files of a guest that stays here. Completes once the move has started. */
     CompletionStage<Outgoing> moveStorage(VmId vm, StoragePlan plan, Duration timeout, StorageListener listener);
 
-    /** Hands the registration of a VM that is off over to another node's host. */
+    /** Transfers a powered-off VM's registration to another node's host. */
     CompletionStage<Void> handOver(VmSpec vm, NodeId owner);
 
     /** A guest that is being received. */
     interface Incoming {
-        /** Where the source's hypervisor connects to. */
+        /** Returns the address the source's hypervisor connects to. */
         String endpoint();
 
         /** Lets the guest run as soon as all of its state is here. */
@@ -55,7 +55,7 @@ public interface GuestMoves {
 
     /** A guest that is being sent, or files that are being moved. */
     interface Outgoing {
-        /** Asks for an end; the outcome is still told to the listener. */
+        /** Requests cancellation. The listener still receives the outcome. */
         CompletionStage<Void> cancel();
     }
 }

@@ -12,39 +12,39 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /**
- * This host's hypervisor, as a node uses it; the rules are those of {@code hypervisor.Hypervisor}. A stage ends once the
- * call has, and fails with {@link io.drover.hypervisor.HypervisorException} or {@link Permit.GoneException}.
+ * A node's interface to its hypervisor. The rules of {@code hypervisor.Hypervisor} apply. A stage completes when its
+ * call does, or fails with {@link io.drover.hypervisor.HypervisorException} or {@link Permit.GoneException}.
  */
 public interface Guests {
-    /** Every guest of this host. */
+    /** Lists every guest on this host. */
     CompletionStage<List<GuestStatus>> look();
 
-    /** What the host is. */
+    /** Describes the host. */
     CompletionStage<HostFacts> facts();
 
-    /** How busy the host is. */
+    /** Returns the host's load. */
     CompletionStage<HostLoad> load();
 
-    /** Those of the disks whose files this host does not reach. */
+    /** Returns the disks whose files this host cannot reach. */
     CompletionStage<List<DiskSpec>> unreachable(List<DiskSpec> disks);
 
-    /** Tells of each VM whose record has been read, so that calls by its name alone mean that one. */
+    /** Called for each VM whose record is read, so that calls by name alone resolve to that VM. */
     void learn(VmSpec vm);
 
     /** Starts a guest from its disks. */
     CompletionStage<Void> start(VmSpec vm, Permit permit);
 
-    /** Does something to a guest's execution. A pause never waits behind other calls. */
+    /** Changes a guest's run state. A pause never queues behind other calls. */
     CompletionStage<Void> control(VmId vm, GuestControl action, Permit permit);
 
     /**
-     * Asks a guest to shut down, and turns it off when it has not done so in time.
+     * Asks a guest to shut down, and turns it off if it does not do so in time.
      *
-     * @param grace zero: turn it off at once; that never waits behind other calls
-     * @param permit once it holds no more, a guest that has not shut down is left as it is
+     * @param grace zero turns it off immediately, without queuing behind other calls
+     * @param permit once it is invalid, a guest that has not shut down is left alone
      */
     CompletionStage<Void> stop(VmId vm, Duration grace, Permit permit);
 
-    /** Destroys what is left here of a guest that does not execute here. */
+    /** Destroys the local remains of a guest that is not running here. */
     CompletionStage<Void> forget(VmId vm);
 }

@@ -3,14 +3,14 @@ package io.drover.node.port;
 import io.drover.model.Reason;
 import java.util.function.Supplier;
 
-/** Tells people what happens on a node. Safe for any thread; nothing blocks. */
+/** A node's log for operators. Thread-safe and non-blocking. */
 public interface Log {
-    /** Tells why something was decided or came about. */
+    /** Logs the reason for a decision or event. */
     void tell(Reason reason);
 
-    /** Notes something for whoever looks for the cause of trouble; the text is made only if somebody does. */
+    /** Logs a debugging detail. The text is built only if it is wanted. */
     void detail(Supplier<String> text);
 
-    /** Something failed that should not be able to: a defect of Drover. */
+    /** Logs a failure that should be impossible and so indicates a bug in Drover. */
     void defect(String what, Throwable failure);
 }

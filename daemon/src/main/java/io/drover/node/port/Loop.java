@@ -6,38 +6,37 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 
 /**
- * Runs the tasks of one part of a node, one at a time and in order, so that its state needs no locks. A task never waits
- * for anything. A host has a thread for it, the simulator virtual time. Safe for any thread.
+ * Runs the tasks of one part of a node serially and in order, so that its state needs no locks. Tasks never block. A
+ * host uses a thread and the simulator uses virtual time. Thread-safe.
  *
- * <p>{@link #instant} is the time by which a node decides: it follows the monotonic clock and never goes back.
+ * <p>{@link #instant} is the time a node uses for decisions. It follows the monotonic clock and never goes back.
  */
 public interface Loop extends InstantSource {
-    /** The monotonic clock that all processes of a host share, in nanoseconds from any point. */
+    /** Returns the monotonic time shared by all processes on a host, in nanoseconds from an arbitrary origin. */
     long nanos();
 
-    /** Runs a task after those that wait already. */
+    /** Runs a task after those already queued. */
     void execute(Runnable task);
 
-    /** Runs a task once, after a time. */
+    /** Runs a task once after a delay. */
     void after(Duration delay, Runnable task);
 
     /**
-     * Looks once, after a time, whether a time limit has passed. Such a look may come late where nothing else happens: it
-     * goes by the clock, and not by when it is called.
+     * Runs a deadline check once after a delay. The check may run late when nothing else is happening, so it must read
+     * the clock rather than rely on when it is called.
      */
     void lookAfter(Duration delay, Runnable look);
 
-    /** Runs a task again and again, with so much time in between. */
+    /** Runs a task repeatedly, with this pause between runs. */
     Repeated every(Duration pause, Runnable task);
 
-    /** Calls back on this loop when a stage has ended, with its value or its failure; one of the two is null. */
+    /** Calls back on this loop with a completed stage's value or failure. One of the two is null. */
     default <T> void when(CompletionStage<T> stage, BiConsumer<T, Throwable> then) {
         var unused = stage.whenComplete((value, failure) -> execute(() -> then.accept(value, failure)));
     }
 
     /** A task that is repeated until it is cancelled. */
     interface Repeated {
-        /** Ends it. */
         void cancel();
     }
 }

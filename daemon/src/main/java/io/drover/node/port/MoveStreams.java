@@ -10,11 +10,11 @@ import java.util.function.Consumer;
 /** The streams over which the agents of source and target negotiate a move. */
 public interface MoveStreams {
     /**
-     * Source: opens a stream to a target and offers a guest.
+     * Opens a stream from the source to a target and offers a guest.
      *
      * @param address host:port of the target's agent
      * @param longest how long the stream may be needed
-     * @param heard told of what the target says and, once, of the end of the stream; on any thread, in order
+     * @param heard receives the target's messages and one end-of-stream event, in order, on any thread
      */
     Stream open(
             String address,
@@ -23,24 +23,24 @@ public interface MoveStreams {
             Duration longest,
             Consumer<MigrationEvent.ForSource> heard);
 
-    /** One end of a stream. What is said after its end is lost, as it would be on the way. */
+    /** One end of a stream. Messages sent after it has ended are lost, as if in transit. */
     interface Stream {
-        /** Says something to the other side. */
+        /** Sends a message to the other side. */
         void send(MigrationAction message);
 
-        /** Ends it properly. */
+        /** Ends the stream cleanly. */
         void end();
 
-        /** Ends it with an error. */
+        /** Ends the stream with an error. */
         void cut(String why);
     }
 
-    /** Target: takes what sources offer. */
+    /** Receives offers on the target. */
     interface Offers {
         /**
-         * A source offers a guest. Any thread.
+         * Handles a source's offer. Thread-safe.
          *
-         * @return takes what the source says from then on and, once, the end of the stream; any thread, in order
+         * @return a consumer for the source's later messages and one end-of-stream event, in order, on any thread
          */
         Consumer<MigrationEvent.ForTarget> offered(MigrationOffer offer, Stream stream);
     }

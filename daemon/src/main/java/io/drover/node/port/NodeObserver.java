@@ -9,37 +9,37 @@ import io.drover.model.NodeId;
 import io.drover.model.RenewalOutcome;
 import java.time.Duration;
 
-/** Is told what a node does, to measure it. On the node's loops: it must not block. By itself it does nothing. */
+/** Observes a node for metrics. Methods run on the node's loops and must not block. The defaults do nothing. */
 public interface NodeObserver {
 
-    /** This node leads from now on. */
+    /** Called when this node becomes leader. */
     default void elected(long epoch) {}
 
-    /** It leads no more. */
+    /** Called when this node stops being leader. */
     default void resigned() {}
 
-    /** A round of decisions has been made by a view. */
+    /** Called after a round of decisions on a view. */
     default void decided(ClusterView view, Duration took) {}
 
-    /** A coordinator's transaction has come to an end. */
+    /** Called when a coordinator transaction finishes. */
     default void committed(CommitOutcome outcome, Duration took) {}
 
-    /** A voter was asked for a promise. */
+    /** Called after a voter was asked for a promise. */
     default void voterAsked(NodeId voter, RenewalOutcome answer) {}
 
     /**
-     * A majority has renewed the lease.
+     * Called when a majority renews the lease.
      *
-     * @param before what was left of it until then; negative if it had ended
+     * @param before the time left before the renewal; negative if the lease had ended
      */
     default void leaseRenewed(Duration before) {}
 
-    /** A guest was paused, resumed or turned off because of the lease. */
+    /** Called when a guest is paused, resumed or turned off because of the lease. */
     default void did(LeaseAction deed) {}
 
-    /** A move away from this node has ended. */
+    /** Called when an outgoing move ends. */
     default void moveEnded(MigrationResult result) {}
 
-    /** This node has refused a guest. */
+    /** Called when this node refuses a guest. */
     default void guestRefused(RefusalCause cause) {}
 }

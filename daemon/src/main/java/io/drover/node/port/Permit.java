@@ -1,21 +1,21 @@
 package io.drover.node.port;
 
 /**
- * The right to let a guest execute here. It is looked at by whoever makes the call, at the last moment before it: much may
- * have happened since the call was asked for. Any thread may ask.
+ * The right to run a guest here. It is checked immediately before the call, because much may have changed since the
+ * call was requested. Thread-safe.
  */
 public interface Permit {
-    /** For calls by which nothing begins to execute. */
+    /** Used for calls that do not make a guest run. */
     Permit NOT_NEEDED = () -> true;
 
-    /** Whether it still holds. */
+    /** Returns whether the permit is still valid. */
     boolean holds();
 
-    /** A call was not made, since its permit did not hold any more. */
+    /** Signals that a call was skipped because its permit was no longer valid. */
     final class GoneException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        /** Without a stack trace: it is an answer. */
+        /** Omits the stack trace, because this is an expected outcome. */
         public GoneException() {
             super("the lease has ended", null, false, false);
         }

@@ -5,21 +5,21 @@ import io.drover.model.PowerState;
 import java.util.Collection;
 import java.util.concurrent.CompletionStage;
 
-/** The fencing devices of other nodes. A device in trouble is an answer, {@code UNKNOWN}, and no failure. */
+/** The fencing devices of other nodes. A faulty device yields {@code UNKNOWN} rather than a failure. */
 public interface Power {
-    /** The nodes that have a device. */
+    /** Returns the nodes that have a device. */
     Collection<NodeId> nodes();
 
-    /** Asks a node's device whether there is power. */
+    /** Reads a node's power state from its device. */
     CompletionStage<Reading> read(NodeId node);
 
-    /** Orders a node off, and answers with what its device says then: an order that was taken proves nothing. */
+    /** Powers a node off and reads the state back, because an accepted command proves nothing. */
     CompletionStage<Reading> switchOff(NodeId node);
 
     /**
-     * What a device says.
+     * A device's answer.
      *
-     * @param words who says so, or why nobody does; for people
+     * @param words the source of the answer or why there is none, for display
      */
     record Reading(PowerState state, String words) {}
 }

@@ -4,13 +4,13 @@ import io.drover.engine.coordinator.NodeOrders;
 import io.drover.model.NodeReport;
 import java.util.function.Consumer;
 
-/** The way of this node's reports to the coordinator. A report that cannot be sent is dropped: the next says all anew. */
+/** Sends this node's reports to the coordinator. An undeliverable report is dropped, as the next one repeats it all. */
 public interface ReportLine {
     /**
      * Sends a report.
      *
      * @param address host:port of the coordinator's agent
-     * @param orders takes what the coordinator asks of this node; any thread
+     * @param orders receives the coordinator's orders for this node, on any thread
      */
     void send(String address, NodeReport report, Consumer<NodeOrders> orders);
 }

@@ -8,22 +8,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** What a node asks the voters on other nodes. A stage fails when there is no answer within the deadline. */
+/** Calls to voters on other nodes. A stage fails if no answer arrives by the deadline. */
 public interface VoterCalls {
     /**
-     * Asks a voter to promise. The time of sending is before this call.
+     * Asks a voter for a promise. Take the send time before this call.
      *
-     * @param address host:port of its agent
+     * @param address host:port of the voter's agent
      */
     CompletionStage<Renewed> renew(String address, Request request, Duration deadline);
 
     /**
-     * What a node asks of a voter.
+     * A renewal request.
      *
-     * @param votersVersion version of the set of voters by which the node counts
-     * @param least how long the promise should be at least; zero: as long as usual
-     * @param isEarlierOver what the node was promised in earlier incarnations counts no more
-     * @param longest this incarnation has never counted on a promise for longer than this; empty: it does not say
+     * @param votersVersion the version of the voter set the node uses
+     * @param least the minimum promise length; zero for the usual one
+     * @param isEarlierOver whether promises to the node's earlier incarnations have stopped counting
+     * @param longest an upper bound on the promises this incarnation has ever relied on; empty if not stated
      */
     record Request(
             NodeId node,
@@ -34,16 +34,16 @@ public interface VoterCalls {
             Optional<Duration> longest) {}
 
     /**
-     * Asks a voter to promise nothing more to an incarnation.
+     * Asks a voter to make no more promises to an incarnation.
      *
-     * @return how long after the answer the last promise ends that it ever made; negative: it ended so long before
+     * @return the time from the answer until the voter's last promise ends; negative if it already has
      */
     CompletionStage<Duration> revoke(String address, NodeId node, long incarnation, long epoch, Duration deadline);
 
     /**
-     * Names a set of voters to a voter.
+     * Announces a voter set to a voter.
      *
-     * @param revoked by node: the incarnation to which it is to promise nothing more
+     * @param revoked the incarnation of each node that must get no more promises
      */
     CompletionStage<Announced> announce(
             String address, VoterSet voters, Map<NodeId, Long> revoked, long epoch, Duration deadline);
@@ -51,12 +51,11 @@ public interface VoterCalls {
     /**
      * The answer to a renewal.
      *
-     * @param granted it promises
-     * @param promised for how long from when it received the request
-     * @param revoked it promises nothing to this incarnation any more
-     * @param voters the newest set that it knows, where it does not accept the one asked by; otherwise version 0
-     * @param reason why it is not granted; empty if it is
-     * @param clock what its clock showed as it answered; empty: it does not say
+     * @param promised the promise length, from when the voter received the request
+     * @param revoked whether this incarnation gets no more promises
+     * @param voters the voter's newest set if it rejects the one in the request; otherwise version 0
+     * @param reason why the request was refused; empty if granted
+     * @param clock the voter's time when it answered; empty if not stated
      */
     record Renewed(
             boolean granted,
@@ -65,12 +64,12 @@ public interface VoterCalls {
             VoterSet voters,
             String reason,
             Optional<Instant> clock) {
-        /** An answer that says nothing of the clock. */
+        /** Creates an answer without a clock time. */
         public Renewed(boolean granted, Duration promised, boolean revoked, VoterSet voters, String reason) {
             this(granted, promised, revoked, voters, reason, Optional.empty());
         }
 
-        /** The same, with what the clock showed. */
+        /** Returns a copy with the voter's clock time. */
         public Renewed at(Instant shown) {
             return new Renewed(granted, promised, revoked, voters, reason, Optional.of(shown));
         }
@@ -79,8 +78,8 @@ public interface VoterCalls {
     /**
      * The answer to an announcement.
      *
-     * @param version of the newest set that it has on its disk
-     * @param refusal why it may not take part in the announced one; empty if it may
+     * @param version the version of the newest set on the voter's disk
+     * @param refusal why the voter may not join the announced set; empty if it may
      */
     record Announced(long version, String refusal) {}
 }

@@ -1,6 +1,6 @@
 /**
- * What a node stands on: time, records, guests, other agents, fencing devices, its own disk. Everything that takes time
- * answers later, on the node's {@link io.drover.node.port.Loop}. A host and the simulator each have their own adapters.
+ * A node's ports: time, records, guests, other agents, fencing devices and its own disk. Slow calls answer
+ * asynchronously on the node's {@link io.drover.node.port.Loop}. Hosts and the simulator have separate adapters.
  */
 @NullMarked
 package io.drover.node.port;

@@ -6,14 +6,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What became of an accepted request.
+ * The result of an accepted request.
  *
- * @param operation the operation that it became, if it became one
- * @param plan what it is about to do
- * @param effects what was changed, in words
+ * @param operation the operation it created, if any
+ * @param plan the planned work
+ * @param effects descriptions of the changes made
  */
 public record AcceptedRequest(Optional<OperationId> operation, Plan plan, List<String> effects) {
-    /** Copies the list. */
     public AcceptedRequest {
         effects = List.copyOf(effects);
     }

@@ -37,22 +37,22 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The coordinator's place: filled while this node leads. It keeps the records and the reports, lets the engine decide,
- * and stores what it decides. It remembers nothing from one leadership to the next. All methods run on the node's loop,
- * but for those of {@link Election.Listener}.
+ * Runs the coordinator while this node is leader. It tracks records and reports, runs the engine, and stores the
+ * decisions. No state carries over between terms. All methods run on the node's loop, except those of
+ * {@link Election.Listener}.
  */
 public final class CoordinatorSeat implements Election.Listener {
 
-    /** Time limits are looked at this often. */
+    /** How often deadlines are checked. */
     private static final Duration TICK = Duration.ofMillis(500);
 
-    /** And this often while a node is silent: each tick more is time in which its VMs do not run. */
+    /** The interval used while a node is silent, when every extra tick is downtime for its VMs. */
     private static final Duration WATCHFUL_TICK = Duration.ofMillis(100);
 
-    /** So long a node that cannot decide leaves the lead to others. */
+    /** How long a node that cannot decide stays out of the election. */
     private static final Duration STAND_BACK = Duration.ofSeconds(30);
 
-    /** A coordinator whose time is off by more makes room for one that knows better. */
+    /** A coordinator whose time is off by more than this steps down for one with a better estimate. */
     private static final Duration MISTIMED = Duration.ofSeconds(10);
 
     private final Loop loop;
@@ -74,18 +74,18 @@ public final class CoordinatorSeat implements Election.Listener {
     private Duration clockAhead = Duration.ZERO;
     private int storing;
 
-    /** Told once each. */
+    /** Refusals already logged. */
     private final Set<String> refused = new HashSet<>();
 
     private long nextLookAt;
     private boolean isLookPlanned;
 
     /**
-     * An empty seat.
+     * Creates an empty seat.
      *
      * @param decide the engine: {@code Coordinator::decide}
-     * @param fencing asks others what has to be known of nodes that may be dead
-     * @param clockOff by how much this node's clock is ahead of the time of most voters
+     * @param fencing gathers evidence about nodes that may be dead
+     * @param clockOff how far this node's clock is ahead of most voters' time
      */
     public CoordinatorSeat(
             Loop loop,
@@ -107,29 +107,29 @@ public final class CoordinatorSeat implements Election.Listener {
         fencing.onAnswer(this::changed);
     }
 
-    /** Takes part in the election from now on. */
+    /** Enters the election. */
     public void campaign(Election joined) {
         election = Optional.of(joined);
         joined.campaign(this);
     }
 
-    /** Whether it takes part in the election. */
+    /** Returns whether this node is in the election. */
     public boolean isCampaigning() {
         return election.isPresent();
     }
 
-    /** Takes part in the election no more. Whoever led here has resigned when this returns. */
+    /** Leaves the election. If this node was leader, it has resigned by the time this returns. */
     public void withdraw() {
         election.ifPresent(Election::close);
         election = Optional.empty();
     }
 
-    /** Another node should coordinate: the one that does is silent. */
+    /** Asks for a silent coordinator to be replaced. */
     public void replace(NodeId silent) {
         election.ifPresent(joined -> joined.overthrow(silent));
     }
 
-    /** Others may be of a version that can decide. */
+    /** Stands back, because other nodes may run a version that can decide. */
     private void letOthersLead(String why) {
         epoch.ifPresent(mine -> log.tell(Reason.of(
                 Severity.ERROR,
@@ -194,15 +194,12 @@ public final class CoordinatorSeat implements Election.Listener {
         tellListeners();
     }
 
-    /**
-     * The time by which this coordinator decides: that of most voters, as far as it was known when it took over. It never
-     * jumps.
-     */
+    /** Returns the coordinator's time: that of most voters, as estimated at its election. It never jumps. */
     private Instant instant() {
         return loop.instant().minus(clockAhead);
     }
 
-    /** Clocks were set, or little was known of them: what is stored goes by another time than this coordinator does. */
+    /** Steps down if this coordinator's time differs from the records', because clocks were set or poorly known. */
     private void checkClock() {
         Duration found = clockOff.get();
         if (epoch.isEmpty() || found.minus(clockAhead).abs().compareTo(MISTIMED) < 0) {
@@ -221,27 +218,27 @@ public final class CoordinatorSeat implements Election.Listener {
         });
     }
 
-    /** Whether a node that may execute VMs is silent now. */
+    /** Returns whether any node that may run VMs is silent. */
     private boolean isAnyoneSilent() {
         return mirror.records().nodes().values().stream().anyMatch(node -> heard.isSilent(node, instant()));
     }
 
-    /** Whether this node leads and has read the records. */
+    /** Returns whether this node is leader and has loaded the records. */
     public boolean isSeated() {
         return epoch.isPresent() && mirror.isLoaded();
     }
 
-    /** The present epoch, while this node leads. */
+    /** Returns the current epoch while this node is leader. */
     public Optional<Epoch> epoch() {
         return epoch;
     }
 
-    /** Whether no request waits and nothing is being stored. */
+    /** Returns whether no request or commit is pending. */
     public boolean isIdle() {
         return storing == 0 && requests.isEmpty();
     }
 
-    /** A node reports. Ends with what is asked of it; empty if this node does not coordinate. */
+    /** Handles a node's report and returns its orders, or empty if this node is not the coordinator. */
     public Optional<NodeOrders> heard(NodeReport report) {
         if (epoch.isEmpty()) {
             return Optional.empty();
@@ -259,28 +256,28 @@ public final class CoordinatorSeat implements Election.Listener {
                 waiting.isEmpty() ? new TreeSet<>() : AwaitedReports.listings(view().orElseThrow(), waiting, node));
     }
 
-    /** Looks at everything, and first at the requests that have been put aside. */
+    /** Re-evaluates everything, starting with deferred requests. */
     private void takeUpAgain() {
         requests.takeUpAgain();
         changed();
     }
 
-    /** Calls back on the loop after each change of what the coordinator knows. */
+    /** Adds a listener that runs on the loop whenever the coordinator's view changes. */
     public void onChange(Runnable listener) {
         listeners.add(listener);
     }
 
-    /** Ends {@link #onChange}. */
+    /** Removes a listener added with {@link #onChange}. */
     public void forgetListener(Runnable listener) {
         listeners.remove(listener);
     }
 
-    /** All that is known; empty while this node does not lead. */
+    /** Returns the cluster view, or empty unless this node is leader. */
     public Optional<ClusterView> view() {
         return view(instant(), heard.byNode());
     }
 
-    /** The same with other reports, at another moment: what would be decided then can be asked of the engine. */
+    /** Returns the view for another time and other reports, to ask the engine what it would decide then. */
     public Optional<ClusterView> view(Instant now, Map<NodeId, NodeView.Heard> reports) {
         return isSeated()
                 ? Optional.of(
@@ -289,8 +286,8 @@ public final class CoordinatorSeat implements Election.Listener {
     }
 
     /**
-     * Answers a request once what it changes is stored. Fails with {@link ProblemException} if it is refused or nobody
-     * leads here.
+     * Answers a request once its changes are stored. Fails with {@link ProblemException} if it is refused or this node
+     * is not the leader.
      */
     public CompletionStage<AcceptedRequest> submit(Request request) {
         CompletableFuture<AcceptedRequest> answer = new CompletableFuture<>();
@@ -302,7 +299,7 @@ public final class CoordinatorSeat implements Election.Listener {
         return answer;
     }
 
-    /** What comes in a burst is looked at together; requests do not wait. */
+    /** Coalesces a burst of changes into one round. Requests are not delayed. */
     private void changed() {
         long wait = nextLookAt - loop.nanos();
         if (wait <= 0 || !requests.isEmpty()) {
@@ -311,7 +308,7 @@ public final class CoordinatorSeat implements Election.Listener {
                 round();
             }
             tellListeners();
-            // As long as it took there is time for all else, such as requests and reports.
+            // Leave as much time as the round took for other work, such as requests and reports.
             long ended = loop.nanos();
             nextLookAt = ended + (ended - begun);
         } else if (!isLookPlanned) {
@@ -351,7 +348,7 @@ public final class CoordinatorSeat implements Election.Listener {
         proposals.forEach(proposal -> store(proposal, this::tellTooLarge));
     }
 
-    /** It is proposed again and again. */
+    /** Logs an oversized proposal only once, because it keeps being proposed. */
     private void tellTooLarge(CommitOutcome outcome) {
         if (outcome instanceof CommitOutcome.TooLarge tooLarge && refused.add(tooLarge.text())) {
             log.tell(Reason.of(Severity.ERROR, Topic.OPERATION, "cluster", "cannot continue: " + tooLarge.text()));

@@ -27,20 +27,20 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Asks voters and fencing devices what the coordinator has to know of nodes that may be dead, and tells it the answers.
- * One question of a kind is under way at a time. On the node's loop.
+ * Queries voters and fencing devices about nodes that may be dead, and passes the answers to the coordinator. Only one
+ * query of a kind is in flight at a time. Runs on the node's loop.
  */
 public final class FencingRunner {
-    /** A voter that does not answer is asked again after this. */
+    /** How long to wait for a voter before retrying. */
     private static final Duration VOTER_PATIENCE = Duration.ofSeconds(1);
 
-    /** A question is repeated after this at the earliest. */
+    /** The minimum pause before a query is repeated. */
     private static final Duration VOTER_PAUSE = Duration.ofMillis(200);
 
-    /** Controllers are slow, and log in anew for each question. */
+    /** Controllers are slow and need a new login for each query. */
     private static final Duration POWER_PAUSE = Duration.ofMillis(500);
 
-    /** While an order is under way each moment counts: programs that give it may look for its effect once a second only. */
+    /** Every moment counts during a power-off, and the program issuing it may check only once a second. */
     private static final Duration ORDERED_PAUSE = Duration.ofMillis(100);
 
     private final NodeId self;
@@ -54,7 +54,6 @@ public final class FencingRunner {
     private EvidenceCollector takeovers;
     private InstantSource time;
 
-    /** A desk that has not been asked for anything yet. */
     public FencingRunner(NodeId self, Loop loop, VoterAccess voters, Power power, Log log) {
         this.self = self;
         this.loop = loop;
@@ -65,15 +64,15 @@ public final class FencingRunner {
         this.time = loop;
     }
 
-    /** Who is told when something new has been found out. */
+    /** Sets the listener for new evidence. */
     void onAnswer(Runnable listener) {
         onAnswer = listener;
     }
 
     /**
-     * A new leadership: nothing that was found out in an earlier one counts.
+     * Starts a new term, discarding evidence from earlier ones.
      *
-     * @param next the time by which it decides
+     * @param next the new coordinator's clock
      */
     void begin(InstantSource next) {
         time = next;
@@ -81,14 +80,14 @@ public final class FencingRunner {
         notBefore.clear();
     }
 
-    /** The view with all that has been found out. */
+    /** Returns the view with all evidence added. */
     ClusterView seen(ClusterView view) {
         return takeovers.seen(view);
     }
 
     /**
-     * The set of voters by which nodes count, where the records have an older one or none: they were lost, and whoever went by
-     * them could take a lease that is held for one that is not.
+     * Proposes restoring the voter set the nodes use if the records have an older one or none. The records were lost in
+     * that case, and relying on them could make a held lease look expired.
      */
     Optional<Proposal> lostVoters(ClusterView view) {
         VoterSet known = voters.known();
@@ -105,7 +104,7 @@ public final class FencingRunner {
                                         + ": the records had an older set"))));
     }
 
-    /** Asks what has to be asked now. */
+    /** Sends the queries that are due. */
     void perform(ClusterView view) {
         for (FencingDuty duty : FencingDuties.of(view)) {
             if (duty instanceof FencingDuty.Revoke revoke) {
@@ -122,7 +121,7 @@ public final class FencingRunner {
         }
     }
 
-    /** What a question is about: the same question waits for the answer to an earlier one. */
+    /** Identifies a query, so that a repeat waits for the earlier answer. */
     private record Question(String kind, NodeId whom, Object about) {}
 
     private void revoke(NodeId voter, FencingDuty.Revoke duty, long epoch) {
@@ -157,7 +156,7 @@ public final class FencingRunner {
         });
     }
 
-    /** What was answered before the node was being fenced proves nothing: it is asked again without a pause. */
+    /** An answer from before fencing began proves nothing, so the query is then repeated without a pause. */
     private void askPower(NodeId node, boolean isBeingFenced) {
         readPower(new Question("power", node, isBeingFenced), node, () -> power.read(node));
     }
@@ -184,7 +183,7 @@ public final class FencingRunner {
         });
     }
 
-    /** Something and when it came. */
+    /** A value and its arrival time. */
     private record Timed<T>(T value, Instant at) {}
 
     private boolean mayAsk(Question question) {

@@ -34,16 +34,16 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The records as the coordinator knows them, with the versions upon which it writes. On the node's loop. */
+/** The coordinator's cached records, with the versions its writes are based on. Runs on the node's loop. */
 final class KnownRecords {
     private final Map<RecordKey<?>, Versioned<?>> records = new HashMap<>();
     private final SortedMap<NodeId, NodeRecord> nodes = new TreeMap<>();
     private VmIndex vms = VmIndex.EMPTY;
     private final SortedMap<OperationId, Operation> operations = new TreeMap<>();
-    /** Records that this version cannot read, by path, with what is wrong. What they said before counts no more. */
+    /** The error for each record this version cannot read, by path. Their earlier contents no longer count. */
     private final SortedMap<String, String> unreadable = new TreeMap<>();
 
-    /** Takes all records of a kind in place of those known. */
+    /** Replaces all known records of a kind. */
     <T> void replace(RecordKind<T> kind, Listing<T> found) {
         found.unreadable().forEach((name, why) -> putUnreadable(new RecordKey<>(kind, name), why));
         Set<RecordKey<?>> present = new HashSet<>();
@@ -62,7 +62,7 @@ final class KnownRecords {
                                 .containsKey(path.substring(kind.folder().length() + 1)));
     }
 
-    /** A record is there and cannot be read. */
+    /** Marks a record as present but unreadable. */
     void putUnreadable(RecordKey<?> key, String why) {
         remove(key);
         unreadable.put(key.path(), why);
@@ -71,7 +71,7 @@ final class KnownRecords {
         }
     }
 
-    /** Takes one record as it was read. */
+    /** Applies the result of reading one record. */
     <T> void put(RecordKey<T> key, Optional<Versioned<T>> found) {
         unreadable.remove(key.path());
         if (found.isPresent()) {
@@ -81,7 +81,7 @@ final class KnownRecords {
         }
     }
 
-    /** Takes what has just been stored. What could be created was not there any more, whatever was known of it. */
+    /** Applies a commit. A successful create shows that any cached record with that key had been deleted. */
     void committed(Transaction transaction, CommitOutcome.Committed outcome) {
         transaction.changes().stream()
                 .filter(change -> change instanceof Change.Delete<?> || change instanceof Change.Create<?>)
@@ -89,11 +89,11 @@ final class KnownRecords {
         outcome.written().forEach(this::putNewer);
     }
 
-    /** A reading that began before a commit of ours may arrive after it: the newer version stays. */
+    /** Keeps the newer version, because a read that began before a commit may arrive after it. */
     private <T> void putNewer(Versioned<T> record) {
         if (find(record.key()).filter(record::isOlderThan).isEmpty()) {
             Optional<T> same = value(record.key()).filter(record.value()::equals);
-            // Most readings bring nothing new. The indexes then keep the instance that they have.
+            // Most reads bring nothing new. The indexes then keep their existing instance.
             records.put(record.key(), same.map(record::withValue).orElse(record));
             if (same.isEmpty()) {
                 index(record.key(), record.value(), record.value());
@@ -108,7 +108,7 @@ final class KnownRecords {
         }
     }
 
-    /** Keeps the record of a node, VM or operation where views find it, or takes it out if there is none any more. */
+    /** Indexes a node, VM or operation record for views, or removes it if it is gone. */
     private void index(RecordKey<?> key, Object known, @Nullable Object next) {
         if (known instanceof NodeRecord node) {
             nodes.compute(node.id(), (id, before) -> (NodeRecord) next);
@@ -123,22 +123,22 @@ final class KnownRecords {
         }
     }
 
-    /** An operation and its pages are read one by one. Views keep the last whole operation until all are here. */
+    /** An operation and its pages are read separately. Views keep the last complete one until all arrive. */
     private void indexOnceWhole(Operation head) {
         StepPages.join(head, this::value).ifPresent(whole -> operations.put(whole.id(), whole));
     }
 
-    /** The nodes, by name. Changes with what is known. */
+    /** Returns a live map of the nodes by name. */
     SortedMap<NodeId, NodeRecord> nodes() {
         return nodes;
     }
 
-    /** What a node is to cancel now. */
+    /** Returns the moves a node must cancel now. */
     List<CancelOrder> cancellations(NodeId node) {
         return CancelOrder.forSource(vms, operations, node);
     }
 
-    /** All that is stored, with what has been heard. */
+    /** Builds a view from the records and reports. */
     ClusterView view(long epoch, Instant since, Instant now, Map<NodeId, NodeView.Heard> heard) {
         SortedMap<NodeId, NodeView> views = new TreeMap<>();
         nodes.forEach((id, node) -> views.put(
@@ -157,9 +157,9 @@ final class KnownRecords {
     }
 
     /**
-     * The transaction that a proposal becomes; empty if a record that it changes has gone, or is known only in part.
+     * Converts a proposal to a transaction. Returns empty if a record it changes is gone or only partly known.
      *
-     * @param mayUsePages whether every agent that could coordinate next reads pages of steps
+     * @param mayUsePages whether every agent that could coordinate next can read step pages
      */
     Optional<Transaction> transaction(long epoch, Proposal proposal, BooleanSupplier mayUsePages) {
         List<Change> changes = new ArrayList<>();

@@ -19,7 +19,7 @@ final class LatestReports {
 
     private final TreeMap<NodeId, NodeView.Heard> heard = new TreeMap<>();
 
-    /** Keeps a report, and returns whether it needs a round before the next tick. */
+    /** Stores a report and returns whether it needs a round before the next tick. */
     boolean add(NodeReport report, Instant now) {
         NodeView.Heard before = heard.get(report.node());
         heard.put(report.node(), before == null ? new NodeView.Heard(report, now) : before.followedBy(report, now));
@@ -49,7 +49,7 @@ final class LatestReports {
                 .isPresent();
     }
 
-    /** A report that says the same as the one before is looked at with the next tick. */
+    /** An unchanged report can wait for the next tick. */
     private static boolean saysTheSame(NodeReport one, NodeReport other) {
         return one.incarnation() == other.incarnation()
                 && one.guests().equals(other.guests())

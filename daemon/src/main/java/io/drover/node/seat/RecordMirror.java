@@ -15,11 +15,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the coordinator's {@link KnownRecords} as they are stored: by hints, and by reading everything anew now and then,
- * for hints can be lost. On the node's loop.
+ * Keeps the coordinator's {@link KnownRecords} in sync with the store. It uses watch notifications, plus periodic full
+ * reads because notifications can be lost. Runs on the node's loop.
  */
 final class RecordMirror {
-    /** Everything is read anew this often, whatever the hints said. */
+    /** How often everything is reread, regardless of notifications. */
     private static final Duration FULL_READ = Duration.ofSeconds(30);
 
     private static final Duration READ_AGAIN = Duration.ofSeconds(1);
@@ -37,7 +37,7 @@ final class RecordMirror {
     private final Set<RecordKey<?>> reading = new HashSet<>();
     private final Set<RecordKey<?>> readAgain = new HashSet<>();
 
-    /** Of these a reading of all records may have found what was there before. */
+    /** Records for which the full read in progress may return stale values. */
     private final Set<RecordKey<?>> changedMeanwhile = new HashSet<>();
 
     private KnownRecords records = new KnownRecords();
@@ -49,10 +49,10 @@ final class RecordMirror {
     private boolean isLoaded;
 
     /**
-     * A mirror that reads nothing yet.
+     * Creates an idle mirror.
      *
      * @param changed called after each change
-     * @param useless told why nothing can be decided here: this version cannot read a record that every decision needs
+     * @param useless receives the reason if this version cannot read a record that every decision needs
      */
     RecordMirror(Loop loop, RecordStore store, Log log, Runnable changed, Consumer<String> useless) {
         this.loop = loop;
@@ -88,7 +88,7 @@ final class RecordMirror {
         changedMeanwhile.clear();
     }
 
-    /** Whether all records have been read: nothing may be decided on a part of them. */
+    /** Returns whether all records are loaded. No decision may be based on a partial set. */
     boolean isLoaded() {
         return isLoaded;
     }
@@ -108,7 +108,7 @@ final class RecordMirror {
 
     private void readEverything() {
         if (partsToRead > 0) {
-            // What has been read by now may be from before the change that nobody was told of.
+            // The parts read so far may predate the missed change.
             isIncomplete = true;
             return;
         }
@@ -171,7 +171,7 @@ final class RecordMirror {
         }
     }
 
-    /** Reads one record again; a hint that comes while it is being read leads to one more reading. */
+    /** Rereads one record. A notification during the read triggers another read. */
     <T> void reread(RecordKey<T> key) {
         if (!KINDS.contains(key.kind()) && !SINGLES.contains(key)) {
             return;
@@ -194,7 +194,7 @@ final class RecordMirror {
                     cannotDecide(key, unreadable);
                     return;
                 }
-                // It is left alone until it changes, as it may have done while it was read.
+                // Leave the record until it changes, which may have happened during the read.
                 records.putUnreadable(key, String.valueOf(unreadable.getMessage()));
                 changed.run();
                 if (readAgain.remove(key)) {

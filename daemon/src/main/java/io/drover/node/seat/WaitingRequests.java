@@ -19,29 +19,29 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Requests that the coordinator has not answered yet, first come, first served. Those that wait for what hosts are about to
- * say are put aside meanwhile. On the node's loop.
+ * The coordinator's FIFO queue of unanswered requests. Requests that need upcoming host reports are deferred. Runs on
+ * the node's loop.
  */
 final class WaitingRequests {
     private static final int LIMIT = 1_000;
-    /** How often a request is decided anew because a record had changed under it. */
+    /** How many times a request is retried after a write conflict. */
     private static final int TRIES = 5;
 
-    /** So long a request waits for what hosts are about to say: several reports. */
+    /** How long a request waits for host reports. This spans several of them. */
     private static final Duration HOSTS_WORD = Duration.ofSeconds(5);
 
     private final Deque<Waiting> queue = new ArrayDeque<>();
     private final List<Waiting> aside = new ArrayList<>();
 
     /**
-     * A request.
+     * A queued request.
      *
-     * @param patientUntil until when it may wait for the word of hosts
-     * @param tries how often a record had changed under it
+     * @param patientUntil its deadline for waiting on host reports
+     * @param tries the number of write conflicts so far
      */
     record Waiting(Request request, CompletableFuture<AcceptedRequest> answer, Instant patientUntil, int tries) {}
 
-    /** Whether there was room for it; otherwise it has been refused. */
+    /** Queues a request, or refuses it and returns false if the queue is full. */
     boolean add(Request request, CompletableFuture<AcceptedRequest> answer, Instant now) {
         if (queue.size() + aside.size() >= LIMIT) {
             answer.completeExceptionally(new ProblemException(Problem.of(
@@ -55,12 +55,12 @@ final class WaitingRequests {
         return true;
     }
 
-    /** Whose turn it is; it waits no more. */
+    /** Removes and returns the next request. */
     Optional<Waiting> next() {
         return Optional.ofNullable(queue.poll());
     }
 
-    /** It is decided anew, before all others. */
+    /** Requeues a request at the front. */
     private void tryAgain(Waiting waiting) {
         queue.addFirst(new Waiting(waiting.request, waiting.answer, waiting.patientUntil, waiting.tries + 1));
     }
@@ -69,7 +69,7 @@ final class WaitingRequests {
         return aside.stream().map(Waiting::request).toList();
     }
 
-    /** Those that were put aside have their turn after the others. */
+    /** Moves deferred requests to the back of the queue. */
     void takeUpAgain() {
         queue.addAll(aside);
         aside.clear();

@@ -1,6 +1,6 @@
 /**
- * The coordinator's seat on a node: filled while the node leads. What is decided is decided in {@code engine.coordinator};
- * here the records and reports are gathered that it goes by, and what it decides is stored and asked of others.
+ * Runs the coordinator while the node is leader. Decisions are made in {@code engine.coordinator}. This package gathers
+ * the records and reports they use, stores the results, and sends the resulting requests.
  */
 @NullMarked
 package io.drover.node.seat;

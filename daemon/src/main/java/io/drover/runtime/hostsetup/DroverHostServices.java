@@ -36,22 +36,22 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Gives the command what it must not know: the hosts themselves. */
+/** Connects the CLI to the host code, which it must not depend on. */
 public final class DroverHostServices implements HostServices {
     private static final Duration CONNECT = Duration.ofSeconds(2);
 
     private final Clock clock;
     private final Predicate<String> isReachable;
 
-    /** Made by the service loader. */
+    /** Called by the service loader. */
     public DroverHostServices() {
         this(Clock.systemUTC(), DroverHostServices::isReachable);
     }
 
     /**
-     * With another clock, and another way to tell whether an address takes migrations.
+     * Uses a custom clock and reachability test.
      *
-     * @param isReachable asked with addresses at which hosts say that they take migrations
+     * @param isReachable tests the addresses at which hosts claim to accept migrations
      */
     public DroverHostServices(Clock clock, Predicate<String> isReachable) {
         this.clock = clock;
@@ -77,7 +77,7 @@ public final class DroverHostServices implements HostServices {
         return states(request, DroverHostServices::change);
     }
 
-    /** What is done at one host. */
+    /** The work to do on one host. */
     private interface Work {
         void at(HostAdministration host, WantedSettings wanted, Set<String> vms, HostState.Builder state);
     }
@@ -127,7 +127,7 @@ public final class DroverHostServices implements HostServices {
             failures.add(e);
         }
         failures.addAll(host.neverByThemselves(vms));
-        // What has come of it is read, also after a failure: a part may have been done.
+        // Read the result back even after a failure, because some changes may have been applied.
         MigrationSettings after = host.settings();
         List<String> left = differences(host, wanted, after, vms).stream()
                 .map(SettingDifference::setting)
@@ -196,7 +196,7 @@ public final class DroverHostServices implements HostServices {
         return trials;
     }
 
-    /** A host that has answered a moment ago may be gone: what was found of the others counts nevertheless. */
+    /** A host that just answered may be gone now. The findings for the others still count. */
     private static List<MoveTrial> trials(HostAdministration host, HostView source, HostView target) {
         try {
             return host.trials(source, target);

@@ -12,7 +12,7 @@ import io.drover.proto.v1.HostFindingState;
 import io.drover.proto.v1.HostMigrationSettings;
 import io.drover.proto.v1.HostNetwork;
 
-/** What was found, in the form of the command. */
+/** Converts findings to the CLI's message types. */
 final class HostForms {
     private HostForms() {}
 

@@ -20,14 +20,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The hosts that a command is about, and what is wanted of them. */
+/** Resolves a command's hosts and their desired settings. */
 final class HostList {
     private HostList() {}
 
     /**
-     * How each host is reached.
+     * Returns each host's connection settings.
      *
-     * @throws IllegalArgumentException if the configuration or an address is not accepted, or there is none
+     * @throws IllegalArgumentException if the configuration or an address is invalid, or neither is given
      */
     static List<HypervisorConfig.Hyperv> of(HostAccess access) {
         if (access.getConfig().isEmpty()) {
@@ -72,9 +72,9 @@ final class HostList {
     }
 
     /**
-     * What is wanted of a host: what the command line says, and what its configuration says where that says nothing.
+     * Returns a host's desired settings. The command line overrides the configuration.
      *
-     * @throws IllegalArgumentException if that makes no sense
+     * @throws IllegalArgumentException if the settings are invalid
      */
     static WantedSettings wanted(Optional<WantedSettings> ofFile, WantedHostSettings given) {
         WantedSettings configured = ofFile.orElse(WantedSettings.DEFAULTS);

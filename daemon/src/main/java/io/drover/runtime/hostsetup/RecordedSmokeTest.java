@@ -23,14 +23,14 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A smoke test whose exchanges are written down: a line of JSON for each in {@code records.jsonl}, with the keys that the
- * PowerShell script writes too ({@code docs/windows.md}), kind {@code wsman}. Names that tell where it was are replaced:
- * nothing is written before all of it has been looked through for them, since a name may stand plainly only at the end.
+ * A smoke test that records each exchange as a JSON line of kind {@code wsman} in {@code records.jsonl}, with the same
+ * keys as the PowerShell script ({@code docs/windows.md}). Names that identify the site are replaced. All exchanges are
+ * scanned before any is written, because a name may only become recognizable at the end.
  */
 final class RecordedSmokeTest {
     private static final JsonFactory JSON = new JsonFactory();
 
-    /** Characters of exchanges that are kept at most: those of some hundred thousand objects. */
+    /** The most characters to buffer, enough for a few hundred thousand objects. */
     private static final long KEPT_MAX = 64 << 20;
 
     private final HypervisorConfig.Hyperv host;
@@ -97,12 +97,12 @@ final class RecordedSmokeTest {
         kept.add(new Recorded(++sequence, test, clock.instant(), exchange));
         keptCharacters += exchange.request().length() + (long) exchange.answer().length();
         if (keptCharacters > KEPT_MAX) {
-            writeKept(file, scrubber); // Of what comes later no names can be known here.
+            writeKept(file, scrubber); // Names that only appear later are not known yet.
         }
     }
 
     private void writeKept(BufferedWriter file, Scrubber scrubber) {
-        // Twice: whether a name is that of a host may depend on a domain that is told of later.
+        // Scan twice: recognizing a host name may depend on a domain that appears later.
         for (int round = 0; round < 2; round++) {
             for (Recorded each : kept) {
                 scrubber.learn(each.exchange().request());

@@ -1,4 +1,4 @@
-/** The commands about Hyper-V hosts: reaches the hosts, and puts what was found into the form of the command. */
+/** Implements the Hyper-V host commands: contacts the hosts and converts the findings for the CLI. */
 @NullMarked
 package io.drover.runtime.hostsetup;
 

@@ -26,15 +26,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /**
- * Calls of voters. Safe for any thread; results arrive on threads of gRPC, which must not be blocked.
+ * The gRPC client for voters. Thread-safe. Results arrive on gRPC threads, which must not be blocked.
  *
- * <p>A connection on which an answer did not come in time is given up: the next call makes a new one. After a short cut of
- * the network the old one would wait for its own retransmissions, which come ever more rarely.
+ * <p>A connection is dropped after a timeout, and the next call opens a new one. After a brief network outage the old
+ * one would be stuck in retransmission backoff.
  */
 public final class LeaseClient implements VoterCalls {
     private final Channels channels;
 
-    /** Over these channels, which nothing else should use. */
+    /** Creates a client on channels that nothing else should use. */
     public LeaseClient(Channels channels) {
         this.channels = channels;
     }

@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The service of a voter. Answers a renewal on the thread that asks, and the rest once the disk has what it rests on. */
+/** A voter's gRPC service. Renewals are answered on the calling thread, other calls once their state is on disk. */
 public final class LeaseServer extends LeaseServiceGrpc.LeaseServiceImplBase {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseServer.class);
 
@@ -36,9 +36,9 @@ public final class LeaseServer extends LeaseServiceGrpc.LeaseServiceImplBase {
     private final InstantSource clock;
 
     /**
-     * Of one voter.
+     * Serves one voter.
      *
-     * @param clock of its host
+     * @param clock the host's clock
      */
     public LeaseServer(LocalVoter desk, InstantSource clock) {
         this.desk = desk;
@@ -60,7 +60,6 @@ public final class LeaseServer extends LeaseServiceGrpc.LeaseServiceImplBase {
                                 : Optional.empty())))));
     }
 
-    /** The answer of a voter for the wire. */
     private RenewResponse toProto(Renewal renewal) {
         RenewResponse.Builder response = RenewResponse.newBuilder()
                 .setVoterSetVersion(renewal.votersVersion())

@@ -1,7 +1,7 @@
 /**
- * Leases between agents: a voter with its disk, the service that nodes and the coordinator call, and the calls.
+ * Lease traffic between agents: the voter service that nodes and the coordinator call, and its client.
  *
- * <p>Nothing here waits for the event loop: a busy agent renews and answers as an idle one does.
+ * <p>Nothing here waits for the event loop, so a busy agent renews and answers as promptly as an idle one.
  */
 @NullMarked
 package io.drover.transport.lease;
