@@ -2,7 +2,7 @@ package io.drover.fencing;
 
 import java.time.Duration;
 
-/** A moment of the process's own clock at which waiting ends. Immutable, for any thread. */
+/** A deadline on the process's own clock. Immutable and thread-safe. */
 public final class FencingDeadline {
     private final long endsAtNanos;
 
@@ -10,17 +10,16 @@ public final class FencingDeadline {
         this.endsAtNanos = endsAtNanos;
     }
 
-    /** The moment that is so far away from now. */
+    /** Returns a deadline this far from now. */
     public static FencingDeadline after(Duration limit) {
         return new FencingDeadline(System.nanoTime() + limit.toNanos());
     }
 
-    /** What is left of it; zero once it has passed. */
+    /** Returns the time left, or zero once the deadline has passed. */
     public Duration remaining() {
         return Duration.ofNanos(Math.max(0, endsAtNanos - System.nanoTime()));
     }
 
-    /** Whether nothing is left of it. */
     public boolean isPassed() {
         return endsAtNanos - System.nanoTime() <= 0;
     }

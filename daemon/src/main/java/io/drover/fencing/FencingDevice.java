@@ -3,38 +3,36 @@ package io.drover.fencing;
 import io.drover.model.PowerState;
 
 /**
- * One device that supplies a node with power, or tells the node's power supply what to do: a baseboard controller, an
- * outlet. Methods block until the deadline at most, may be called by any thread and at the same time, and may be
- * repeated: an order to a device that has followed it already does nothing. A thread that is interrupted stops waiting
- * and stays marked as interrupted.
+ * A device that supplies or controls a node's power, such as a baseboard controller or an outlet. Methods block no
+ * later than the deadline, and are thread-safe and idempotent. An interrupted thread stops waiting and keeps its
+ * interrupt status.
  */
 public interface FencingDevice extends AutoCloseable {
-    /** What it is and where, for people; without a secret. */
+    /** Returns the device's type and location for display, without secrets. */
     String name();
 
     /**
-     * Asks whether there is power. A device that cannot be asked, or that is not the one meant, answers
-     * {@link PowerState#UNKNOWN} and why; nothing is thrown. The words need not name the
-     * device.
+     * Reads the power state. Never throws: an unreachable or wrong device yields {@link PowerState#UNKNOWN} with a
+     * reason. The text need not name the device.
      */
     PowerReading read(FencingDeadline deadline);
 
     /**
-     * Orders the power off, hard: the node is not asked. Returns when the device has taken the order, which does not
-     * mean that it has followed it: that has to be read.
+     * Requests a hard power-off, without involving the node. Returns once the device accepts the command. Read the
+     * state to confirm that it took effect.
      *
-     * @throws FencingException if it is not known to have taken the order; it may have taken it all the same
+     * @throws FencingException if the device did not confirm the command; it may still have accepted it
      */
     void requestOff(FencingDeadline deadline);
 
     /**
-     * Orders the power on. Returns when the device has taken the order.
+     * Requests power-on. Returns once the device accepts the command.
      *
      * @throws FencingException as for {@link #requestOff}
      */
     void requestOn(FencingDeadline deadline);
 
-    /** Lets go of connections; the device stays as it is. */
+    /** Closes connections and leaves the device unchanged. */
     @Override
     void close();
 }

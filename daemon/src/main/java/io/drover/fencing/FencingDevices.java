@@ -13,14 +13,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The power of the other nodes, as their fencing devices say and switch it. Methods block, {@link #read} for as long as
- * the slowest device of the node may take, the orders for at most twice as long; they may be called by any
- * thread, at the same time, and be repeated. None throws because of a device: its trouble is in the words of the
- * reading.
+ * Reads and switches the other nodes' power through their fencing devices. Methods block: {@link #read} for as long as
+ * the node's slowest device may take, and power commands for at most twice as long. They are thread-safe and may be
+ * repeated. Device errors are reported in the result's text, never thrown.
  *
- * <p>The devices of a node are used in levels. All devices of the first are ordered off together, as two power supplies
- * have to be; if one of them does not take the order, or they do not all say off in time, the next level follows. An
- * order that was taken is never a proof: only what is read is.
+ * <p>A node's devices are used in levels. All devices of the first level are switched off together, as dual power
+ * supplies require. If one rejects the command, or they do not all report off in time, the next level is tried. An
+ * accepted command is never proof; only a read is.
  */
 public final class FencingDevices implements AutoCloseable {
     private final NodeId self;
@@ -32,12 +31,11 @@ public final class FencingDevices implements AutoCloseable {
     }
 
     /**
-     * Prepares the devices of a configuration. None of them is touched before it is asked for.
+     * Creates the configured devices. None is contacted until it is used.
      *
-     * @param config which devices there are
-     * @param self the node that this process runs on: it is never switched
-     * @param redfish makes a device of one kind
-     * @param fenceAgent makes a device of the other kind
+     * @param self the node this process runs on, which is never switched
+     * @param redfish creates a Redfish device
+     * @param fenceAgent creates a fence agent device
      */
     public static FencingDevices of(
             FencingConfig config,
@@ -59,23 +57,23 @@ public final class FencingDevices implements AutoCloseable {
         return new FencingDevices(self, nodes);
     }
 
-    /** The nodes that have devices and can be switched from here. */
+    /** Returns the nodes that have devices and can be switched from here. */
     public SortedSet<NodeId> nodes() {
         TreeSet<NodeId> others = new TreeSet<>(nodes.keySet());
         others.remove(self);
         return Collections.unmodifiableSortedSet(others);
     }
 
-    /** Asks the node's devices for its power. A node without devices is {@link PowerState#UNKNOWN}. */
+    /** Reads the node's power state. A node without devices is {@link PowerState#UNKNOWN}. */
     public PowerReading read(NodeId node) {
         NodeDevices devices = nodes.get(node);
         return devices == null ? withoutDevices(node) : devices.read();
     }
 
     /**
-     * Orders the node off, and returns what its devices say then; at once if they say that it is off already.
+     * Powers the node off and returns the resulting state. Returns at once if its devices already report off.
      *
-     * @throws FencingException if it is the node that this process runs on
+     * @throws FencingException if this process runs on that node
      */
     public PowerReading powerOff(NodeId node) {
         NodeDevices devices = other(node, "off");
@@ -83,9 +81,9 @@ public final class FencingDevices implements AutoCloseable {
     }
 
     /**
-     * Orders the node on, and returns what its devices say then, which may be before it is.
+     * Powers the node on and returns the state its devices then report, which may not be on yet.
      *
-     * @throws FencingException if it is the node that this process runs on
+     * @throws FencingException if this process runs on that node
      */
     public PowerReading powerOn(NodeId node) {
         NodeDevices devices = other(node, "on");

@@ -1,19 +1,18 @@
 package io.drover.fencing;
 
-/** A fencing device did not take an order, or could not be asked. The node may have lost its power all the same. */
+/** A fencing device rejected a command or was unreachable. The node may still have lost power. */
 public final class FencingException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * A failure.
+     * Creates the exception.
      *
-     * @param message what went wrong and what would be right; for people, without a secret
+     * @param message what went wrong and what was expected, for operators and without secrets
      */
     public FencingException(String message) {
         super(message);
     }
 
-    /** A failure with its cause. */
     public FencingException(String message, Throwable cause) {
         super(message, cause);
     }

@@ -11,20 +11,20 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** Judges whether a file is open to others than the one who runs this process. */
+/** Checks whether a file is accessible to anyone but the user running this process. */
 interface FilePrivacy {
-    /** What is wrong with the file's permissions, and what would be right; empty if nothing is. */
+    /** Returns what is wrong with the file's permissions and what is expected, or empty if they are fine. */
     Optional<String> problem(Path file) throws IOException;
 
-    /** The rule of this system. */
+    /** Returns the check for this platform. */
     static FilePrivacy ofThisSystem() {
-        // Elsewhere the file inherits the access list of its folder, which the installation sets.
+        // On other platforms the file inherits its folder's ACL, which the installation sets.
         return FileSystems.getDefault().supportedFileAttributeViews().contains("posix")
                 ? FilePrivacy::posixProblem
                 : file -> Optional.empty();
     }
 
-    /** Nobody but the owner may do anything with the file. */
+    /** Requires that only the owner has any access to the file. */
     private static Optional<String> posixProblem(Path file) throws IOException {
         PosixFileAttributes attributes = Files.readAttributes(file, PosixFileAttributes.class);
         if (!attributes.isRegularFile()) {

@@ -8,14 +8,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Makes one reading of a node from those of its devices. The node is off if all devices of one level say so, and none
- * of any level says the opposite: a controller that still answers that its system is on, behind an outlet that is said
- * to be off, means that the outlet is another machine's.
+ * Combines the devices' answers into one power state for a node. The node is off if all devices of one level report off
+ * and no device of any level reports on. If a controller reports on behind an outlet that reports off, the outlet
+ * belongs to another machine.
  */
 final class Judgement {
     private Judgement() {}
 
-    /** What one device said. */
+    /** One device's answer. */
     record Answer(PlacedDevice device, PowerReading reading) {}
 
     static PowerReading of(List<Answer> answers) {

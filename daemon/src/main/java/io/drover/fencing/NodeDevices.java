@@ -19,17 +19,17 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The devices of one node. Questions may be asked at any time; orders are carried out one after the other. */
+/** The devices of one node. Reads may run at any time; power commands run one at a time. */
 final class NodeDevices implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeDevices.class);
 
-    /** Slow controllers log in anew for each question: more often would only make them slower. */
+    /** Each poll needs a new login, so polling faster would only make slow controllers slower. */
     private static final Duration POLL_EVERY = Duration.ofMillis(500);
 
-    /** An order that failed may have been taken all the same; worth a look before another level is disturbed. */
+    /** A failed command may still have taken effect, so poll this long before using the next level. */
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
 
-    /** Who said on so short a time ago need not be asked whether it is off already before it is ordered off. */
+    /** If a node reported on this recently, the state check before a power-off is skipped. */
     private static final Duration ON_LATELY = Duration.ofMillis(1_500);
 
     private final NodeId node;
@@ -39,7 +39,7 @@ final class NodeDevices implements AutoCloseable {
     private final ReentrantLock orders = new ReentrantLock(true);
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    /** Until when a node that has said on is ordered off without another question. */
+    /** Until this deadline, a node that reported on is powered off without another check. */
     private volatile FencingDeadline onLately = FencingDeadline.after(Duration.ZERO);
 
     NodeDevices(NodeId node, Duration offTimeout, List<PlacedDevice> devices) {
@@ -49,7 +49,7 @@ final class NodeDevices implements AutoCloseable {
         levels = new TreeMap<>(devices.stream().collect(Collectors.groupingBy(PlacedDevice::level)));
     }
 
-    /** Asks all devices at once. */
+    /** Reads all devices in parallel. */
     PowerReading read() {
         try {
             FencingDeadline asked = FencingDeadline.after(ON_LATELY);
@@ -61,7 +61,7 @@ final class NodeDevices implements AutoCloseable {
         }
     }
 
-    /** Orders the power off, level by level, until the devices say that it is off. */
+    /** Switches the power off, level by level, until the devices report off. */
     PowerReading switchOff() {
         return inTurn(() -> {
             if (onLately.isPassed()) {
@@ -74,7 +74,7 @@ final class NodeDevices implements AutoCloseable {
         });
     }
 
-    /** Orders the power on, the last level first: a controller behind an outlet hears nothing before the outlet is on. */
+    /** Switches the power on, last level first: a controller is unreachable until its outlet is on. */
     PowerReading switchOn() {
         return inTurn(() -> {
             List<Integer> numbers = new ArrayList<>(levels.keySet());
@@ -115,7 +115,7 @@ final class NodeDevices implements AutoCloseable {
         return with(failures, reading);
     }
 
-    /** Those of the devices which say that there is power, and so could take an order. */
+    /** Returns the failed devices that report power on, and so could accept a command. */
     private List<PlacedDevice> answering(List<Failure> failures) throws InterruptedException {
         List<PlacedDevice> failed = failures.stream().map(Failure::device).toList();
         return answers().stream()
@@ -124,7 +124,7 @@ final class NodeDevices implements AutoCloseable {
                 .toList();
     }
 
-    /** An order that got lost on the way to a device that answers is given once more; it may be followed twice. */
+    /** Resends a lost command to the devices that respond. Running it twice is harmless. */
     private static List<Failure> onceMore(List<Failure> refused, List<PlacedDevice> answering)
             throws InterruptedException {
         List<Failure> still = new ArrayList<>(refused);
@@ -133,7 +133,7 @@ final class NodeDevices implements AutoCloseable {
         return still;
     }
 
-    /** How long a level is asked before the next is tried: not at all if one of its devices is dead. */
+    /** Returns how long to poll a level before trying the next, or zero if one of its devices is dead. */
     private Duration patience(List<Failure> refused, List<PlacedDevice> answering) {
         if (refused.isEmpty()) {
             return offTimeout;
@@ -164,7 +164,7 @@ final class NodeDevices implements AutoCloseable {
         return answers;
     }
 
-    /** A device that is not known to have taken an order. */
+    /** A device that did not confirm a command. */
     private record Failure(PlacedDevice device, String words) {}
 
     private static List<Failure> order(List<PlacedDevice> level, Order order) throws InterruptedException {
@@ -185,7 +185,7 @@ final class NodeDevices implements AutoCloseable {
         }
     }
 
-    /** Something that takes its turn among the orders. */
+    /** Work that runs under the command lock. */
     private interface Turn {
         PowerReading take() throws InterruptedException;
     }
@@ -206,8 +206,8 @@ final class NodeDevices implements AutoCloseable {
     }
 
     /**
-     * An upper bound of what one order takes: a question before it, and for each level two orders, a question between
-     * them, and questions until it is off, the last of which may begin at the end of its time.
+     * Returns an upper bound on one power command: an initial read, then for each level two commands, a read between
+     * them, and polling until off. The last poll may start just as the timeout ends.
      */
     Duration longest() {
         Duration slowest = devices.stream()

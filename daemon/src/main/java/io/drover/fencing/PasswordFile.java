@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A file whose only line is a password. It is read anew for each use, so that a changed password needs no restart, and
- * only if nobody else may read it.
+ * A file whose only line is a password. It is read on each use, so a password change needs no restart. It is rejected
+ * if anyone else can read it.
  */
 public final class PasswordFile {
     private static final int BYTES_MAX = 1024;
@@ -20,7 +20,7 @@ public final class PasswordFile {
     private final Path file;
     private final FilePrivacy privacy;
 
-    /** A file of this system. It is not touched yet. */
+    /** Does not access the file yet. */
     public PasswordFile(Path file) {
         this(file, FilePrivacy.ofThisSystem());
     }
@@ -33,7 +33,7 @@ public final class PasswordFile {
     /**
      * Reads the password.
      *
-     * @throws FencingException if the file is missing, open to others, or not one line of text
+     * @throws FencingException if the file is missing, accessible to others, or not one line of text
      */
     public Secret read() {
         byte[] bytes;
@@ -55,7 +55,7 @@ public final class PasswordFile {
 
     private String line(byte[] bytes) {
         String text = bytes.length > BYTES_MAX ? "" : text(bytes);
-        // Editors end the last line; a line break that belongs to a password cannot be told from theirs.
+        // Editors add a final line break, which cannot be told apart from one in the password.
         String line = text.replaceFirst("\\r?\\n\\z", "");
         if (line.isEmpty() || line.chars().anyMatch(Character::isISOControl)) {
             throw new FencingException("password file " + file
@@ -71,7 +71,7 @@ public final class PasswordFile {
                     .decode(ByteBuffer.wrap(bytes))
                     .toString();
         } catch (CharacterCodingException e) {
-            // The exception says which bytes it met, and those are the secret: it goes no further.
+            // The exception may reveal bytes of the secret, so it is dropped.
             return "";
         }
     }

@@ -13,15 +13,15 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
 /**
- * A device in its level. It gets one request at a time, since controllers are slow and have few sessions, and each
- * within its time, waiting in the line included. Its thread lives only while there is something to do; one that hangs
- * holds up no other device.
+ * A device and its level. Requests run one at a time, because controllers are slow and allow few sessions. Each
+ * request's timeout includes its time in the queue. The device's thread exists only while there is work, and a hung one
+ * blocks no other device.
  */
 final class PlacedDevice implements AutoCloseable {
     private static final int WAITING_MAX = 16;
     private static final long IDLE_SECONDS = 5;
 
-    /** A device that keeps its deadline answers before this has passed; one that does not is given up. */
+    /** A device that honors its deadline answers within this margin. Otherwise the request is abandoned. */
     private static final Duration GRACE = Duration.ofSeconds(2);
 
     private static final String CLOSED = "it is no longer used";
@@ -52,19 +52,19 @@ final class PlacedDevice implements AutoCloseable {
         return device.name();
     }
 
-    /** After so long a request is over in any case. */
+    /** Returns the longest a request can take. */
     Duration longest() {
         return timeout.plus(GRACE);
     }
 
-    /** Asks for its power; the future never fails. */
+    /** Reads the power state. The future never fails. */
     CompletableFuture<PowerReading> read() {
         return inTurn(device::read)
                 .thenApply(reading -> new PowerReading(reading.power(), name() + ": " + reading.words()))
                 .exceptionally(failure -> PowerReading.unknown(words(failure)));
     }
 
-    /** Gives it an order; the future never fails, and has the words if the device is not known to have taken it. */
+    /** Sends a command. The future never fails; it holds an error message if the device did not confirm. */
     CompletableFuture<Optional<String>> order(Order order) {
         return inTurn(deadline -> {
                     switch (order) {
@@ -76,7 +76,7 @@ final class PlacedDevice implements AutoCloseable {
                 .exceptionally(failure -> Optional.of(words(failure)));
     }
 
-    /** What a device can be told. */
+    /** A power command. */
     enum Order {
         /** Hard off. */
         OFF,
@@ -118,7 +118,7 @@ final class PlacedDevice implements AutoCloseable {
 
     @Override
     public void close() {
-        // What has not had its turn is run to fail at once, for somebody waits for it.
+        // Run the queued requests so that they fail at once, because callers are waiting for them.
         List<Runnable> waiting = line.shutdownNow();
         device.close();
         waiting.forEach(Runnable::run);

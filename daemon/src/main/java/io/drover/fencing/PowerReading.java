@@ -3,20 +3,19 @@ package io.drover.fencing;
 import io.drover.model.PowerState;
 
 /**
- * What a device, or all devices of a node, answered to the question whether there is power. It was true at some moment
- * between the call and its return, so whoever needs an answer from after a certain moment has to ask after it.
+ * The power state reported by one device, or by all of a node's devices. It was true at some point during the call, so
+ * a caller that needs the state after a given time must start the call after that time.
  *
- * @param power the answer
- * @param words who says so, or why nobody does; for people, without a secret
+ * @param words which device reported it, or why none did, for operators and without secrets
  */
 public record PowerReading(PowerState power, String words) {
 
-    /** A reading that says nothing of the power, only why. */
+    /** Returns an unknown state with the reason. */
     static PowerReading unknown(String words) {
         return new PowerReading(PowerState.UNKNOWN, words);
     }
 
-    /** Whether it is the one answer that proves something. */
+    /** Whether the power is off, the only answer that proves anything. */
     public boolean isOff() {
         return power == PowerState.OFF;
     }

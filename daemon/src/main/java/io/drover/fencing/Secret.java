@@ -1,6 +1,6 @@
 package io.drover.fencing;
 
-/** A password on its way from its file to a device. It has no text form, so that no log can hold it by accident. */
+/** A device password read from its file. Its string form hides the value, so it cannot be logged by accident. */
 public final class Secret {
     private static final String SHOWN = "(secret)";
 
@@ -10,12 +10,12 @@ public final class Secret {
         this.value = value;
     }
 
-    /** The password itself: for the device, and for nothing else. */
+    /** Returns the password. Pass it only to the device. */
     public String reveal() {
         return value;
     }
 
-    /** A text in which the password, wherever it stands, is not readable. */
+    /** Returns the text with every occurrence of the password redacted. */
     public String hideIn(String text) {
         return text.replace(value, SHOWN);
     }

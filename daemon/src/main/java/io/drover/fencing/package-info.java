@@ -1,10 +1,10 @@
 /**
- * The port to the devices that supply nodes with power, and the levels in which the devices of a node are used.
- * Adapters live in rooms below and never know each other.
+ * The port to the nodes' power devices, and the levels in which a node's devices are used. Adapters live in subpackages
+ * and never depend on each other.
  *
- * <p>Nothing here decides that a node is fenced: the room asks and acts, the engine judges the answers. What it vouches
- * for is that an answer {@link io.drover.model.PowerState#OFF} was read from the devices meant, after it was
- * asked for.
+ * <p>This package does not decide that a node is fenced. It reads and switches power, and the engine judges the
+ * results. It guarantees that {@link io.drover.model.PowerState#OFF} was read from the intended devices after the
+ * request was made.
  */
 @NullMarked
 package io.drover.fencing;

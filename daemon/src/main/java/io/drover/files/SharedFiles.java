@@ -11,32 +11,28 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * What is done to a file that another process may be using. Windows refuses some of that for as long as the other one has the
- * file open, which is a moment for files as small as these: it is tried again.
+ * Operations on files that another process may be using. Windows refuses some of them while the other process has the
+ * file open. For files this small that is brief, so the operation is retried.
  */
 public final class SharedFiles {
-    /** Whoever has a file open for longer than this is no reader of ours. */
+    /** None of our own readers keeps a file open longer than this. */
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
     private static final Duration PAUSE = Duration.ofMillis(5);
 
     private SharedFiles() {}
 
-    /**
-     * Something that a file system may refuse for a moment.
-     *
-     * @param <T> what comes of it
-     */
+    /** An operation that the file system may briefly refuse. */
     @FunctionalInterface
     public interface Act<T> {
-        /** Does it, as a whole or not at all. */
+        /** Runs the operation, completely or not at all. */
         T run() throws IOException;
     }
 
     /**
-     * Puts a file in the place of another, if there is one. Whoever reads finds one of the two whole.
+     * Moves a file into place, replacing any existing one. Readers see one of the two complete files.
      *
-     * @throws IOException if that is refused for a second; then both files are as they were
+     * @throws IOException if the move is refused for a second, which leaves both files unchanged
      */
     public static void replace(Path next, Path file) throws IOException {
         Path unused = patiently(() -> {
@@ -49,9 +45,9 @@ public final class SharedFiles {
     }
 
     /**
-     * Does something as soon as the file system lets it. Blocks for a second at most.
+     * Retries an operation until the file system allows it. Blocks for at most a second.
      *
-     * @throws IOException the last refusal; at once, if there is no such file
+     * @throws IOException the last failure; thrown immediately if the file does not exist
      */
     public static <T> T patiently(Act<T> act) throws IOException {
         long end = System.nanoTime() + PATIENCE.toNanos();
@@ -64,7 +60,7 @@ public final class SharedFiles {
                 if (System.nanoTime() - end >= 0 || Thread.currentThread().isInterrupted()) {
                     throw e;
                 }
-                LockSupport.parkNanos(PAUSE.toNanos()); // Nobody tells when the other process has closed the file.
+                LockSupport.parkNanos(PAUSE.toNanos()); // There is no signal that the file was closed.
             }
         }
     }

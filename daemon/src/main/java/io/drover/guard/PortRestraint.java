@@ -18,19 +18,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * By the same port as the agent's, for a hypervisor that takes orders from several processes at a time. Guests that were
- * never given to the cluster are not touched, where it is written down which those are.
+ * Restrains guests through the same port as the agent, for hypervisors that accept commands from several processes at
+ * once. Leaves unmanaged guests alone, provided the cluster's guests are listed on disk.
  */
 public final class PortRestraint implements Restraint {
     private static final Set<GuestState> NOT_IN_MEMORY = Set.of(GuestState.OFF, GuestState.SAVED);
 
-    /** A specification has some, which nobody looks at here. */
+    /** A placeholder: a specification needs a memory size, which is unused here. */
     private static final long ANY_MEMORY = 1L << 20;
 
     private final Hypervisor hypervisor;
     private final ClusteredFile clustered;
 
-    /** A hypervisor of the guard's own. */
+    /** Takes a hypervisor instance that belongs to the guard. */
     public PortRestraint(Hypervisor hypervisor, ClusteredFile clustered) {
         this.hypervisor = hypervisor;
         this.clustered = clustered;
@@ -44,12 +44,12 @@ public final class PortRestraint implements Restraint {
         for (GuestStatus guest : hypervisor.guests()) {
             boolean isClustered = known.map(names -> names.contains(guest.vm())).orElse(true);
             if (isClustered && !NOT_IN_MEMORY.contains(guest.state())) {
-                // Several may bear one name: whoever does not know which is the cluster's holds them all.
+                // Guests may share a name. Without knowing which is the cluster's, pause them all.
                 executing.merge(guest.vm(), guest.state() == GuestState.RUNNING, Boolean::logicalOr);
                 identifiers.merge(guest.vm(), guest.hypervisorId(), (one, other) -> "");
             }
         }
-        // What is known by its identifier need not be looked for among all guests when it is held.
+        // A guest with a known identifier can be paused without searching all guests.
         identifiers.forEach(
                 (vm, identifier) -> hypervisor.learn(VmSpec.of(vm, ANY_MEMORY).knownAs(identifier, "")));
         Map<VmId, CompletionStage<Boolean>> found = new TreeMap<>();

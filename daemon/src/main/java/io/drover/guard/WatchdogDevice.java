@@ -12,33 +12,33 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The watchdog of Linux (Documentation/watchdog/watchdog-api.rst): any byte feeds it; a capital V before it is closed
- * stands it down, where its driver permits that.
+ * The Linux watchdog (Documentation/watchdog/watchdog-api.rst). Any byte feeds it. Writing a capital V before closing
+ * disarms it, if the driver allows that.
  */
 public final class WatchdogDevice implements Watchdog {
     private final FileChannel device;
 
-    /** Where the kernel says what it knows of watchdogs (Documentation/ABI/testing/sysfs-class-watchdog). */
+    /** The sysfs directory for watchdogs (Documentation/ABI/testing/sysfs-class-watchdog). */
     public static final Path FACTS = Path.of("/sys/class/watchdog");
 
     private WatchdogDevice(FileChannel device) {
         this.device = device;
     }
 
-    /** Opens it, which starts it. */
+    /** Opens the device, which arms it. */
     public static WatchdogDevice open(Path device) throws IOException {
         return new WatchdogDevice(FileChannel.open(device, StandardOpenOption.WRITE));
     }
 
     /**
-     * After which time it resets the host, as the kernel says.
+     * Returns the time after which the watchdog resets the host.
      *
      * @param facts {@link #FACTS}
-     * @return empty if the kernel says nothing of it
+     * @return empty if the kernel does not report it
      */
     public static Optional<Duration> timeout(Path facts, Path device) {
         String name = device.getFileName().toString();
-        // The first one has an old name besides its own.
+        // The first watchdog also has a legacy name.
         Path file = facts.resolve(name.equals("watchdog") ? "watchdog0" : name).resolve("timeout");
         try {
             return Files.exists(file)

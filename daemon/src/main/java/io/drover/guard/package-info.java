@@ -1,6 +1,6 @@
 /**
- * The guard: a small process that holds an agent's guests to the end of its lease when the agent does not. It knows
- * nothing of the cluster; it is given moments, and acts on them.
+ * The guard: a small process that enforces the lease deadline on an agent's guests if the agent does not. It knows
+ * nothing about the cluster and acts only on the deadlines it is given.
  */
 @NullMarked
 package io.drover.guard;

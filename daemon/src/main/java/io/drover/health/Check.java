@@ -2,25 +2,25 @@ package io.drover.health;
 
 import io.drover.model.HealthLevel;
 
-/** One look at one thing. */
+/** A single health check. */
 interface Check {
     /**
-     * Looks once. Never called again before it has returned.
+     * Runs the check once. Calls never overlap.
      *
-     * @throws InterruptedException if it was interrupted, which it is when it takes too long; what it holds is freed
-     * @throws RuntimeException if it could not look: that counts as {@link #unanswered}
+     * @throws InterruptedException if interrupted, as happens on timeout; its resources are released
+     * @throws RuntimeException if the check could not run, which counts as {@link #unanswered}
      */
     Observation run() throws InterruptedException;
 
-    /** What it counts as if it does not return in time or cannot look. */
+    /** Returns the level to report if the check times out or cannot run. */
     default HealthLevel unanswered() {
         return HealthLevel.CRITICAL;
     }
 
     /**
-     * What was seen.
+     * A check's result.
      *
-     * @param evidence in words
+     * @param evidence a description of what was found
      */
     record Observation(HealthLevel level, String evidence) {}
 }

@@ -12,12 +12,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A program of the user. Exit code 0 is healthy, 1 warning, 2 critical, 3 fatal; anything else, or a program that cannot
- * be run, is critical. The check ends with the program, not with its output: a process that it leaves behind and that
- * still holds its output is not waited for.
+ * Runs a user's program. Exit code 0 is healthy, 1 warning, 2 critical and 3 fatal. Any other code, or failure to run,
+ * is critical. The check ends when the program exits, even if a leftover child process still holds its output open.
  */
 final class CommandCheck implements Check {
-    // A pipe holds 4 to 64 KiB: a program that writes more waits for this long at most before it can go on.
+    // A pipe holds 4 to 64 KiB. A program that writes more blocks for at most this long.
     private static final long DRAIN_EVERY_MILLIS = 50;
     private static final int OUTPUT_KEPT = 4096;
     private static final int DRAIN_ATTEMPTS = 5;
@@ -50,7 +49,7 @@ final class CommandCheck implements Check {
     private static Observation judge(Process process) throws IOException, InterruptedException {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         InputStream pipe = process.getInputStream();
-        // Only bytes that are there are read: a read that blocks could not be interrupted.
+        // Read only the available bytes, because a blocking read cannot be interrupted.
         do {
             drain(pipe, output);
         } while (!process.waitFor(DRAIN_EVERY_MILLIS, TimeUnit.MILLISECONDS));
@@ -78,9 +77,9 @@ final class CommandCheck implements Check {
     }
 
     /**
-     * Reads what was in the pipe when the program ended. The JDK replaces the pipe by its content at that very moment,
-     * by a thread of its own, and a read that meets this fails: it is tried again, a few times. What cannot be read even
-     * so is given up: it is evidence only, the exit code decides.
+     * Reads the output left when the program exited. At that moment a JDK thread replaces the pipe with its contents,
+     * and a read that races with this fails. The read is retried a few times and then abandoned, because the output is
+     * only evidence and the exit code decides.
      */
     private static void drainTheRest(InputStream pipe, ByteArrayOutputStream output) {
         for (int attempt = 0; attempt < DRAIN_ATTEMPTS; attempt++) {
@@ -103,10 +102,10 @@ final class CommandCheck implements Check {
                 .orElse("");
     }
 
-    /** Ends the program and everything that it started, as far as the system still knows that it did. */
+    /** Kills the program and all descendants that the system can still trace to it. */
     private static void destroy(Process process) {
         List<ProcessHandle> descendants = process.descendants().toList();
-        // The program first: a script whose child has gone would go on with its next line.
+        // Kill the program first: a script whose child died would continue with its next line.
         process.destroyForcibly();
         descendants.forEach(ProcessHandle::destroyForcibly);
     }

@@ -15,19 +15,19 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
-/** Whether a folder takes a file and gives it back, and the free share of its volume. */
+/** Checks that a file can be written to a folder and read back, and checks the volume's free space. */
 final class DiskCheck implements Check {
-    // One block of a usual file system: enough to make it allocate and write.
+    // One block on a typical file system: enough to force an allocation and a write.
     private static final int BYTES = 4096;
 
     private final ProbeConfig.Check.Disk limits;
     private final Path file;
 
     /**
-     * Of a probe.
+     * Creates the check.
      *
-     * @param probe its name
-     * @param node whose probe it is: agents of several nodes may check one shared folder, and have the same process id
+     * @param probe the probe's name
+     * @param node the probe's node, because agents on several nodes may share a folder and a process ID
      */
     DiskCheck(String probe, NodeId node, ProbeConfig.Check.Disk limits) {
         this.limits = limits;
@@ -69,9 +69,9 @@ final class DiskCheck implements Check {
     private void writeAndReadBack() throws IOException {
         byte[] written = new byte[BYTES];
         new SplittableRandom().nextBytes(written);
-        // What an agent left that was killed while it checked.
+        // An agent that was killed during a check may have left the file behind.
         Files.deleteIfExists(file);
-        // Only a new file: where others may write, too, a link of theirs must not be followed.
+        // Require a new file, so that another user's link in a shared folder is never followed.
         try (FileChannel channel = FileChannel.open(
                 file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE, StandardOpenOption.READ)) {
             ByteBuffer source = ByteBuffer.wrap(written);

@@ -5,15 +5,15 @@ import io.drover.health.Check.Observation;
 import io.drover.model.HealthLevel;
 import java.util.Locale;
 
-/** Judges how much of something is left. */
+/** Rates how much of a resource is free. */
 final class FreeShare {
     private FreeShare() {}
 
     /**
      * Compares the free share with the limits.
      *
-     * @param of what it is, for the evidence
-     * @param total 0 or less, as some virtual file systems report it: healthy, there is nothing to run out of
+     * @param of the resource's name, for the evidence
+     * @param total 0 or less, which some virtual file systems report, means unlimited and so healthy
      */
     static Observation judge(String of, long free, long total, double warningBelow, double criticalBelow) {
         if (total <= 0) {

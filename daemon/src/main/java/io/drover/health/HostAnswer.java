@@ -4,13 +4,13 @@ import io.drover.hypervisor.HostFinding;
 import io.drover.model.HostAspect;
 import java.util.List;
 
-/** Asks the hypervisor about a side of its host. */
+/** Asks the hypervisor about one aspect of its host. */
 @FunctionalInterface
 public interface HostAnswer {
     /**
-     * Asks and waits for the answer. Called by a thread of the probes; interrupted when it takes too long.
+     * Queries the hypervisor and blocks. Runs on a probe thread, which is interrupted on timeout.
      *
-     * @return what is not as it should be
+     * @return the problems found
      * @throws RuntimeException if there is no answer; its message is the probe's evidence
      */
     List<HostFinding> inspect(HostAspect aspect);

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A side of the host, as its hypervisor sees it. That it cannot be asked is at most a warning: whether the hypervisor
- * answers is another probe's question, and nobody is to be moved for want of an answer to this one.
+ * Checks one aspect of the host through its hypervisor. A failed query is at most a warning: another probe checks
+ * whether the hypervisor responds, and no VM should move just because this one got no answer.
  */
 record HostCheck(HostAnswer host, ProbeConfig.Check.Host side) implements Check {
     @Override
@@ -34,7 +34,7 @@ record HostCheck(HostAnswer host, ProbeConfig.Check.Host side) implements Check 
                 findings.isEmpty() ? allIsWell(side.aspect()) : Evidence.of(text(findings)));
     }
 
-    /** The worst first: what gets too long for the evidence is cut at its end. */
+    /** The worst finding comes first, because long evidence is truncated at the end. */
     private static String text(List<HostFinding> findings) {
         String all = findings.stream().map(HostFinding::text).collect(Collectors.joining("; "));
         return findings.size() == 1 ? all : findings.size() + " findings: " + all;

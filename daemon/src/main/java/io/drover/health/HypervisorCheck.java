@@ -2,7 +2,7 @@ package io.drover.health;
 
 import io.drover.model.HealthLevel;
 
-/** Whether the hypervisor answers. */
+/** Checks that the hypervisor responds. */
 record HypervisorCheck(HypervisorAnswer hypervisor) implements Check {
     @Override
     public Observation run() {

@@ -4,7 +4,7 @@ import io.drover.config.ProbeConfig;
 import io.drover.health.MemorySource.Memory;
 import io.drover.model.HealthLevel;
 
-/** The free share of the host's memory. */
+/** Checks the free share of the host's memory. */
 record MemoryCheck(MemorySource source, ProbeConfig.Check.FreeMemory limits) implements Check {
     @Override
     public Observation run() {

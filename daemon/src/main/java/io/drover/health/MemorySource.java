@@ -1,20 +1,20 @@
 package io.drover.health;
 
-/** Knows how much memory of the host is free. */
+/** Reports the host's free memory. */
 @FunctionalInterface
 public interface MemorySource {
     /**
-     * The memory now. Called by a thread of the probes.
+     * Reads the current memory figures. Runs on a probe thread.
      *
-     * @throws RuntimeException if it cannot be found out; its message is the probe's evidence
+     * @throws RuntimeException if they are unavailable; its message is the probe's evidence
      */
     Memory read();
 
     /**
-     * Memory of a host.
+     * A host's memory.
      *
-     * @param free bytes that programs could have now without others being paged out
-     * @param total bytes; more than 0
+     * @param free bytes available to programs without paging others out
+     * @param total bytes; greater than 0
      */
     record Memory(long free, long total) {}
 }

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One probe: begins its checks on time, gives up those that take too long, and keeps its verdict. Everything but the
- * check itself runs on the timer's one thread.
+ * Runs one probe: starts its checks on schedule, times out slow ones and tracks the verdict. Everything except the
+ * check itself runs on the single timer thread.
  */
 final class ProbeSchedule {
     private static final Logger LOG = LoggerFactory.getLogger(ProbeSchedule.class);
@@ -55,10 +55,10 @@ final class ProbeSchedule {
         return verdict.status();
     }
 
-    /** Begins a check, unless the last one still hangs; that counts as one more bad check. */
+    /** Starts a check, unless the previous one is still hung, which counts as another failed check. */
     void begin() {
-        // The next beat is set from this one: after a pause of the whole process one check is made, not all those that
-        // were missed, which would fill the verdict's window within a moment.
+        // Schedule each run from the previous one. After a process pause this runs one check, rather than a burst of
+        // missed ones that would instantly fill the verdict's window.
         schedule(this::begin, config.interval());
         if (running.isPresent()) {
             if (running.get().isGivenUp()) {
@@ -75,7 +75,7 @@ final class ProbeSchedule {
     }
 
     private void schedule(Runnable task, Duration delay) {
-        // The timer discards what comes after its end, hence nobody waits for the future.
+        // The timer discards tasks after shutdown, so nothing waits on the future.
         var unused = timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 
@@ -107,14 +107,14 @@ final class ProbeSchedule {
         }
     }
 
-    /** One check on its way. */
+    /** A check in progress. */
     private final class Run implements Runnable {
         private final long startedNanos = System.nanoTime();
 
-        /** The thread that checks, while it does; guarded by this. */
+        /** The thread running the check, if any; guarded by this. */
         private Optional<Thread> worker = Optional.empty();
 
-        /** Whether it took too long; guarded by this. */
+        /** Whether the check timed out; guarded by this. */
         private boolean givenUp;
 
         @Override
@@ -124,7 +124,7 @@ final class ProbeSchedule {
                 enter();
                 observation = check.run();
             } catch (InterruptedException e) {
-                // Given up, or the probes are being closed: leave() clears the flag for the next check on this thread.
+                // Timed out, or the probes are closing. leave() clears the flag for this thread's next check.
                 LOG.debug("probe {}: check interrupted", config.name());
             } catch (RuntimeException e) {
                 LOG.debug("probe {}: check failed", config.name(), e);

@@ -15,10 +15,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The node's health probes. Each runs on its own schedule; a check that hangs counts as critical and holds up only its
- * own probe. There are at most as many threads as probes, plus one that keeps the time, and none for probes that rest.
+ * The node's health probes. Each runs on its own schedule. A hung check counts as critical and blocks only its own
+ * probe. There is one timer thread and at most one thread per probe; idle probes use none.
  *
- * <p>All methods may be called by any thread.
+ * <p>Thread-safe.
  */
 public final class Probes implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Probes.class);
@@ -30,15 +30,14 @@ public final class Probes implements AutoCloseable {
     private final List<ProbeSchedule> schedules;
 
     /**
-     * Prepares the probes; {@link #start} begins to check.
+     * Creates the probes. Checks begin with {@link #start}.
      *
-     * @param configs the probes, their names unique
-     * @param node whose probes they are
-     * @param hypervisor asked by the probes of the hypervisor
-     * @param host asked by the probes of the host's settings, switches and guests
-     * @param memory asked by the probes of free memory
-     * @param clock the node's clock, for the times in the verdicts
-     * @param listener told of each change of a verdict
+     * @param configs the probes, with unique names
+     * @param hypervisor used by the hypervisor probes
+     * @param host used by the probes of the host's settings, switches and guests
+     * @param memory used by the free memory probes
+     * @param clock the node's clock, for verdict timestamps
+     * @param listener notified of each verdict change
      */
     public Probes(
             List<ProbeConfig> configs,
@@ -49,8 +48,8 @@ public final class Probes implements AutoCloseable {
             InstantSource clock,
             VerdictListener listener) {
         int threads = Math.max(1, configs.size());
-        // Only the end of the probes makes either refuse anything: each probe has at most one check under way, so that
-        // the queue of the workers is never full.
+        // The executors reject tasks only after shutdown. Each probe has at most one check in progress, so the worker
+        // queue is never full.
         timer = new ScheduledThreadPoolExecutor(1, threads("probe-timer"), new ThreadPoolExecutor.DiscardPolicy());
         workers = new ThreadPoolExecutor(
                 threads,
@@ -67,17 +66,17 @@ public final class Probes implements AutoCloseable {
                 .toList();
     }
 
-    /** Begins the first check of each probe at once. Called once. */
+    /** Starts each probe's first check immediately. Call once. */
     public void start() {
         schedules.forEach(schedule -> timer.execute(schedule::begin));
     }
 
-    /** Every probe's verdict now, in the order of the configuration. Never blocks. */
+    /** Returns each probe's current verdict, in configuration order. Never blocks. */
     public List<ProbeStatus> statuses() {
         return schedules.stream().map(ProbeSchedule::status).toList();
     }
 
-    /** Ends the checks that run and begins no more. Waits a moment for them; a check that hangs is left behind. */
+    /** Stops all checks. Waits briefly for running ones, and abandons any that hang. */
     @Override
     public void close() {
         timer.shutdownNow();
@@ -116,7 +115,7 @@ public final class Probes implements AutoCloseable {
         AtomicInteger number = new AtomicInteger();
         return task -> {
             Thread thread = new Thread(task, name + "-" + number.incrementAndGet());
-            // A check that hangs for good must not keep the process from ending.
+            // A permanently hung check must not keep the process from exiting.
             thread.setDaemon(true);
             return thread;
         };

@@ -1,4 +1,4 @@
-/** The node's health probes: runs their checks on time, keeps a hanging one from the others, and tells of verdicts. */
+/** The node's health probes: runs their checks on schedule, isolates hung ones, and reports verdicts. */
 @NullMarked
 package io.drover.health;
 

@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Which configuration versions of VMs a Windows Server knows: the newest is the one that it gives to new VMs (Microsoft's
- * "Upgrade virtual machine version in Hyper-V"). Versions from 5.0 on are known to all of them.
+ * The VM configuration versions that each Windows Server release supports. New VMs get the newest (see Microsoft's
+ * "Upgrade virtual machine version in Hyper-V"). All releases support versions from 5.0 on.
  */
 final class ConfigurationVersions {
     private static final Map<String, String> NEWEST = Map.of(
@@ -17,10 +17,10 @@ final class ConfigurationVersions {
     private ConfigurationVersions() {}
 
     /**
-     * The newest that a host knows.
+     * Returns the newest version a host supports.
      *
-     * @param windows as {@code 10.0.20348}
-     * @return empty for a Windows that is not in the table: between and after those nothing is known
+     * @param windows the Windows version, such as {@code 10.0.20348}
+     * @return empty if that version is not in the table; nothing is assumed about intermediate or later ones
      */
     static Optional<String> newestOf(String windows) {
         return Optional.ofNullable(NEWEST.get(windows));

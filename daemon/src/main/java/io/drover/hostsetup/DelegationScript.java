@@ -8,21 +8,21 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The PowerShell by which a domain administrator lets hosts move VMs to each other: constrained delegation with protocol
- * transition ("use any authentication protocol") from each host to each other one, for the service that receives VMs and
- * for the files of their disks. It is what Microsoft's "Set up hosts for live migration without Failover Clustering" has
- * done by hand in Active Directory Users and Computers.
+ * Generates the PowerShell script that a domain administrator runs to let hosts migrate VMs to each other. It sets up
+ * constrained delegation with protocol transition ("use any authentication protocol") from every host to every other,
+ * for the migration service and for disk files. Microsoft's "Set up hosts for live migration without Failover
+ * Clustering" does the same manually in Active Directory Users and Computers.
  *
- * <p>The script adds and removes nothing else: it may be run again, and after hosts were added.
+ * <p>The script changes nothing else, so it is safe to rerun, including after adding hosts.
  */
 public final class DelegationScript {
-    /** A VM arrives at this service. */
+    /** The service that receives VMs. */
     private static final String MIGRATION_SERVICE = "Microsoft Virtual System Migration Service";
 
-    /** Disks are moved, and reached on shares, through this one. */
+    /** The service used to move disks and to access them on shares. */
     private static final String FILE_SERVICE = "cifs";
 
-    /** A cluster is not larger; a longer list is a mistake, and grows with its square. */
+    /** The largest cluster size. A longer list is a mistake, and the script grows quadratically. */
     private static final int MOST_HOSTS = 64;
 
     private static final Pattern HARMLESS = Pattern.compile("[A-Za-z0-9 ./$-]*");
@@ -30,11 +30,11 @@ public final class DelegationScript {
     private DelegationScript() {}
 
     /**
-     * Returns the script, for Windows PowerShell 5.1 with the module ActiveDirectory, lines ended by {@code \n}, ASCII.
-     * The same hosts give the same text, in whatever order they are named.
+     * Returns the script for Windows PowerShell 5.1 with the ActiveDirectory module, in ASCII with {@code \n} line
+     * endings. The text does not depend on the order of the hosts.
      *
-     * @param hosts 2 to 64 hosts of any domains; each once
-     * @throws IllegalArgumentException if there are too few or too many, or one is named twice
+     * @param hosts 2 to 64 distinct hosts, from any domains
+     * @throws IllegalArgumentException if there are too few or too many hosts, or a duplicate
      */
     public static String of(List<HypervisorHost> hosts) {
         check(hosts);
@@ -52,7 +52,7 @@ public final class DelegationScript {
         return script.append(TAIL).toString();
     }
 
-    /** The names under which a host is reached, short and full: which of them is asked for depends on the caller. */
+    /** Returns a host's service names in both short and full form, because callers may request either. */
     static List<String> services(HypervisorHost target) {
         List<String> services = new ArrayList<>();
         for (String service : List.of(MIGRATION_SERVICE, FILE_SERVICE)) {
@@ -89,8 +89,8 @@ public final class DelegationScript {
     }
 
     /**
-     * A literal in which PowerShell reads nothing but a doubled quote. The names have been checked before; this holds
-     * whatever becomes of that check.
+     * Returns a PowerShell literal in which only a doubled quote is special. The names are already validated, but this
+     * stays safe even if that validation changes.
      */
     private static String quoted(String text) {
         if (!HARMLESS.matcher(text).matches()) {

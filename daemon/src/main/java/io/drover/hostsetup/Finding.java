@@ -3,29 +3,27 @@ package io.drover.hostsetup;
 import java.util.Optional;
 
 /**
- * One thing that was looked at.
+ * The result of one check.
  *
- * @param check what was looked at, one word or two
- * @param host at which host, by its full name or, if it said none, its address
- * @param target for what concerns a move, the host that receives; empty otherwise
- * @param state how it is
- * @param text what was found, in words
- * @param remedy what can be done about it; empty if nothing has to be
+ * @param check the check's name, one or two words
+ * @param host the host's full name, or its address if it reported none
+ * @param target the receiving host if the check concerns a move; empty otherwise
+ * @param text what was found
+ * @param remedy the suggested fix; empty if none is needed
  */
 public record Finding(String check, String host, Optional<String> target, State state, String text, String remedy) {
-    /** How something is. */
+    /** A check's outcome. */
     public enum State {
-        /** As it has to be. */
+        /** The check passed. */
         OK,
-        /** Moves are possible, and something is to be looked at. */
+        /** Moves are possible, but something needs attention. */
         WARNING,
         /** Moves are not possible. */
         BLOCKED,
-        /** Nobody could tell. */
+        /** The check was inconclusive. */
         UNKNOWN
     }
 
-    /** As it has to be. */
     static Finding ok(String check, String host, Optional<String> target, String text) {
         return new Finding(check, host, target, State.OK, text, "");
     }

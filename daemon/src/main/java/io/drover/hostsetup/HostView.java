@@ -7,25 +7,23 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What was found out about a host that has to do with moves.
+ * The facts about a host that affect migration.
  *
- * @param address as it was named
- * @param fullName its name with its domain, in lower case
+ * @param address the address as given
+ * @param fullName its name and domain, in lower case
  * @param domain in lower case; empty for a workgroup
- * @param version of Windows, as {@code 10.0.20348}
- * @param processorMaker as the processor says, {@code GenuineIntel} for instance
- * @param settings how it takes part in migrations
- * @param differences from what is wanted
- * @param listeners addresses at which it takes migrations; empty if no network of its own is among those that are set
- * @param reachable those of the listeners at which port 6600 was reached from where this was found out
- * @param switches names of switches that a VM may come from for it to be connected here: those that are here, and those
- *     for which one is named that is here
- * @param usedSwitches those that its VMs are connected to
- * @param vmVersions configuration versions of its VMs, by name; a VM that does not say one is missing
+ * @param version the Windows version, such as {@code 10.0.20348}
+ * @param processorMaker the processor's vendor string, such as {@code GenuineIntel}
+ * @param differences how its settings differ from the desired ones
+ * @param listeners the addresses on which it accepts migrations; empty if it is on none of the configured networks
+ * @param reachable the listeners whose port 6600 was reachable from the machine running the check
+ * @param switches the switch names an incoming VM may use: local switches, and names mapped to one
+ * @param usedSwitches the switches its VMs are connected to
+ * @param vmVersions its VMs' configuration versions by name, omitting VMs that report none
  * @param clockAhead how far its clock is ahead; negative if it is behind
- * @param hasCredentialGuard whether it guards credentials; empty if it does not say
- * @param folders what is wrong with folders of VMs, by folder, in words; empty if nothing is
- * @param startingVms clustered VMs that it would start by itself
+ * @param hasCredentialGuard whether Credential Guard is on; empty if not reported
+ * @param folders a description of each VM folder's problem; empty if there are none
+ * @param startingVms the clustered VMs that it would start automatically
  */
 public record HostView(
         String address,
@@ -44,7 +42,6 @@ public record HostView(
         Optional<Boolean> hasCredentialGuard,
         List<String> folders,
         List<String> startingVms) {
-    /** Copies the collections. */
     public HostView {
         differences = List.copyOf(differences);
         listeners = List.copyOf(listeners);

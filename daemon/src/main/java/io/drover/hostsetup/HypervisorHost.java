@@ -4,12 +4,12 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * A Hyper-V host as its domain knows it. Names are compared and written in lower case: neither DNS nor Active Directory
- * tells them apart by case.
+ * A Hyper-V host's identity in its domain. Names are compared and written in lower case, because DNS and Active
+ * Directory are case-insensitive.
  *
- * @param name the computer's name in the domain, without the domain: 1 to 15 letters, digits and hyphens, the limit of
- *     a computer account's name; not digits alone
- * @param domain the DNS name of its domain, with at least one dot, as in {@code corp.example}
+ * @param name the computer name without the domain: 1 to 15 letters, digits and hyphens (the limit for a computer
+ *     account), and not all digits
+ * @param domain the domain's DNS name, with at least one dot, such as {@code corp.example}
  */
 public record HypervisorHost(String name, String domain) {
     private static final Pattern NAME = Pattern.compile("(?![0-9]+$)[a-z0-9]([a-z0-9-]{0,13}[a-z0-9])?");
@@ -17,9 +17,9 @@ public record HypervisorHost(String name, String domain) {
             Pattern.compile("(?=.{1,239}$)[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(\\.[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)+");
 
     /**
-     * Checks the names, and turns them into lower case.
+     * Validates the names and converts them to lower case.
      *
-     * @throws IllegalArgumentException if one of them is no such name; the text says what would be right
+     * @throws IllegalArgumentException if either is invalid; the message gives the expected form
      */
     public HypervisorHost {
         name = name.toLowerCase(Locale.ROOT);
@@ -35,10 +35,10 @@ public record HypervisorHost(String name, String domain) {
     }
 
     /**
-     * The host with this full name.
+     * Parses a host's full name.
      *
-     * @param fullName as in {@code hv1.corp.example}
-     * @throws IllegalArgumentException if it is not the full name of a host
+     * @param fullName for example {@code hv1.corp.example}
+     * @throws IllegalArgumentException if it is not a valid full name
      */
     public static HypervisorHost ofFullName(String fullName) {
         int dot = fullName.indexOf('.');
@@ -49,7 +49,6 @@ public record HypervisorHost(String name, String domain) {
         return new HypervisorHost(fullName.substring(0, dot), fullName.substring(dot + 1));
     }
 
-    /** The name with the domain. */
     public String fullName() {
         return name + "." + domain;
     }

@@ -3,18 +3,17 @@ package io.drover.hostsetup;
 /**
  * A subnet over which migrations may arrive.
  *
- * @param subnet its first address and the length of its prefix, as {@code 10.20.0.0/24}; the same subnet is always
- *     written the same way
- * @param priority Hyper-V's metric: the lowest goes first, equal ones are alike; 0 to 4294967295
+ * @param subnet its first address and prefix length in canonical form, such as {@code 10.20.0.0/24}
+ * @param priority Hyper-V's metric, from 0 to 4294967295; the lowest is preferred, and equal values rank equally
  */
 public record MigrationNetwork(String subnet, long priority) {
     /** The highest priority number. */
     public static final long PRIORITY_MAX = 0xFFFF_FFFFL;
 
     /**
-     * Checks the number.
+     * Validates the priority.
      *
-     * @throws IllegalArgumentException if the priority is out of range
+     * @throws IllegalArgumentException if it is out of range
      */
     public MigrationNetwork {
         if (priority < 0 || priority > PRIORITY_MAX) {

@@ -4,14 +4,13 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * How a host takes part in live migrations (Msvm_VirtualSystemMigrationServiceSettingData and its networks).
+ * A host's live migration settings (Msvm_VirtualSystemMigrationServiceSettingData and its networks).
  *
- * @param isEnabled whether VMs may come and go at all; moves of files alone are always allowed
- * @param authentication how hosts prove to each other for whom they act
- * @param performance how memory travels
- * @param migrations how many VMs may be under way at a time, coming and going together; Hyper-V's default is 2
- * @param storageMigrations the same for moves of files; Hyper-V's default is 2
- * @param networks over which VMs may arrive, by subnet
+ * @param isEnabled whether VMs may migrate in or out; storage-only moves are always allowed
+ * @param performance how memory is transferred
+ * @param migrations the limit of simultaneous migrations, in and out combined; Hyper-V's default is 2
+ * @param storageMigrations the limit of simultaneous storage moves; Hyper-V's default is 2
+ * @param networks the networks for incoming migrations, sorted by subnet
  */
 public record MigrationSettings(
         boolean isEnabled,
@@ -20,21 +19,21 @@ public record MigrationSettings(
         int migrations,
         int storageMigrations,
         List<MigrationNetwork> networks) {
-    /** How hosts prove to each other for whom they act. */
+    /** How hosts authenticate to each other on a caller's behalf. */
     public enum Authentication {
-        /** Only for somebody who is signed in at the source; Hyper-V's default, and of no use to a service. */
+        /** Requires a user signed in at the source, so a service cannot use it. Hyper-V's default. */
         CREDSSP,
-        /** Needs constrained delegation, and nobody who is signed in. */
+        /** Requires constrained delegation, but no signed-in user. */
         KERBEROS
     }
 
-    /** How memory travels. */
+    /** How memory is transferred. */
     public enum Performance {
-        /** As it is, over TCP. */
+        /** Uncompressed, over TCP. */
         TCPIP,
         /** Compressed, over TCP: Hyper-V's default. */
         COMPRESSION,
-        /** Over SMB 3, which uses network cards with RDMA and several connections where there are such. */
+        /** Over SMB 3, which uses RDMA adapters and multiple connections where available. */
         SMB
     }
 

@@ -1,26 +1,25 @@
 package io.drover.hostsetup;
 
 /**
- * What a host said when it was asked whether a VM of its own could move to another one. It connects to the other for
- * that, so that it is a test of delegation, names, ports and storage as well.
+ * A host's answer to whether one of its VMs could move to another host. The source connects to the target to find out,
+ * so this also tests delegation, names, ports and storage.
  *
- * @param source full name of the host that has the VM
- * @param target full name of the host that would receive it
- * @param outcome what it said
- * @param vm name of the VM; empty if there is none to ask for
- * @param text the host's words, or why nothing was tried; empty if there is no problem
- * @param remedy what can be done; empty if there is no problem
+ * @param source the full name of the host that has the VM
+ * @param target the full name of the host that would receive it
+ * @param vm the VM's name; empty if there is none to test with
+ * @param text the host's message, or why nothing was tried; empty if there is no problem
+ * @param remedy the suggested fix; empty if there is no problem
  */
 public record MoveTrial(String source, String target, Outcome outcome, String vm, String text, String remedy) {
-    /** What a host said. */
+    /** The host's answer. */
     public enum Outcome {
         /** The VM could move. */
         POSSIBLE,
-        /** It could not. */
+        /** The VM could not move. */
         IMPOSSIBLE,
-        /** It could not, for a reason that another VM of its host need not have: another one was tried then. */
+        /** The VM could not move for a reason that may be specific to it, so another VM was tried. */
         OWN_OBSTACLE,
-        /** The source has no VM to ask for. */
+        /** The source has no VM to test with. */
         NOT_TRIED
     }
 }

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** What stands in the way of moves from one host to another one. */
+/** Finds obstacles to moves from one host to another. */
 final class PairVerification {
     private static final String TRY_WITH =
             "at the source: New-VM -Name drover-trial -MemoryStartupBytes 64MB -NoVHD -Path"
@@ -26,9 +26,9 @@ final class PairVerification {
     }
 
     /**
-     * All findings of the pair.
+     * Returns all findings for the pair.
      *
-     * @param trials what was said about moves; those of other pairs are passed over
+     * @param trials the trial moves; those of other pairs are ignored
      */
     static List<Finding> of(HostView source, HostView target, List<MoveTrial> trials) {
         PairVerification pair = new PairVerification(source, target);
@@ -64,7 +64,7 @@ final class PairVerification {
         }
     }
 
-    /** Whether a version is lower than another; what is no number counts as 0. */
+    /** Whether one version is lower than another. Non-numeric parts count as 0. */
     static boolean isOlder(String version, String than) {
         int[] left = numbers(version);
         int[] right = numbers(than);

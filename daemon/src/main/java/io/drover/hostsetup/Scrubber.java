@@ -10,12 +10,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Replaces what tells where a recording was made: names of hosts, domains, users and organisations, serial numbers,
- * identifiers of accounts, IPv4 addresses and thumbprints of certificates. The same text always gets the same placeholder.
- * Names of VMs, switches, shares and folders stay. Markup stays, too: names are replaced in the text between it.
+ * Anonymizes a recording. Replaces host, domain, user and organisation names, serial numbers, account SIDs, IPv4
+ * addresses and certificate thumbprints. The same text always gets the same placeholder. Names of VMs, switches, shares
+ * and folders are kept. So is markup: only the text between tags changes.
  *
- * <p>A name is known if it was given, or where it stands tells what it is: {@link #learn} finds those. Whoever has learnt
- * from all texts before the first one is scrubbed leaves no name in any of them. Not for many threads.
+ * <p>A name is known if it was supplied or if {@link #learn} recognizes it from its context. To leave no name in any
+ * text, learn from all texts before scrubbing the first. Not thread-safe.
  */
 public final class Scrubber {
     private static final Pattern ADDRESS =
@@ -28,7 +28,7 @@ public final class Scrubber {
         KINDS.put("thumbprint", Pattern.compile("(?<![0-9A-Fa-f])[0-9A-Fa-f]{40}(?![0-9A-Fa-f])"));
     }
 
-    /** Properties whose value is a name or a number of that place as a whole, and of what kind. */
+    /** Properties whose whole value is a site-specific name or number, mapped to its kind. */
     private static final Map<String, String> PROPERTIES = Map.ofEntries(
             Map.entry("UserName", "user"),
             Map.entry("Owner", "user"),
@@ -47,20 +47,20 @@ public final class Scrubber {
             Map.entry("ChassisSerialNumber", "serial"),
             Map.entry("BaseBoardSerialNumber", "serial"));
 
-    /** {@code <p:Owner>VALUE<}, and the same property in a text that is an instance itself, escaped or not. */
+    /** Matches {@code <p:Owner>VALUE<}, and the same property in an embedded instance, escaped or not. */
     private static final Pattern VALUE = Pattern.compile(
             "<(?:\\w+:)?(NAMES)(?:\\s[^<>]*)?>([^<>]+)</|NAME=(?:\"|&quot;)(NAMES)(?:\"|&quot;)[^<>&]*(?:&quot;[^<>&]*)*"
                             .replace("NAMES", String.join("|", PROPERTIES.keySet()))
                     + "(?:>|&gt;)\\s*(?:<|&lt;)VALUE(?:>|&gt;)([^<>&]+)(?:<|&lt;)");
 
-    /** The server in the path of a share or of an object; the rest of such a path holds no names of hosts. */
+    /** Matches the server in a share or object path. The rest of such a path contains no host names. */
     private static final Pattern SERVER = Pattern.compile(
             "(?<![^\\s>\"'=(,;])(?:\\\\{2}|\\\\{4})([A-Za-z0-9][A-Za-z0-9._-]*)\\\\|&quot;\\\\\\\\([A-Za-z0-9][A-Za-z0-9._-]*)\\\\");
 
     private static final Pattern ACCOUNT = Pattern.compile("([^\\\\@]+)\\\\([^\\\\@]+)|([^\\\\@]+)@([^\\\\@]+)");
     private static final Pattern TAG = Pattern.compile("<[^<>]*>");
 
-    /** Of Windows itself, in English as everywhere in the wire's own words; these tell nothing, and much stands beside them. */
+    /** Windows's own terms, always in English on the wire. They reveal nothing and appear in many places. */
     private static final Set<String> WORDS = Set.of(
             "microsoft",
             "windows",
@@ -91,21 +91,20 @@ public final class Scrubber {
     private static final int ANY_CASE = Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE;
     private static final int SHORTEST = 2;
 
-    /** What NetBIOS keeps of the name of a computer. */
+    /** The length to which NetBIOS truncates a computer name. */
     private static final int NETBIOS = 15;
 
     private final Map<String, String> names = new LinkedHashMap<>();
     private final Map<String, String> found = new LinkedHashMap<>();
     private final Map<String, Integer> numbers = new LinkedHashMap<>();
 
-    /** One that knows no names yet. */
+    /** Creates a scrubber that knows no names yet. */
     public Scrubber() {}
 
     /**
-     * One that knows these names.
+     * Creates a scrubber that knows these names.
      *
-     * @param hosts names of hosts, short or with a domain
-     * @param domains names of domains
+     * @param hosts host names, with or without a domain
      */
     public Scrubber(List<String> hosts, List<String> domains) {
         domains.forEach(this::domain);
@@ -114,7 +113,7 @@ public final class Scrubber {
 
     // ---- what is learnt
 
-    /** Remembers the names that a text tells by where they stand. */
+    /** Learns the names in a text that can be recognized from their context. */
     public void learn(String text) {
         Matcher values = VALUE.matcher(text);
         while (values.find()) {
@@ -150,7 +149,7 @@ public final class Scrubber {
             name("user", text);
         } else if (account.group(1) != null) {
             domain(account.group(1));
-            // An account in $ is a computer's.
+            // An account ending in $ is a computer account.
             if (account.group(2).endsWith("$")) {
                 host(account.group(2).substring(0, account.group(2).length() - 1));
             } else {
@@ -162,7 +161,7 @@ public final class Scrubber {
         }
     }
 
-    /** A full name is replaced part by part, so that the short one means the same host. */
+    /** Replaces a full name part by part, so that the short name maps to the same host. */
     private void host(String text) {
         int dot = text.indexOf('.');
         if (dot > 0 && isName(text)) {
@@ -179,11 +178,11 @@ public final class Scrubber {
         name("domain", text);
         int dot = text.indexOf('.');
         if (dot > 0) {
-            name("domain", text.substring(0, dot)); // Accounts name a domain so, unless it was given another name.
+            name("domain", text.substring(0, dot)); // Accounts use this short name unless another was set.
         }
     }
 
-    /** An address may stand where a name is asked for, and is found as one. */
+    /** An address may appear in place of a name, and is then scrubbed as an address. */
     private static boolean isName(String text) {
         return text.chars().anyMatch(Character::isLetter)
                 && !ADDRESS.matcher(text).matches();
@@ -204,7 +203,7 @@ public final class Scrubber {
 
     // ---- what is replaced
 
-    /** The text without what it must not tell, as far as it is known. */
+    /** Returns the text with all known identifying details replaced. */
     public String scrub(String text) {
         learn(text);
         Pattern known = known();
@@ -218,7 +217,7 @@ public final class Scrubber {
         return result.append(scrub(text.substring(end), known)).toString();
     }
 
-    /** All known names, the longest first: a host's full name holds its domain. */
+    /** Matches all known names, longest first, because a host's full name contains its domain. */
     private Pattern known() {
         String any = names.keySet().stream()
                 .sorted(Comparator.comparing(String::length).reversed())

@@ -1,14 +1,13 @@
 package io.drover.hostsetup;
 
 /**
- * A setting of a host that is not as it is wanted.
+ * A host setting that differs from the desired value.
  *
- * @param setting its name, as in the configuration, or {@code network SUBNET}
- * @param is what it is, in words
- * @param wanted what it is to be, in words
+ * @param setting its name in the configuration, or {@code network SUBNET}
+ * @param is the current value
+ * @param wanted the desired value
  */
 public record SettingDifference(String setting, String is, String wanted) {
-    /** In words. */
     public String text() {
         return setting + " is " + is + ", wanted: " + wanted;
     }

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What stands in the way of moves between hosts: of each host, and of each ordered pair. The checks are those that
- * Microsoft's set-up document leaves to the administrator, and what its list of errors comes from.
+ * Finds obstacles to moves between hosts, for each host and each ordered pair. The checks cover what Microsoft's setup
+ * guide leaves to the administrator, and the causes of the errors it lists.
  */
 public final class Verification {
-    /** Kerberos refuses a clock that differs by more (default of Active Directory). */
+    /** The largest clock skew Kerberos accepts (the Active Directory default). */
     static final Duration CLOCK_MAX = Duration.ofMinutes(5);
 
-    /** What synchronised hosts never reach. */
+    /** A skew that synchronised hosts never reach. */
     static final Duration CLOCK_NOTICED = Duration.ofSeconds(5);
 
     private final List<Finding> findings = new ArrayList<>();
@@ -23,10 +23,10 @@ public final class Verification {
     private Verification() {}
 
     /**
-     * All findings: first those of each host, then those of each pair, in the order of the hosts.
+     * Returns the findings for each host and then for each pair, in host order.
      *
-     * @param hosts those that answered
-     * @param trials what was said about moves between them
+     * @param hosts the hosts that answered
+     * @param trials the trial moves between them
      */
     public static List<Finding> of(List<HostView> hosts, List<MoveTrial> trials) {
         Verification verification = new Verification();
@@ -148,7 +148,7 @@ public final class Verification {
         }
     }
 
-    /** With one digit after the point, in no locale. */
+    /** Formats seconds with one decimal, regardless of locale. */
     private static String seconds(Duration length) {
         long tenths = length.toMillis() / 100;
         return tenths / 10 + "." + tenths % 10;

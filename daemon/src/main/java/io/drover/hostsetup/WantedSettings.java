@@ -9,13 +9,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * How hosts are to take part in live migrations. Migrations are always wanted.
+ * The desired live migration settings for hosts. Migration is always enabled.
  *
- * @param authentication how hosts prove for whom they act
- * @param performance how memory travels
- * @param migrations how many VMs may be under way at a time, {@value #LEAST} to {@value #MOST}
- * @param storageMigrations the same for moves of files
- * @param networks over which VMs may arrive; empty: whatever is set at the host
+ * @param performance how memory is transferred
+ * @param migrations the limit of simultaneous migrations, {@value #LEAST} to {@value #MOST}
+ * @param storageMigrations the limit of simultaneous storage moves, in the same range
+ * @param networks the networks for incoming migrations; empty to keep the host's setting
  */
 public record WantedSettings(
         Authentication authentication,
@@ -23,13 +22,13 @@ public record WantedSettings(
         int migrations,
         int storageMigrations,
         Optional<List<MigrationNetwork>> networks) {
-    /** The fewest moves at a time. */
+    /** The lowest limit of simultaneous moves. */
     public static final int LEAST = 1;
 
-    /** The most moves at a time: more than any network carries. */
+    /** The highest limit of simultaneous moves, more than any network can carry. */
     public static final int MOST = 64;
 
-    /** Kerberos, since a service is signed in nowhere; all else as Hyper-V has it. */
+    /** Hyper-V's defaults, but with Kerberos, because a service is not signed in anywhere. */
     public static final WantedSettings DEFAULTS =
             new WantedSettings(Authentication.KERBEROS, Performance.COMPRESSION, 2, 2, Optional.empty());
 
@@ -64,7 +63,7 @@ public record WantedSettings(
         }
     }
 
-    /** What of a host is not as wanted, in a fixed order; empty if all is. */
+    /** Returns the host's settings that differ from these, in a fixed order. */
     public List<SettingDifference> differences(MigrationSettings is) {
         List<SettingDifference> differences = new ArrayList<>();
         compare(differences, "enabled", is.isEnabled(), true);
@@ -110,7 +109,7 @@ public record WantedSettings(
                 .findFirst();
     }
 
-    /** The word of an authentication or a performance option, as the configuration has it. */
+    /** Returns the configuration keyword for an authentication or performance option. */
     public static String word(Enum<?> option) {
         return option.name().toLowerCase(Locale.ROOT);
     }

@@ -1,7 +1,7 @@
 /**
- * What a Hyper-V host needs before its VMs can move, apart from any cluster: settings that are wanted and how a host
- * differs from them, what stands in the way of moves between hosts, and text for the people who may do the rest. Pure:
- * nothing here talks to a directory or a host.
+ * Migration prerequisites for Hyper-V hosts, independent of any cluster: the desired settings and how a host differs
+ * from them, obstacles to moves between hosts, and text for the administrators who do the rest. Pure logic that
+ * contacts no directory or host.
  */
 @NullMarked
 package io.drover.hostsetup;

@@ -2,16 +2,13 @@ package io.drover.hypervisor;
 
 import java.util.List;
 
-/**
- * The hypervisor of a move's target, reached through the agents. For a source's hypervisor that cannot reach it by
- * itself. Any thread.
- */
+/** The target's hypervisor, reached through the agents when the source's cannot reach it directly. Thread-safe. */
 @FunctionalInterface
 public interface Counterpart {
-    /** Longest description of a guest that is taken from one to the other, in bytes. */
+    /** The maximum size of a guest description sent between them, in bytes. */
     int BYTES_MAX = 64 << 10;
 
-    /** Nobody is there to be asked. */
+    /** A counterpart that is always unreachable. */
     Counterpart NONE = guest -> {
         throw new HypervisorException(
                 HypervisorException.Kind.UNREACHABLE,
@@ -20,12 +17,10 @@ public interface Counterpart {
     };
 
     /**
-     * What the target's hypervisor has against a guest. Reads only.
+     * Returns the target hypervisor's objections to a guest, if any. Read-only.
      *
-     * @param guest what the source's hypervisor says of the guest, for the target's to read; from 1 byte to {@link
-     *     #BYTES_MAX}
-     * @return empty if it has nothing against it
-     * @throws HypervisorException if it cannot be asked, or makes no sense of the bytes
+     * @param guest the source hypervisor's description of the guest, from 1 byte to {@link #BYTES_MAX}
+     * @throws HypervisorException if the target is unreachable or cannot parse the description
      */
     List<Objection> compare(byte[] guest);
 }

@@ -9,15 +9,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a hypervisor can say of a move that has no check of its own for it, and does not move files: whether the guest is
- * where it has to be, and whether there is memory for it. Same rules as {@link Hypervisor}.
+ * Basic pre-migration checks for a hypervisor that has none of its own and does not move files: the guest is on the
+ * right host, and there is memory for it. Same rules as {@link Hypervisor}.
  */
 public final class Foresight {
     private static final long MEBI = 1L << 20;
 
     private final Hypervisor host;
 
-    /** By what a host says of its guests and its memory. */
     public Foresight(Hypervisor host) {
         this.host = host;
     }

@@ -3,7 +3,7 @@ package io.drover.hypervisor;
 import java.util.List;
 
 /**
- * What a host is.
+ * A host's capabilities.
  *
  * @param memory bytes that the hypervisor can give to guests
  * @param cpus logical processors
@@ -21,7 +21,6 @@ public record HostFacts(
         String transport,
         List<String> networks,
         String version) {
-    /** Copies the lists. */
     public HostFacts {
         cpuFeatures = List.copyOf(cpuFeatures);
         networks = List.copyOf(networks);

@@ -3,9 +3,9 @@ package io.drover.hypervisor;
 import io.drover.model.HealthLevel;
 
 /**
- * Something about a host that an operator should know.
+ * A host condition that an operator should know about.
  *
- * @param level how bad it is; {@link HealthLevel#HEALTHY} for what was wrong and has been put right
- * @param text what it is, with the figures
+ * @param level its severity; {@link HealthLevel#HEALTHY} for a problem that has been fixed
+ * @param text a description, with figures
  */
 public record HostFinding(HealthLevel level, String text) {}

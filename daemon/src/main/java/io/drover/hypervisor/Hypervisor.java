@@ -14,90 +14,88 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * One host's hypervisor. Methods block, may be called by any thread, and throw {@link HypervisorException}. Calls about
- * one VM are made one at a time, except {@link #guests()}, a pause, and a stop without grace: these two may come while any
- * other call about the VM has not ended. Guests outlive the process that started them.
+ * One host's hypervisor. Methods block, may be called from any thread, and throw {@link HypervisorException}. Calls for
+ * one VM are made one at a time, except {@link #guests()}, a pause, and a stop without grace. The last two may overlap
+ * any other call for the VM. Guests outlive the process that started them.
  */
 public interface Hypervisor extends AutoCloseable {
-    /** What the host is; asked once at the start and then rarely. */
+    /** Returns the host's capabilities. Called at startup and rarely afterwards. */
     HostFacts facts();
 
-    /** How busy the host is now. */
+    /** Returns the host's current load. */
     HostLoad load();
 
     /**
-     * Every guest of this host that Drover started, adopted or received, in the order of names. One cheap call, made
-     * about once a second; it never blocks on a single guest for longer than a second.
+     * Returns every guest on this host that Drover started, adopted or received, sorted by name. This is one cheap
+     * call, made about once a second. It never blocks on a single guest for more than a second.
      */
     List<GuestStatus> guests();
 
     /**
-     * Told of each VM whose record this node has read, so that calls by its name alone mean that one and none that bears the
-     * same name. Asks nobody.
+     * Called for each VM whose record this node has read, so that calls by name refer to that VM and not to another
+     * with the same name. Makes no external calls.
      */
     default void learn(VmSpec vm) {}
 
     /**
-     * Starts a guest from its disks; does nothing if it executes already.
+     * Starts a guest from its disks. Does nothing if it is already running.
      *
      * @throws HypervisorException with {@link HypervisorException.Kind#STORAGE_LOCKED} if another host has a disk open;
      *     a lock is never forced
      */
     void start(VmSpec vm);
 
-    /** Does something to a guest's execution, and returns when it is done. */
+    /** Applies a control action to a guest and waits for it to complete. */
     void control(VmId vm, GuestControl action);
 
     /**
-     * Asks the guest to shut down, and turns it off when it has not done so in time. Returns when it is off. Does
-     * nothing if it is off already.
+     * Asks the guest to shut down, and turns it off if it does not in time. Returns once it is off. Does nothing if it
+     * is already off.
      *
-     * @param grace how long to wait for the guest; zero: turn off at once
+     * @param grace how long to wait for the guest; zero turns it off immediately
      */
     default void stop(VmId vm, Duration grace) {
         stop(vm, grace, () -> true);
     }
 
     /**
-     * The same, until somebody thinks better of it: a guest that has not shut down by then is left as it is.
+     * Stops a guest, but can be cancelled. A guest that has not shut down by then is left as it is.
      *
-     * @param isWanted whether it is still to be stopped; asked several times a second, on the thread of the caller
+     * @param isWanted whether the stop is still wanted; polled several times a second on the caller's thread
      */
     void stop(VmId vm, Duration grace, BooleanSupplier isWanted);
 
     /**
-     * Destroys what is left here of a guest that does not execute here: an incoming, arrived, departed or stopped copy.
-     * Its disks stay untouched.
+     * Destroys the local incoming, arrived, departed or stopped copy of a guest. Its disks are untouched.
      *
-     * @throws HypervisorException with {@link HypervisorException.Kind#REFUSED} if the guest executes
+     * @throws HypervisorException with {@link HypervisorException.Kind#REFUSED} if the guest is running
      */
     void forget(VmId vm);
 
     /**
-     * Whether this host reaches a disk's file, by the path that its hypervisor goes by. A hint for those who choose a
-     * host: what it cannot find out counts as reached, since a start or a move fails by itself if it is not. May block
-     * for some seconds, and leaves the disk alone, whoever has it open.
+     * Whether this host can reach a disk's file by the path its hypervisor uses. This is only advice for placement:
+     * when in doubt it returns true, because a start or move fails anyway if the disk is unreachable. May block for a
+     * few seconds. Does not disturb the disk, even if it is in use.
      */
     default boolean reaches(DiskSpec disk) {
         return Files.isReadable(Path.of(disk.path()));
     }
 
     /**
-     * Looks at one side of the host. A look at {@link HostAspect#SETTINGS} also puts right what may never be otherwise:
-     * that a VM of the cluster is started by the host itself. Asked every few seconds to minutes; may take as long as a
-     * few calls to the host take.
+     * Inspects one aspect of the host. Inspecting {@link HostAspect#SETTINGS} also corrects any setting that would make
+     * the host start a clustered VM itself, which must never happen. Called every few seconds to minutes, and may take
+     * as long as a few host calls.
      *
      * @param clustered the cluster's VMs, as far as this node knows them
-     * @return what is not as it should be; empty if all is, or if this hypervisor has nothing to say of it
+     * @return the problems found; empty if there are none or this hypervisor does not check the aspect
      */
     default List<HostFinding> inspect(HostAspect aspect, Set<VmId> clustered) {
         return List.of();
     }
 
-    /** Live migration between hosts. */
     LiveMigration migration();
 
-    /** Lets go of connections; guests go on. */
+    /** Closes connections. Guests keep running. */
     @Override
     void close();
 }

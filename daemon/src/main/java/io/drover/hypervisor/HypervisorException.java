@@ -1,24 +1,24 @@
 package io.drover.hypervisor;
 
-/** A hypervisor could not do what it was asked, or could not be asked. */
+/** A hypervisor call failed, or the hypervisor was unreachable. */
 public final class HypervisorException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** What went wrong, as far as a caller has to know. */
+    /** The failure categories that callers need to distinguish. */
     public enum Kind {
         /** The hypervisor or the guest's process does not answer. */
         UNREACHABLE,
         /** There is no such guest here. */
         NO_SUCH_GUEST,
-        /** The guest is in a state in which this cannot be done. */
+        /** The guest's state does not allow the operation. */
         REFUSED,
-        /** Another host has a disk of the guest open. */
+        /** Another host has one of the guest's disks open. */
         STORAGE_LOCKED,
         /** A disk or folder cannot be reached. */
         STORAGE_UNREACHABLE,
-        /** The host has not enough memory. */
+        /** The host does not have enough memory. */
         OUT_OF_MEMORY,
-        /** It took longer than it may. */
+        /** The operation timed out. */
         TIMEOUT,
         /** Anything else. */
         FAILED
@@ -28,11 +28,10 @@ public final class HypervisorException extends RuntimeException {
     private final String remedy;
 
     /**
-     * A failure.
+     * Creates the exception.
      *
-     * @param kind its class
      * @param message what was tried on which guest, and what went wrong
-     * @param remedy what can be done about it
+     * @param remedy the suggested fix
      */
     public HypervisorException(Kind kind, String message, String remedy) {
         super(message);
@@ -40,19 +39,17 @@ public final class HypervisorException extends RuntimeException {
         this.remedy = remedy;
     }
 
-    /** A failure with its cause. */
     public HypervisorException(Kind kind, String message, String remedy, Throwable cause) {
         super(message, cause);
         this.kind = kind;
         this.remedy = remedy;
     }
 
-    /** Its class. */
     public Kind kind() {
         return kind;
     }
 
-    /** What can be done about it. */
+    /** Returns the suggested fix. */
     public String remedy() {
         return remedy;
     }

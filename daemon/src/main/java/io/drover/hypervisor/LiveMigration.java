@@ -10,21 +10,21 @@ import java.util.function.Supplier;
 
 /** Live migration, source side and target side. Same rules as {@link Hypervisor}. */
 public interface LiveMigration {
-    /** Who lets the guest run at the target. */
+    /** Returns how the guest is resumed on the target. */
     HandOver handOver();
 
     /**
-     * Target: makes ready to receive a guest. It will not run before {@link Incoming#resume}, unless the hand-over is
-     * {@link HandOver#ATOMIC}.
+     * Target: prepares to receive a guest. The guest will not run before {@link Incoming#resume}, unless the hand-over
+     * is {@link HandOver#ATOMIC}.
      */
     Incoming receive(VmSpec vm);
 
     /**
-     * Target: makes ready to receive a guest whose files come with it.
+     * Target: prepares to receive a guest along with its files.
      *
-     * @param plan where they go; as {@link #receive(VmSpec)} if they stay where they are
+     * @param plan where the files go; an empty plan behaves like {@link #receive(VmSpec)}
      * @throws HypervisorException with {@link HypervisorException.Kind#REFUSED} if this hypervisor does not move files,
-     *     or has no room for this move of them now
+     *     or has no capacity for this storage move now
      */
     default Incoming receive(VmSpec vm, StoragePlan plan) {
         if (plan.isEmpty()) {
@@ -34,8 +34,8 @@ public interface LiveMigration {
     }
 
     /**
-     * Begins to move the files of a guest that stays here and goes on running; returns at once. What an earlier process
-     * began is gone on with.
+     * Starts moving the files of a guest that keeps running here, and returns immediately. Continues a move that an
+     * earlier process started.
      *
      * @param timeout the move is cancelled after this time
      * @throws HypervisorException with {@link HypervisorException.Kind#REFUSED} if this hypervisor does not move files
@@ -52,39 +52,40 @@ public interface LiveMigration {
     }
 
     /**
-     * Source: begins to send a guest, which goes on running. Returns at once.
+     * Source: starts sending a guest, which keeps running. Returns immediately.
      *
-     * @param endpoint what the target's {@link Incoming#endpoint} said
-     * @param listener told of progress and, exactly once, of the outcome; on a thread of the adapter
+     * @param endpoint the target's {@link Incoming#endpoint}
+     * @param listener notified of progress and, exactly once, of the outcome, on an adapter thread
      */
     Outgoing send(VmId vm, String endpoint, SendOptions options, SendListener listener);
 
     /**
-     * Target: what it would say to a guest that came. Reads only: nothing is reserved, made or changed.
+     * Target: reports how it would respond to an incoming guest. Reserves, creates and changes nothing.
      *
-     * @param plan where its files would go
-     * @throws HypervisorException if the hypervisor cannot be asked
+     * @param plan where the guest's files would go
+     * @throws HypervisorException if the hypervisor is unreachable
      */
     Reception examine(VmSpec vm, StoragePlan plan);
 
     /**
-     * Source: what stands in the way of a move of a guest, as the hypervisors see it: all of it, as far as they say more
-     * than the first thing. Nothing is moved or changed, and nothing goes on when it returns.
+     * Source: returns every obstacle to a move that the hypervisors report, though they may stop at the first. Moves
+     * and changes nothing, and leaves no work running.
      *
-     * @param target what the target said, with an endpoint; empty: the guest would stay, and only its files move
-     * @param plan where its files would go
-     * @param counterpart asks the target's hypervisor where this one cannot
-     * @param within how long it may take
-     * @throws HypervisorException if the hypervisor cannot be asked, or does not say it in time
+     * @param target the target's response, with an endpoint; empty for a storage-only move
+     * @param plan where the guest's files would go
+     * @param counterpart queries the target's hypervisor when this one cannot
+     * @param within the time limit
+     * @throws HypervisorException if the hypervisor is unreachable or does not answer in time
      */
     List<Objection> check(
             VmSpec vm, Optional<Reception> target, StoragePlan plan, Counterpart counterpart, Duration within);
 
     /**
-     * Target: what this hypervisor has against a guest, by what the source's says of it. Reads only.
+     * Target: returns this hypervisor's objections to a guest that the source's has described. Read-only.
      *
      * @param guest see {@link Counterpart#compare}
-     * @throws HypervisorException with {@link HypervisorException.Kind#REFUSED} if this hypervisor makes no sense of it
+     * @throws HypervisorException with {@link HypervisorException.Kind#REFUSED} if this hypervisor cannot parse the
+     *     description
      */
     default List<Objection> compare(byte[] guest) {
         throw new HypervisorException(
@@ -94,85 +95,85 @@ public interface LiveMigration {
     }
 
     /**
-     * Whether a host that has a VM registered keeps other hosts from starting it for as long as it lives, although the VM
-     * is off. Then its registration goes by {@link #handOver} to whoever is to start it.
+     * Whether a live host that has a VM registered prevents other hosts from starting it, even while the VM is off. If
+     * so, {@link #handOver} moves the registration to the host that will start the VM.
      */
     default boolean hasRegistrations() {
         return false;
     }
 
     /**
-     * Source: whether a registration is here that could be handed over: of a VM that is off or saved, and not stale as far
-     * as this host can see by itself. Nobody else needs to be asked before that.
+     * Source: whether this host has a registration it could hand over: the VM is off or saved, and the registration is
+     * not stale as far as this host can tell. No other node needs to be asked first.
      */
     default boolean isHeld(VmSpec vm) {
         return false;
     }
 
     /**
-     * Target: the registration of a VM that is off is about to come. For a short while {@link Hypervisor#start} fails with
-     * {@link HypervisorException.Kind#STORAGE_LOCKED} unless it is there, so that it does not get into its way. What has been
-     * prepared here of it by then is fitted to this host.
+     * Target: prepares for the registration of a VM that is off. To avoid interfering with the transfer,
+     * {@link Hypervisor#start} briefly fails with {@link HypervisorException.Kind#STORAGE_LOCKED} unless the
+     * registration has arrived. Anything already staged here for the VM is adapted to this host.
      *
-     * @throws HypervisorException if it must not come now, or does not fit
+     * @throws HypervisorException if the VM must not arrive now or is incompatible
      */
     default void expect(VmSpec vm) {}
 
     /**
-     * Source: hands the registration of a VM that is off or saved over to the target's host; its files stay where they are,
-     * and saved memory goes along. Returns when it is not here any more. Does nothing if it is not here, or if the target
-     * has the VM already: what is here is stale then. May be repeated; one that is under way is waited for.
+     * Source: hands the registration of an off or saved VM to the target host. Its files stay in place, and its saved
+     * memory goes with it. Returns once the registration has left. Does nothing if it is not here, or if the target
+     * already has the VM, which makes the local one stale. May be repeated, and waits for a hand-over in progress.
      *
-     * @param target has the target {@link #expect} it, and gives what it says then; asked again once something has been
-     *     prepared there
-     * @param within how long it may take
-     * @throws HypervisorException if it is here still
+     * @param target makes the target {@link #expect} the VM and returns its response; called again once something is
+     *     staged there
+     * @param within the time limit
+     * @throws HypervisorException if the registration is still here
      */
     default void handOver(VmSpec vm, Supplier<Reception> target, Duration within) {}
 
     /**
-     * Target: fits what the source's hypervisor has prepared here of a guest that is being {@linkplain #receive received}
-     * to this host, before the guest comes into it. Does nothing if nothing has been prepared.
+     * Target: adapts to this host whatever the source's hypervisor has staged here for a guest being
+     * {@linkplain #receive received}, before the guest moves in. Does nothing if nothing is staged.
      *
-     * @throws HypervisorException if it is not being received, or cannot be made to fit
+     * @throws HypervisorException if the guest is not being received or cannot be adapted
      */
     default void fit(VmSpec vm) {}
 
-    /** Source: ends any sending of the guest that an earlier process began; does nothing if there is none. */
+    /** Source: aborts any transfer of the guest that an earlier process started. */
     void abandonSending(VmId vm);
 
-    /** Who lets the guest run at the target. */
+    /** How the guest is resumed on the target. */
     enum HandOver {
-        /** The hypervisors, by themselves, at the end of the copy. */
+        /** The hypervisors resume it automatically at the end of the copy. */
         ATOMIC,
-        /** The target's {@link Incoming#resume}, once the source has given up its right. */
+        /** The target calls {@link Incoming#resume} once the source has given up its right to run it. */
         EXPLICIT
     }
 
     /** A guest that is being received. */
     interface Incoming {
-        /** Where the source's hypervisor connects to. */
+        /** Returns the endpoint that the source's hypervisor connects to. */
         String endpoint();
 
         /**
-         * Lets the guest run as soon as all of its state is here, and returns once it runs.
+         * Resumes the guest as soon as all its state has arrived, and returns once it is running.
          *
          * @throws HypervisorException if it does not run
          */
         void resume();
 
         /**
-         * Destroys what has been received; the guest will not run here.
+         * Destroys the received copy, so the guest will not run here.
          *
-         * @throws HypervisorException with {@link HypervisorException.Kind#REFUSED} if it executes; with an {@code
-         *     ATOMIC} hand-over also if it has begun to and is paused since
+         * @throws HypervisorException with {@link HypervisorException.Kind#REFUSED} if the guest is running or, with an
+         *     {@code ATOMIC} hand-over, has run and is now paused
          */
         void discard();
     }
 
     /** A guest that is being sent. */
     interface Outgoing {
-        /** Asks for an end; the outcome is still told to the listener, and may be that it has departed. */
+        /** Requests cancellation. The listener still gets the outcome, which may be that the guest departed. */
         void cancel();
     }
 }

@@ -3,29 +3,29 @@ package io.drover.hypervisor;
 import io.drover.model.Severity;
 
 /**
- * Something that stands in the way of a move which is only thought of, or that nobody can say.
+ * An obstacle to a proposed move, or a check that was inconclusive.
  *
- * @param problem its name, found by numbers and never by words of a host: INCOMPATIBLE_CPU for instance
- * @param text what is wrong, with the figures; may end with the host's own words, in its language
- * @param remedy what can be done about it; empty if nothing is known
- * @param severity {@link Severity#ERROR}: the move would fail; {@link Severity#WARNING}: it may have to wait, or nobody
- *     knows whether it would fail
+ * @param problem its name, such as INCOMPATIBLE_CPU, derived from numeric codes and never from a host's messages
+ * @param text what is wrong, with figures; may end with the host's own localized message
+ * @param remedy the suggested fix; empty if none is known
+ * @param severity {@link Severity#ERROR} if the move would fail; {@link Severity#WARNING} if it may have to wait or the
+ *     outcome is unknown
  */
 public record Objection(String problem, String text, String remedy, Severity severity) {
-    /** The problem's name where nobody can say whether there is one. */
+    /** The problem name for an inconclusive check. */
     public static final String NOT_KNOWN = "NOT_KNOWN";
 
-    /** The move would fail. */
+    /** Creates an objection that would make the move fail. */
     public static Objection blocking(String problem, String text, String remedy) {
         return new Objection(problem, text, remedy, Severity.ERROR);
     }
 
-    /** Somebody who had to be asked does not answer. */
+    /** Creates an objection for a query that got no answer. */
     public static Objection notKnown(String why, String remedy) {
         return new Objection(NOT_KNOWN, "not known: " + why, remedy, Severity.WARNING);
     }
 
-    /** As {@link #notKnown(String, String)}, by what the hypervisor said. */
+    /** Like {@link #notKnown(String, String)}, using the hypervisor's error. */
     public static Objection notKnown(HypervisorException failure) {
         return notKnown(String.valueOf(failure.getMessage()), failure.remedy());
     }

@@ -4,23 +4,22 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What a target would say to a guest that came.
+ * How a target would respond to an incoming guest.
  *
- * @param endpoint where a source's hypervisor would connect to, as {@link LiveMigration.Incoming#endpoint} would say it;
- *     empty if nobody knows
- * @param processors what the target's hypervisor says of its processors, for the source's to read; empty if it says
- *     nothing that could be compared
- * @param networks names of the switches that a guest may have been connected to, for it to find one here
- * @param objections what stands in the way at the target
+ * @param endpoint where the source's hypervisor would connect, as in {@link LiveMigration.Incoming#endpoint}; empty if
+ *     unknown
+ * @param processors the target hypervisor's description of its processors, for the source's to read; empty if it
+ *     reports nothing comparable
+ * @param networks the switch names for which an incoming guest finds a switch here
+ * @param objections the obstacles on the target
  */
 public record Reception(String endpoint, String processors, List<String> networks, List<Objection> objections) {
-    /** Copies the lists. */
     public Reception {
         networks = List.copyOf(networks);
         objections = List.copyOf(objections);
     }
 
-    /** All objections in one line. */
+    /** Returns all objections on one line. */
     public String reasons() {
         return objections.stream().map(Objection::text).collect(Collectors.joining("; "));
     }

@@ -5,25 +5,24 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Holds and ends the guests of a host in the place of an agent that does not do it: by a way of its own, so that an agent
- * that hangs is not in it. Safe for any thread; all guests may be held or ended at the same time. Methods throw
- * {@link HypervisorException}.
+ * Pauses and kills a host's guests when the agent fails to. Uses its own channel, so a hung agent cannot block it.
+ * Thread-safe; all guests may be paused or killed concurrently. Methods throw {@link HypervisorException}.
  */
 public interface Restraint extends AutoCloseable {
     /**
-     * The guests that are in this host's memory, whatever they do, in the order of names, and of each whether it executes,
-     * or could begin to by itself. One look for all of them. An answer that is still to come ends within a second, and
-     * fails if nobody can tell; a guest that does not answer keeps neither this call nor the other answers waiting.
+     * Returns all guests in this host's memory, sorted by name, and whether each is running or could start running by
+     * itself. Uses one query for all of them. A pending answer completes within a second, and fails if the state is
+     * unknown. An unresponsive guest delays neither this call nor the other answers.
      */
     Map<VmId, CompletionStage<Boolean>> guests();
 
-    /** Holds a guest where it is, its memory in place. On return it does not execute and does not begin to by itself. */
+    /** Pauses a guest in memory. On return it is not running and will not resume by itself. */
     void hold(VmId vm);
 
-    /** Ends a guest in the hardest way. Need not wait for it: {@link #guests} says when it is gone. */
+    /** Forcibly kills a guest. Need not wait: {@link #guests} shows when it is gone. */
     void kill(VmId vm);
 
-    /** Lets go of connections; guests stay as they are. */
+    /** Closes connections and leaves the guests unchanged. */
     @Override
     void close();
 }

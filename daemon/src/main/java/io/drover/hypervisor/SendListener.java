@@ -3,31 +3,31 @@ package io.drover.hypervisor;
 import io.drover.model.MoveProgress;
 import java.time.Duration;
 
-/** Told of a guest that is being sent. */
+/** Receives events about a guest that is being sent. */
 public interface SendListener {
-    /** How far it is; a few times a second at most. */
+    /** Reports progress, at most a few times a second. */
     void progress(MoveProgress progress);
 
     /** The guest has been paused for the last part. Its blackout has begun. */
     void paused();
 
     /**
-     * All of its state is at the target, and it does not execute here any more. With an atomic hand-over the first is what
-     * the hypervisor says; the target is looked at before anybody relies on it.
+     * The target has all of the guest's state, and the guest no longer runs here. With an atomic hand-over the first
+     * part is only the hypervisor's claim, and is checked on the target before it is relied on.
      *
-     * @param hypervisorTime the hypervisor's own figure for the copy
+     * @param hypervisorTime the copy time measured by the hypervisor
      * @param bytes bytes sent
      */
     void departed(Duration hypervisorTime, long bytes);
 
     /**
-     * It runs here as before.
+     * The guest is still running here.
      *
-     * @param cancelled whether that is what was asked for
-     * @param reason why it could not be sent
+     * @param cancelled whether the transfer was cancelled on request
+     * @param reason why the guest could not be sent
      */
     void stayed(boolean cancelled, String reason);
 
-    /** Nobody can say where it runs: both hosts must be looked at. */
+    /** The guest's location is unknown, so both hosts must be checked. */
     void unclear(String reason);
 }

@@ -2,23 +2,23 @@ package io.drover.hypervisor;
 
 import io.drover.model.MoveProgress;
 
-/** Told of files that are being moved: of progress, and exactly once of the outcome; on a thread of the adapter. */
+/** Receives a storage move's progress and, exactly once, its outcome. Called on an adapter thread. */
 public interface StorageListener {
-    /** How far it is; a few times a second at most. */
+    /** Reports progress, at most a few times a second. */
     void progress(MoveProgress progress);
 
     /** All files are where the plan puts them. */
     void moved();
 
     /**
-     * The files are where they were.
+     * The files have not moved.
      *
-     * @param cancelled whether that is what was asked for
+     * @param cancelled whether the move was cancelled on request
      * @param reason why they could not be moved
-     * @param remedy what can be done about it; empty if that is not known
+     * @param remedy the suggested fix; empty if none is known
      */
     void stayed(boolean cancelled, String reason, String remedy);
 
-    /** Some files may have been moved and others not, or nobody can say: the host must be looked at. */
+    /** The move may be partial or its outcome is unknown, so the host must be checked. */
     void unclear(String reason);
 }

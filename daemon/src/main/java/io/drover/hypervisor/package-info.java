@@ -1,7 +1,7 @@
 /**
- * The port to one host's hypervisor. Adapters live in rooms below and never know each other.
+ * The port to one host's hypervisor. Adapters live in subpackages and never depend on each other.
  *
- * <p>Nothing here decides who may execute a VM: callers act only as the records allow.
+ * <p>Nothing here decides which node may run a VM. Callers act only as the records allow.
  */
 @NullMarked
 package io.drover.hypervisor;

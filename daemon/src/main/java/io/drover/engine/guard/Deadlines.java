@@ -3,33 +3,32 @@ package io.drover.engine.guard;
 import java.time.Duration;
 
 /**
- * When a node has to let go of its guests, as moments of the monotonic clock that all processes of a host share
- * ({@link System#nanoTime}), in nanoseconds. Moments are compared by their difference only.
+ * A node's self-fencing deadlines, in nanoseconds on the monotonic clock that all processes of a host share
+ * ({@link System#nanoTime}). Compare the times only by subtraction.
  *
- * @param incarnation of the node
- * @param holdAt the guests are held, if the agent has not done so
- * @param killAt whatever still executes is ended
- * @param clearAt what is held is ended too, so that its storage is free for whoever has got the VMs
+ * @param holdAt when the guests are paused, if the agent has not paused them
+ * @param killAt when guests that are still running are killed
+ * @param clearAt when paused guests are killed too, to free their storage for the new owners
  */
 public record Deadlines(long incarnation, long holdAt, long killAt, long clearAt) {
-    /** What has to be done. */
+    /** The required action. */
     public enum Duty {
-        /** Nothing: the lease lives. */
+        /** No action: the lease is valid. */
         NONE,
-        /** The guests have to be held. */
+        /** Pause the guests. */
         HOLD,
-        /** What executes has to be ended. */
+        /** Kill the running guests. */
         KILL,
-        /** Everything has to be ended. */
+        /** Kill all guests. */
         CLEAR
     }
 
-    /** What is held has so much longer. */
+    /** Returns these deadlines with extra time for paused guests. */
     public Deadlines clearingLater(Duration by) {
         return new Deadlines(incarnation, holdAt, killAt, clearAt + by.toNanos());
     }
 
-    /** What has to be done at a moment. */
+    /** Returns the action required at the given time. */
     public Duty at(long now) {
         if (now - holdAt < 0) {
             return Duty.NONE;

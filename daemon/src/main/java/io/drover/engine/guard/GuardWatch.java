@@ -11,52 +11,52 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides what a guard does with each guest, each on its own: one that does not answer keeps none of the others waiting. It
- * remembers nothing that it could not find out anew, and goes by what is looked up after it has acted, so that it also ends
- * what an agent lets go on that wakes up too late. Not safe for several threads.
+ * Decides what a guard does with each guest. Guests are handled independently, so an unresponsive one delays no others.
+ * All state can be rediscovered, and guests are checked again after each action, so the guard also kills a guest
+ * resumed by an agent that wakes up too late. Not thread-safe.
  *
- * <p>Moments are those of the monotonic clock, in nanoseconds.
+ * <p>Times are in nanoseconds on the monotonic clock.
  */
 public final class GuardWatch {
-    /** How long a guest may leave it open whether it executes, once the lease has ended. */
+    /** How long a guest's state may stay unknown after the lease expires. */
     private static final long PATIENCE_NANOS = 200_000_000L;
 
-    /** Those that are in the host's memory, as listed last since the lease last lived. */
+    /** The guests in the host's memory, from the latest listing since the lease was last valid. */
     private List<VmId> present = List.of();
 
-    /** What was found out last of guests; absent: nothing that counts. */
+    /** Whether each guest was running at its last check; absent if there is no valid result. */
     private final Map<VmId, Boolean> executing = new HashMap<>();
 
-    /** Since when it has not been known after the end of the lease whether a guest executes. */
+    /** Since when each guest's state has been unknown after the lease expired. */
     private final Map<VmId, Long> unknownSince = new HashMap<>();
 
-    /** When guests were held. What was asked before that is out of date. */
+    /** When each guest was paused. Checks started before then are stale. */
     private final Map<VmId, Long> heldAt = new HashMap<>();
 
     private final Set<VmId> beingHeld = new HashSet<>();
 
-    /** Guests whose end was asked for, and when that was done; empty while it is being done. */
+    /** Guests whose kill was requested, and when the request completed; empty while it is in progress. */
     private final Map<VmId, Optional<Long>> ending = new HashMap<>();
 
-    /** When the lease was first seen to have ended; empty while it has not. */
+    /** When the lease was first seen to have expired; empty until then. */
     private Optional<Long> endSeenAt = Optional.empty();
 
-    /** Nothing is known. */
     public GuardWatch() {}
 
-    /** Something to be done with a guest. */
+    /** An action to take on a guest. */
     public sealed interface Act {
-        /** Which guest. */
         VmId vm();
 
-        /** Hold it where it is; {@link GuardWatch#held} or {@link GuardWatch#notHeld} is told of the outcome. */
+        /** Pause the guest, and report the outcome to {@link GuardWatch#held} or {@link GuardWatch#notHeld}. */
         record Hold(VmId vm) implements Act {}
 
-        /** End it in the hardest way; {@link GuardWatch#ended} or {@link GuardWatch#notEnded} is told of the outcome. */
+        /**
+         * Forcibly kill the guest, and report the outcome to {@link GuardWatch#ended} or {@link GuardWatch#notEnded}.
+         */
         record End(VmId vm, String why) implements Act {}
     }
 
-    /** The lease lives: what was found out is out of date. */
+    /** Discards the observations, which are stale because the lease is valid. */
     public void forget() {
         present = List.of();
         executing.clear();
@@ -66,9 +66,9 @@ public final class GuardWatch {
     }
 
     /**
-     * The guests that are in the host's memory.
+     * Records the guests in the host's memory.
      *
-     * @param askedAt when that was asked; those that have been ended since count as there until they are listed anew
+     * @param askedAt when the listing was requested; guests killed since count as present until the next listing
      */
     public void listed(List<VmId> guests, long askedAt) {
         present = List.copyOf(guests);
@@ -79,14 +79,14 @@ public final class GuardWatch {
     }
 
     /**
-     * What is to be done now.
+     * Returns the actions to take now.
      *
-     * @param duty that the deadlines leave
+     * @param duty what the deadlines require
      */
     public List<Act> acts(Duty duty, long now) {
         if (duty == Duty.KILL && endSeenAt.isEmpty()) {
             endSeenAt = Optional.of(now);
-            // The agent may have held them in the last moment: they are asked once more.
+            // The agent may have paused the guests at the last moment, so check them again.
             executing.values().removeIf(executes -> executes);
         }
         List<Act> acts = new ArrayList<>();
@@ -111,7 +111,10 @@ public final class GuardWatch {
         }
     }
 
-    /** Why a guest is ended after the end of the lease; empty if it is known to stand still, or may still say so. */
+    /**
+     * Returns why a guest must be killed after lease expiry, or empty if it is known not to be running or still has
+     * time to answer.
+     */
     private Optional<String> reasonToEnd(VmId vm, long now) {
         Boolean known = executing.get(vm);
         if (known != null) {
@@ -125,10 +128,10 @@ public final class GuardWatch {
     }
 
     /**
-     * Whether a guest executes.
+     * Records whether a guest is running.
      *
-     * @param executes empty: nobody can tell
-     * @param askedAt when that was asked: the guest may have been held since
+     * @param executes empty if unknown
+     * @param askedAt when the check started; the guest may have been paused since
      */
     public void found(VmId vm, Optional<Boolean> executes, long askedAt) {
         if (executes.isEmpty()) {
@@ -145,29 +148,29 @@ public final class GuardWatch {
                         .isPresent();
     }
 
-    /** A guest has been held, and stands still. */
+    /** Records that a guest was paused. */
     public void held(VmId vm, long now) {
         beingHeld.remove(vm);
         heldAt.put(vm, now);
         executing.put(vm, false);
     }
 
-    /** A guest could not be held. */
+    /** Records that a guest could not be paused. */
     public void notHeld(VmId vm) {
         beingHeld.remove(vm);
     }
 
-    /** A guest has been told to end. It is told once more if it is still there when the guests are listed anew. */
+    /** Records that a kill was sent. It is sent again if the guest appears in a later listing. */
     public void ended(VmId vm, long now) {
         ending.put(vm, Optional.of(now));
     }
 
-    /** A guest could not be told to end. */
+    /** Records that a kill could not be sent. */
     public void notEnded(VmId vm) {
         ending.remove(vm);
     }
 
-    /** Whether every guest is known to stand still. */
+    /** Whether every guest is known not to be running. */
     public boolean allStand() {
         return present.stream().allMatch(vm -> Boolean.FALSE.equals(executing.get(vm)));
     }

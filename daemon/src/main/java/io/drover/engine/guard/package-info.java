@@ -1,4 +1,4 @@
-/** What a guard does with a node's guests at the end of its lease, in the place of an agent that does not. Pure. */
+/** Pure logic for the guard, which fences a node's guests at lease expiry if the agent fails to. */
 @NullMarked
 package io.drover.engine.guard;
 

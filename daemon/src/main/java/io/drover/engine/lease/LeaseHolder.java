@@ -10,57 +10,57 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A node's own side of its lease, for one incarnation. Its states:
+ * A node's own side of its lease, for one incarnation. The state transitions are:
  *
  * <ul>
- *   <li>{@link LeaseState#NONE}, at first: to {@code HELD} once a majority of the voters has promised.
- *   <li>{@code HELD}: to {@code ENDING} when no majority has answered lately, {@code pauseBefore} ahead of the end.
- *   <li>{@code ENDING}: to {@code HELD} when a majority answers again; to {@code NONE} at the end.
- *   <li>{@code NONE} after that: to {@code HELD} when a majority answers again, which it does as long as nobody has
- *       revoked this incarnation; to {@link LeaseState#GIVEN_UP} when that took longer than {@code keepPaused}.
+ *   <li>Initial {@link LeaseState#NONE}: to {@code HELD} once a majority of the voters has promised.
+ *   <li>{@code HELD}: to {@code ENDING} at {@code pauseBefore} before expiry, if no majority has answered recently.
+ *   <li>{@code ENDING}: to {@code HELD} when a majority answers again; to {@code NONE} at expiry.
+ *   <li>{@code NONE} after expiry: to {@code HELD} when a majority answers again, which it does unless this incarnation
+ *       was revoked; to {@link LeaseState#GIVEN_UP} if that takes longer than {@code keepPaused}.
  * </ul>
  *
- * Not safe for several threads.
+ * <p>Not thread-safe.
  */
 public final class LeaseHolder {
     private final long incarnation;
     private LeaseTerms terms;
     private long lengthNanos;
 
-    /** By voter: its last promise. Absent: it has made none. */
+    /** Each voter's last promise; absent if it has made none. */
     private final Map<NodeId, Promise> promises = new HashMap<>();
 
-    /** What a voter has promised, counted from when the request was sent. */
+    /** A voter's promise, counted from when the request was sent. */
     private record Promise(long sentAt, long lengthNanos) {}
 
     private VoterSet voters;
     private ReleaseTime release = ReleaseTime.NONE;
 
-    /** By which it goes once the lease is renewed, if it is shorter than {@link #release}. */
+    /** Takes effect at the next renewal if it is shorter than {@link #release}. */
     private ReleaseTime nextRelease = ReleaseTime.NONE;
 
-    /** For so long it wants to be without its voters; zero if it does not. */
+    /** How long the node plans to be out of contact with its voters; zero if it has no such plan. */
     private Duration absence = Duration.ZERO;
 
     private Duration longestWanted;
 
-    /** What the promises leave for letting go. */
+    /** The time the promises leave for self-fencing. */
     private Duration room;
 
     private boolean revoked;
     private long endsAt;
     private boolean hasDeadline;
 
-    /** Whether a majority of an earlier set of voters had promised until {@link #earlierEndsAt}. */
+    /** Whether a majority of an earlier voter set promised until {@link #earlierEndsAt}. */
     private boolean hasEarlier;
 
     private long earlierEndsAt;
 
     /**
-     * A node that holds no lease yet.
+     * Creates a holder with no lease yet.
      *
-     * @param incarnation in which it joined
-     * @param voters by which it counts for now
+     * @param incarnation the incarnation the node joined with
+     * @param voters the initial voter set
      */
     public LeaseHolder(long incarnation, LeaseTerms terms, VoterSet voters) {
         this.incarnation = incarnation;
@@ -71,7 +71,7 @@ public final class LeaseHolder {
         this.room = room();
     }
 
-    /** The terms are others from now on, also for what has been promised already: never for longer than that, though. */
+    /** Changes the terms. They also apply to existing promises, but never beyond the promised length. */
     public void termsAre(LeaseTerms next) {
         terms = next;
         Duration wanted = wanted();
@@ -81,8 +81,8 @@ public final class LeaseHolder {
     }
 
     /**
-     * The host needs so long to let go of its guests. Less than before counts from the next renewal: guests that have been
-     * paused for the end of a lease do not put that end off.
+     * Sets how long the host needs to self-fence. A shorter time applies only from the next renewal, so that pausing
+     * guests for an expiring lease does not postpone the expiry.
      */
     public void releaseTakes(ReleaseTime next) {
         nextRelease = next;
@@ -90,19 +90,19 @@ public final class LeaseHolder {
         termsAre(terms);
     }
 
-    /** The node will ask nobody for a while: its voters should promise for at least so long. */
+    /** Requests promises of at least this length, because the node will not renew for a while. */
     public void goesAwayFor(Duration length) {
         absence = length;
         termsAre(terms);
     }
 
-    /** How long its voters should promise for. */
+    /** Returns the promise length to request from the voters. */
     public Duration wanted() {
         Duration needed = release.lease(terms);
         return absence.compareTo(needed) > 0 ? absence : needed;
     }
 
-    /** It has never counted on a promise for longer than this. */
+    /** Returns an upper bound on how long this node has ever relied on a promise. */
     public Duration longestWanted() {
         return longestWanted;
     }
@@ -111,25 +111,22 @@ public final class LeaseHolder {
         return new Drift(terms.driftPpm()).shortest(promised).toNanos();
     }
 
-    /** By which it counts. */
     public LeaseTerms terms() {
         return terms;
     }
 
-    /** In which the node joined. */
     public long incarnation() {
         return incarnation;
     }
 
-    /** By which it counts. */
     public VoterSet voters() {
         return voters;
     }
 
     /**
-     * A voter or the records named a set of voters; an older one than the present is ignored. What a majority of the
-     * set before had promised holds until it ends: the two sets differ by one member, so that majority has a voter in
-     * common with every one of the new set, and the set after the new one comes one lease later at the earliest.
+     * Adopts a voter set from a voter or the records, unless it is older than the current one. Promises from a majority
+     * of the previous set stay valid until they expire. The two sets differ by one member, so that majority overlaps
+     * every majority of the new set, and the next change comes at least one lease later.
      */
     public void learned(VoterSet found) {
         if (found.version() > voters.version()) {
@@ -141,17 +138,17 @@ public final class LeaseHolder {
     }
 
     /**
-     * A voter has promised.
+     * Records a voter's promise.
      *
-     * @param sentAt when the request was <em>sent</em> that it answers
+     * @param sentAt when the request for it was <em>sent</em>
      */
     public void granted(NodeId voter, long sentAt) {
         granted(voter, sentAt, terms.duration());
     }
 
     /**
-     * A voter has promised for a length that it names. The shorter of that and of what this node goes by counts, so that
-     * the length may be changed while some know of it and others do not.
+     * Records a promise of a length that the voter states. The shorter of that and this node's own length applies, so
+     * the length can change while only some nodes know about it.
      */
     public void granted(NodeId voter, long sentAt, Duration promised) {
         Promise before = promises.get(voter);
@@ -173,14 +170,14 @@ public final class LeaseHolder {
     }
 
     /**
-     * A voter has said that it promises nothing more to this incarnation: the node has to join anew. Promises that were
-     * made before live on until they end.
+     * Records that a voter has revoked this incarnation, so the node must rejoin. Earlier promises stay valid until
+     * they expire.
      */
     public void revoked() {
         revoked = true;
     }
 
-    /** Whether this incarnation can get no lease any more. */
+    /** Whether this incarnation can no longer get a lease. */
     public boolean isRevoked() {
         return revoked;
     }
@@ -198,7 +195,7 @@ public final class LeaseHolder {
         hasDeadline = known >= needed;
         if (hasDeadline) {
             Arrays.sort(ends, 0, known);
-            // With those that end later than this one, it is a majority.
+            // This promise and those that expire later form a majority.
             endsAt = ends[known - needed];
         }
         if (hasEarlier && (!hasDeadline || earlierEndsAt - endsAt > 0)) {
@@ -209,9 +206,9 @@ public final class LeaseHolder {
     }
 
     /**
-     * Whether the voters that live need one of them: without it they would be no majority.
+     * Whether the live voters would fall short of a majority without the given one.
      *
-     * @param since who has promised nothing that was asked for after this moment does not count as living
+     * @param since a voter counts as live only if it granted a request sent after this time
      */
     public boolean needs(NodeId voter, long since) {
         int others = 0;
@@ -224,24 +221,24 @@ public final class LeaseHolder {
         return voters.members().contains(voter) && others > 0 && others < voters.majority();
     }
 
-    /** Whether a majority of the voters has ever promised; the moments below mean something only then. */
+    /** Whether a majority of the voters has ever promised. The times below are meaningful only if so. */
     public boolean hasDeadline() {
         return hasDeadline;
     }
 
-    /** When nothing may execute any more: at the end of the last majority of promises at the latest. */
+    /** Returns when all guests must have stopped: no later than the expiry of the last majority of promises. */
     public long endsAt() {
         return endsAt - release.early(terms, room).toNanos();
     }
 
-    /** When the pausing has to begin. */
+    /** Returns when pausing must begin. */
     public long pausesAt() {
         return endsAt() - release.lead(terms, room).toNanos();
     }
 
     /**
-     * Voters may have promised for less than was wanted: they do not know yet, or are of an older version. Those upon whose
-     * promises the end does not rest do not count: one that is gone would leave the host no time for ever.
+     * Voters may promise less than requested, because they do not know yet or run an older version. Only the promises
+     * that the deadline relies on count. Otherwise a dead voter would leave the host short of time forever.
      */
     private Duration room() {
         long shortest = lengthNanos;
@@ -254,12 +251,12 @@ public final class LeaseHolder {
         return ReleaseTime.room(Duration.ofNanos(shortest), terms);
     }
 
-    /** When the paused copies are turned off. */
+    /** Returns when the paused guests are turned off. */
     public long givesUpAt() {
         return endsAt() + terms.keepPaused().toNanos();
     }
 
-    /** How the node stands to its lease at a moment. */
+    /** Returns the lease state at the given time. */
     public LeaseState state(long now) {
         if (!hasDeadline) {
             return LeaseState.NONE;

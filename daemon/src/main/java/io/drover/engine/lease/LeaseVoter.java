@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A voter: promises nodes that nobody takes them over for a while, and takes back its word, for the future, when the
- * coordinator asks. Not safe for several threads.
+ * A voter. Promises nodes that they will not be failed over for a while, and stops making new promises when the
+ * coordinator asks. Not thread-safe.
  *
- * <p>Promises are not kept on disk: a voter that starts counts every node as promised for one lease from then on.
+ * <p>Promises are not stored on disk, so at startup a voter assumes that every node holds one for a full lease.
  */
 public final class LeaseVoter {
     private final NodeId self;
@@ -24,32 +24,32 @@ public final class LeaseVoter {
 
     private final long startedAt;
 
-    /** Until when a process of this voter before this one may have promised anything to anybody. */
+    /** The latest expiry of a promise that an earlier process of this voter may have made to any node. */
     private long inheritedUntil;
 
-    /** By node: what a process of this voter before this one may have promised it beyond that. */
+    /** Longer promises that an earlier process of this voter may have made, by node. */
     private final TreeMap<NodeId, LongPromise> inheritedLonger;
 
-    /** By node: the longest promise that it has ever counted on, by its own word, up to an incarnation. */
+    /** The longest promise each node reports ever having relied on, up to an incarnation. */
     private final TreeMap<NodeId, LongPromise> heldAtMost = new TreeMap<>();
 
-    /** What a process before this one promised to those that needed no more; empty: not known. */
+    /** The length an earlier process promised to nodes that asked for no more; empty if unknown. */
     private Optional<Duration> usualBefore = Optional.empty();
 
-    /** The newest set in which it has said that it does not take part: the word by which it was added may come late. */
+    /** The newest set this voter has refused. The announcement that added it may arrive late. */
     private long refused;
 
     private Duration length;
     private VoterMemory memory;
 
     /**
-     * What a node has asked for.
+     * A node's renewal history.
      *
-     * @param promisedUntil to the incarnation that asked last
-     * @param earlierUntil to those before
+     * @param promisedUntil the expiry of promises to its latest incarnation
+     * @param earlierUntil the expiry of promises to earlier incarnations
      */
     private record Seen(long incarnation, long at, Optional<Long> promisedUntil, Optional<Long> earlierUntil) {
-        /** A late request of an earlier incarnation is no sign of life of the present one. */
+        /** A late request from an earlier incarnation is not a sign of life of the current one. */
         Seen asked(long by, long now) {
             if (by <= incarnation) {
                 return new Seen(incarnation, by < incarnation ? at : now, promisedUntil, earlierUntil);
@@ -71,19 +71,19 @@ public final class LeaseVoter {
     }
 
     /**
-     * A voter that has just started.
+     * Creates a voter at startup.
      *
-     * @param memory what is on its disk
-     * @param now of its start
+     * @param memory the state on its disk
+     * @param now the start time
      */
     public LeaseVoter(NodeId self, LeaseTerms terms, VoterMemory memory, long now) {
         this(self, terms, memory, terms.duration(), now);
     }
 
     /**
-     * A voter that has just started, where leases may have been longer before.
+     * Creates a voter at startup when leases may previously have been longer.
      *
-     * @param inherited the longest that a process of this voter before this one may have promised for
+     * @param inherited the longest promise an earlier process of this voter may have made
      */
     public LeaseVoter(NodeId self, LeaseTerms terms, VoterMemory memory, Duration inherited, long now) {
         this.self = self;
@@ -95,77 +95,77 @@ public final class LeaseVoter {
         inherits(longest);
     }
 
-    /** A process of this voter before this one may have promised for so long, and not longer. */
+    /** Sets the longest promise an earlier process of this voter may have made. */
     public void inherits(Duration longest) {
         inheritedUntil = startedAt + longest.toNanos();
     }
 
-    /** Of that, no more than this was promised to a node that did not want more. */
+    /** Sets the longest promise an earlier process made to nodes that did not ask for more. */
     public void usuallyPromised(Duration longest) {
         usualBefore = Optional.of(longest);
     }
 
-    /** The length of what it promises. */
+    /** Returns the usual promise length. */
     public Duration length() {
         return length;
     }
 
-    /** The length of what it promises to a node that needs at least so much. */
+    /** Returns the promise length for a node that needs at least {@code least}. */
     public Duration lengthFor(Duration least) {
         return least.compareTo(length) > 0 ? least : length;
     }
 
     /**
-     * The records have this epoch.
+     * Notes the current epoch of the records.
      *
-     * @param recordsSince as {@link VoterMemory#recordsSince} has it
+     * @param recordsSince see {@link VoterMemory#recordsSince}
      */
     public void epochIs(long found, Instant began, Instant recordsSince) {
         memory = memory.in(found, began).goingBy(recordsSince);
     }
 
-    /** What it may promise a node beyond that has to be on its disk before it does. */
+    /** Records a longer-than-usual promise, which must be on disk before it is granted. */
     public void remember(NodeId node, LongPromise promise) {
         memory = memory.promising(node, promise);
     }
 
-    /** Nothing lives any more of what a node was promised beyond the usual length. */
+    /** Forgets a node's longer-than-usual promises once they have all expired. */
     public void forgetLonger(NodeId node) {
         memory = memory.withoutLonger(node);
         inheritedLonger.remove(node);
     }
 
-    /** What it promises from now on is of another length; what it has promised already stays. */
+    /** Sets the length of future promises. Existing promises are unchanged. */
     public void lengthIs(Duration next) {
         length = next;
     }
 
-    /** What has to be on its disk before anything is answered that was asked before now. */
+    /** Returns the state that must be on disk before any request received so far is answered. */
     public VoterMemory memory() {
         return memory;
     }
 
     /** The answer to a renewal. */
     public sealed interface Answer {
-        /** It promises, for the length of a lease from the receipt of the request. */
+        /** The voter promises for one lease from the receipt of the request. */
         record Granted() implements Answer {}
 
-        /** It promises nothing to this incarnation any more. */
+        /** The voter makes no more promises to this incarnation. */
         record Revoked() implements Answer {}
 
-        /** The request counts by an older set of voters than this voter knows. */
+        /** The request uses an older voter set than this voter knows. */
         record OtherVoters(VoterSet known) implements Answer {}
 
-        /** It does not vote. */
+        /** This node does not vote. */
         record NotVoting(String why) implements Answer {}
     }
 
     /**
-     * A node asks for a promise.
+     * Handles a node's request for a promise.
      *
-     * @param votersVersion version of the set by which the node counts
-     * @param least the least that is promised; zero: as long as usual
-     * @param now of the receipt of the request
+     * @param votersVersion the version of the voter set the node uses
+     * @param least the minimum promise length, or zero for the usual length
+     * @param now when the request was received
      */
     public Answer renew(NodeId node, long incarnation, long votersVersion, Duration least, long now) {
         Answer answer = judge(node, incarnation, votersVersion);
@@ -178,9 +178,7 @@ public final class LeaseVoter {
         return answer;
     }
 
-    /**
-     * What a node was promised in incarnations before this one counts no more: it holds a lease of its own by now.
-     */
+    /** Drops the promises to a node's earlier incarnations, now that this one holds its own lease. */
     public void earlierEnd(NodeId node, long incarnation) {
         Seen last = seen.get(node);
         if (last != null && last.incarnation == incarnation) {
@@ -193,8 +191,8 @@ public final class LeaseVoter {
     }
 
     /**
-     * A node says that it has never counted on a promise for longer than this, in this incarnation or what is left of
-     * earlier ones. The process before this one had ended by then, so that is true of all its promises.
+     * Records a node's report that it has never relied on a longer promise, in this incarnation or what remains of
+     * earlier ones. The previous voter process had already exited, so the bound covers all of its promises.
      */
     public void heldAtMost(NodeId node, long incarnation, Duration longest) {
         heldAtMost.merge(
@@ -218,9 +216,9 @@ public final class LeaseVoter {
     }
 
     /**
-     * The coordinator takes a node over: from now on nothing is promised to this incarnation, or to an earlier one.
+     * Stops promising to this incarnation and earlier ones, because the coordinator is fencing the node.
      *
-     * @return whether {@link #memory} has changed; it must be on disk before {@link #promiseEndsIn} is answered
+     * @return whether {@link #memory} changed; it must be on disk before {@link #promiseEndsIn} is answered
      */
     public boolean revoke(NodeId node, long incarnation) {
         if (memory.isRevoked(node, incarnation)) {
@@ -231,8 +229,8 @@ public final class LeaseVoter {
     }
 
     /**
-     * How long from now the last promise to a node ends, at the latest. Negative: it ended so long ago, so that who asks
-     * late, as a new coordinator does, need not wait for what has passed before.
+     * Returns the longest time until the last promise to a node expires. A negative value says how long ago it expired,
+     * so that a late caller, such as a new coordinator, need not wait out time that has already passed.
      */
     public Duration promiseEndsIn(NodeId node, long now) {
         long until = inheritedUntilFor(node);
@@ -250,7 +248,7 @@ public final class LeaseVoter {
 
     private long inheritedUntilFor(NodeId node) {
         LongPromise most = heldAtMost.get(node);
-        // A later incarnation, which has not said so, may have asked the process before.
+        // A later incarnation, which has reported no such bound, may have asked the previous process.
         if (most == null || usualBefore.isEmpty() || memory.isRevoked(node, most.incarnation() + 1)) {
             return inheritedUntil;
         }
@@ -265,12 +263,12 @@ public final class LeaseVoter {
     }
 
     /**
-     * The coordinator names a set of voters, and with it what has been revoked: a voter that is added grants nothing
-     * before it knows both. {@link #memory} must be on disk before it is answered.
+     * Accepts a voter set and the revocations from the coordinator. A newly added voter grants nothing until it knows
+     * both. {@link #memory} must be on disk before the reply is sent.
      *
-     * @param revoked by node: the incarnation to which it promises nothing more from now on
-     * @return empty if this set or a newer one is known from now on; otherwise why this voter may not take part in it:
-     *     it was a member before and remembers nothing, so it has lost its disk, and has to be removed and added again
+     * @param revoked the revoked incarnation of each node
+     * @return empty if this set or a newer one is now known; otherwise why this voter may not take part: it was already
+     *     a member but has no saved state, so it has lost its disk and must be removed and added again
      */
     public Optional<String> announce(VoterSet announced, Map<NodeId, Long> revoked) {
         VoterSet known = memory.voters();
@@ -289,8 +287,8 @@ public final class LeaseVoter {
     }
 
     /**
-     * The records name a set of voters. Who knows none yet waits for the coordinator's own word, which says what has been
-     * revoked as well.
+     * Adopts a voter set found in the records. A voter that knows no set yet waits for the coordinator's announcement,
+     * which also carries the revocations.
      */
     public void learn(VoterSet found) {
         if (memory.voters().version() > 0) {
@@ -308,10 +306,10 @@ public final class LeaseVoter {
     }
 
     /**
-     * Whether another node needs this voter: it has asked lately, and was not promised enough to be without.
+     * Whether another node needs this voter: it asked recently, and its promise is too short to do without.
      *
-     * @param lately how long ago a request was at the most
-     * @param enough how much of its last promise a node has left that needs nobody
+     * @param lately the maximum age of a recent request
+     * @param enough how much of its last promise a node must have left to need no voter
      */
     public boolean isNeeded(Duration lately, Duration enough, long now) {
         return seen.entrySet().stream()
@@ -322,7 +320,7 @@ public final class LeaseVoter {
                         .isEmpty());
     }
 
-    /** The last request of each node, granted or not: signs of life. */
+    /** Returns each node's last request, granted or not, as a sign of life. */
     public List<RenewalSeen> renewals(long now) {
         List<RenewalSeen> all = new ArrayList<>();
         seen.forEach((node, last) ->

@@ -3,13 +3,13 @@ package io.drover.engine.lease;
 import java.time.Duration;
 
 /**
- * The longest that a voter has promised a node beyond what it promises everybody.
+ * The longest promise a voter has made to a node, where that exceeds the usual length.
  *
- * @param incarnation the last one to which it has
- * @param length from the receipt of a request
+ * @param incarnation the last incarnation to receive such a promise
+ * @param length measured from the receipt of the request
  */
 public record LongPromise(long incarnation, Duration length) {
-    /** Covers both. */
+    /** Returns a promise that covers both. */
     LongPromise and(LongPromise other) {
         return new LongPromise(
                 Math.max(incarnation, other.incarnation), length.compareTo(other.length) > 0 ? length : other.length);

@@ -9,21 +9,21 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * When it is proved, without a fencing device, that an incarnation of a node executes nothing.
+ * Computes when a node's incarnation is proved to run nothing, without a fencing device.
  *
- * <p>The coordinator has stored that the incarnation is being fenced, a majority of the voters has on disk that it
- * promises nothing more to it, and the last promise of each of that majority has ended. The node counts each of these
- * promises from before its voter did and needs a majority of them, so it holds no lease then; at the end of its lease it
- * stands still, or is being killed, which takes {@code killTime} by its clock.
+ * <p>The proof requires that the coordinator has recorded the incarnation as being fenced, a majority of the voters has
+ * the revocation on disk, and the last promise of each of those voters has expired. The node starts counting each
+ * promise before its voter does and needs a majority of them, so by then it holds no lease. At lease expiry its guests
+ * are paused or are being killed, which takes {@code killTime} on its clock.
  */
 public final class ReleaseProof {
     private ReleaseProof() {}
 
     /**
-     * The moment of the proof; empty while too few voters have answered.
+     * Returns when the proof is complete, or empty while too few voters have answered.
      *
-     * @param voters who counts; while they are not {@linkplain VoterSet#known known} there is no proof
-     * @param promiseEnds by voter: when its last promise ends at the latest, by the caller's clock
+     * @param voters the voter set; there is no proof until it is {@linkplain VoterSet#known known}
+     * @param promiseEnds the latest expiry of each voter's last promise, on the caller's clock
      */
     public static Optional<Instant> at(VoterSet voters, Map<NodeId, Instant> promiseEnds, LeaseTerms terms) {
         List<Instant> ends = voters.members().stream()

@@ -6,43 +6,44 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How long a host needs to let go of all guests that it has now. One that needs longer than usual begins that much earlier.
- * If a lease does not leave so much time, it asks its voters for longer promises, and others wait that much longer for it.
+ * How long a host needs to pause or turn off all its current guests. A host that needs longer than usual starts that
+ * much earlier. If a lease is too short for that, the host asks its voters for longer promises, and other nodes wait
+ * that much longer for it.
  *
- * @param pausing until all of them stand still
- * @param turningOff until all of them are gone that could not be paused; zero: as long as the cluster's settings say
+ * @param pausing the time to pause all guests
+ * @param turningOff the time to turn off all that could not be paused; zero to use the cluster's setting
  */
 public record ReleaseTime(Duration pausing, Duration turningOff) {
-    /** Of a host that never has guests. */
+    /** For a host that never has guests. */
     public static final ReleaseTime NONE = new ReleaseTime(Duration.ZERO, Duration.ZERO);
 
-    /** What a hypervisor takes to change the state of one guest, as long as nothing else is known. */
+    /** The assumed time to change one guest's state, until it has been measured. */
     private static final Duration FIRST = Duration.ofMillis(500);
 
-    /** What each further guest adds at the most: they are asked at once, but the host has only so many processors. */
+    /** The most each extra guest adds. The calls run in parallel, but the host's processors are limited. */
     private static final Duration FURTHER = Duration.ofMillis(15);
 
-    /** Calls that changing a guest's state takes one after another, each about as long as a look at all guests. */
+    /** The sequential calls needed to change a guest's state. Each takes about as long as polling all guests. */
     private static final int CALLS = 3;
 
     /**
-     * What letting go took last.
+     * The last measured time to pause or turn off guests.
      *
-     * @param guests of how many, from 1
+     * @param guests how many guests; at least 1
      */
     public record Measured(int guests, Duration time) {
-        /** For more guests than that, and on a host that is busier than then. */
+        /** Extrapolates to more guests and a busier host. */
         private Duration of(int now) {
             return time.multipliedBy(3).dividedBy(2).plus(FURTHER.multipliedBy(Math.max(0, now - guests)));
         }
     }
 
     /**
-     * Estimates the time. What was measured counts for a host without guests, too: it may be about to start one.
+     * Estimates the time. Measurements also apply to a host without guests, which may be about to start one.
      *
-     * @param guests that execute on the host now
-     * @param paused what pausing took last; empty if nothing was measured
-     * @param turnedOff what turning off took last; empty if nothing was measured
+     * @param guests how many guests are running on the host
+     * @param paused the last measurement of pausing, if any
+     * @param turnedOff the last measurement of turning off, if any
      */
     public static ReleaseTime of(int guests, Optional<Measured> paused, Optional<Measured> turnedOff) {
         int all = Math.max(1, guests);
@@ -53,16 +54,19 @@ public record ReleaseTime(Duration pausing, Duration turningOff) {
     }
 
     /**
-     * How long before the end of a promise guests have to be turned off that still execute, beyond what others wait for
-     * after the end.
+     * Returns how long before a promise expires to turn off guests that are still running. This is the time needed
+     * beyond what other nodes wait after expiry.
      *
-     * @param room what the promise leaves for letting go
+     * @param room the time the promise leaves for self-fencing
      */
     Duration early(LeaseTerms terms, Duration room) {
         return TimeOrder.shorter(overrun(terms), room.minus(terms.pauseBefore()));
     }
 
-    /** How long before that the pausing begins. The guard acts half of {@code pauseBefore} later, in the agent's place. */
+    /**
+     * Returns how long before the turn-off pausing begins. The guard steps in for the agent half of {@code pauseBefore}
+     * later.
+     */
     Duration lead(LeaseTerms terms, Duration room) {
         return TimeOrder.shorter(lead(terms), room.minus(early(terms, room)));
     }
@@ -81,23 +85,23 @@ public record ReleaseTime(Duration pausing, Duration turningOff) {
         return terms.renewEvery().plus(terms.renewEvery());
     }
 
-    /** What a promise of a length leaves for letting go: two renewals may fail before. */
+    /** Returns the time a promise leaves for self-fencing, after allowing for two failed renewals. */
     public static Duration room(Duration promised, LeaseTerms terms) {
         return promised.minus(twoRenewals(terms));
     }
 
-    /** On a host that takes so long at present to tell of its guests: it is as slow in letting go of them. */
+    /** Adjusts for a host that currently takes this long to list its guests, and will be as slow to pause them. */
     public ReleaseTime busy(Duration look) {
         return pausing.isZero() ? this : new ReleaseTime(pausing.plus(look.multipliedBy(CALLS)), turningOff);
     }
 
-    /** Whichever is longer, of both parts. */
+    /** Returns the maximum of each component. */
     ReleaseTime orLonger(ReleaseTime other) {
         return new ReleaseTime(
                 TimeOrder.longer(pausing, other.pausing), TimeOrder.longer(turningOff, other.turningOff));
     }
 
-    /** How long voters have to promise for, so that the host lets go in time; {@code duration} unless it needs more. */
+    /** Returns the promise length the host needs to self-fence in time; at least {@code duration}. */
     public Duration lease(LeaseTerms terms) {
         return TimeOrder.longer(
                 terms.duration(), overrun(terms).plus(lead(terms)).plus(twoRenewals(terms)));

@@ -9,16 +9,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a voter keeps on its own disk. It is written, and forced to the disk, before any answer that rests on it.
+ * A voter's state on its own disk. It is written and synced before any answer that depends on it.
  *
- * @param voters the newest set of voters that it knows
- * @param revoked by node: the highest incarnation to which it promises nothing more
- * @param longer by node: what it may have been promised beyond the usual length, and may still count on
- * @param epoch the highest that the records of this cluster have ever had, as far as this node has seen
- * @param epochBegan when that one began, by its coordinator's clock; tells it from one of restored records. {@code
- *     Instant.EPOCH}: not known
- * @param recordsSince of the records that this node went by first: tells them from records that were made anew. {@code
- *     Instant.EPOCH}: not known
+ * @param voters the newest voter set it knows
+ * @param revoked the highest revoked incarnation of each node
+ * @param longer the longer-than-usual promise that each node may have received and may still rely on
+ * @param epoch the highest epoch this node has ever seen in the cluster's records
+ * @param epochBegan when that epoch began, on its coordinator's clock, to distinguish it from an epoch in restored
+ *     records; {@code Instant.EPOCH} if unknown
+ * @param recordsSince identifies the records this node first used, to distinguish them from recreated records;
+ *     {@code Instant.EPOCH} if unknown
  */
 @RecordBuilder
 public record VoterMemory(
@@ -28,41 +28,40 @@ public record VoterMemory(
         long epoch,
         Instant epochBegan,
         Instant recordsSince) {
-    /** Of a voter that was never told anything, or lost its disk. */
+    /** The state of a voter that has never received anything, or has lost its disk. */
     public static final VoterMemory EMPTY =
             new VoterMemory(VoterSet.NONE, new TreeMap<>(), new TreeMap<>(), 0, Instant.EPOCH, Instant.EPOCH);
 
-    /** Copies the maps. */
     public VoterMemory {
         revoked = Collections.unmodifiableSortedMap(new TreeMap<>(revoked));
         longer = Collections.unmodifiableSortedMap(new TreeMap<>(longer));
     }
 
-    /** Whether an incarnation of a node can be promised nothing any more. */
+    /** Whether a node's incarnation can no longer receive promises. */
     public boolean isRevoked(NodeId node, long incarnation) {
         return revoked.getOrDefault(node, 0L) >= incarnation;
     }
 
-    /** With a revocation. */
+    /** Returns a copy with a revocation added. */
     public VoterMemory revoking(NodeId node, long incarnation) {
         SortedMap<NodeId, Long> next = new TreeMap<>(revoked);
         next.merge(node, incarnation, Math::max);
         return VoterMemoryBuilder.builder(this).revoked(next).build();
     }
 
-    /** With another set of voters. */
+    /** Returns a copy with another voter set. */
     public VoterMemory knowing(VoterSet newer) {
         return VoterMemoryBuilder.builder(this).voters(newer).build();
     }
 
-    /** With a promise that is longer than usual. */
+    /** Returns a copy with a longer-than-usual promise added. */
     public VoterMemory promising(NodeId node, LongPromise promise) {
         SortedMap<NodeId, LongPromise> next = new TreeMap<>(longer);
         next.merge(node, promise, LongPromise::and);
         return VoterMemoryBuilder.builder(this).longer(next).build();
     }
 
-    /** Without what a node was promised beyond the usual length: that has ended. */
+    /** Returns a copy without a node's longer-than-usual promise, which has expired. */
     public VoterMemory withoutLonger(NodeId node) {
         SortedMap<NodeId, LongPromise> next = new TreeMap<>(longer);
         next.remove(node);
@@ -70,8 +69,8 @@ public record VoterMemory(
     }
 
     /**
-     * With an epoch that the records have. If it is another one of the same number, an old backup took their place in
-     * between.
+     * Returns a copy that reflects the records' epoch. A different epoch with the same number means that an old backup
+     * was restored in the meantime.
      */
     public VoterMemory in(long seen, Instant began) {
         boolean isKnown = epochBegan.isAfter(Instant.EPOCH);
@@ -86,7 +85,7 @@ public record VoterMemory(
                 : this;
     }
 
-    /** With the records that this node goes by, unless it remembers which ones it went by first. */
+    /** Returns a copy that identifies the records in use, unless the first ones used are already remembered. */
     public VoterMemory goingBy(Instant records) {
         return recordsSince.isAfter(Instant.EPOCH)
                 ? this

@@ -1,16 +1,16 @@
 /**
- * Granting and holding leases: a node may let its VMs execute while a majority of the voters promises that nobody takes
- * it over. Pure; every moment is a reading, in nanoseconds, of the monotonic clock of the node on which the code runs,
- * and no reading is ever compared with one of another node.
+ * Pure logic for granting and holding leases. A node may run its VMs while a majority of the voters promises that it
+ * will not be failed over. All times are nanoseconds on the local monotonic clock, and are never compared with another
+ * node's.
  *
- * <p>Why nothing runs twice, in short. A voter promises from the moment at which it <em>receives</em> a request; the node
- * counts from the moment at which it <em>sent</em> it, so its count ends first. Who wants the node's VMs has a majority
- * of the voters put on disk that they promise nothing more to that incarnation, and waits for the last promise of each
- * to end, and then for the hardest kill. Two majorities share a voter, so a promise that counts and a take-over cannot
- * be there at the same time.
+ * <p>In short, no VM runs twice for this reason. A voter counts a promise from when it <em>receives</em> the request.
+ * The node counts from when it <em>sent</em> it, so the node's count ends first. To take the node's VMs, the
+ * coordinator has a majority of the voters write the incarnation's revocation to disk, waits for each one's last
+ * promise to expire, and then waits for a forced kill. Any two majorities share a voter, so a valid lease and a
+ * failover cannot overlap.
  *
- * <p>docs/design/0009-formal-model.md names each of these rules, and what breaks without it; the model is {@code
- * io.drover.sim.model.LeaseRules}.
+ * <p>docs/design/0009-formal-model.md lists each of these rules and what breaks without it. The model is
+ * {@code io.drover.sim.model.LeaseRules}.
  */
 @NullMarked
 package io.drover.engine.lease;

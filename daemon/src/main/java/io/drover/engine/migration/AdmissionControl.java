@@ -13,28 +13,26 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Decides whether a target takes a guest. The first thing that stands in the way is the answer. */
+/** Decides whether a target accepts a guest. The first failed check gives the refusal. */
 public final class AdmissionControl {
     private static final long MEBIBYTE = 1L << 20;
 
     private AdmissionControl() {}
 
     /**
-     * What the target knows of itself.
+     * The target's own state.
      *
-     * @param node its name
-     * @param notAccepting why it takes nothing new (paused, draining, unhealthy); empty if it does
-     * @param isLeaseHeld whether it holds its lease
-     * @param slotsInUse migrations that it takes part in, in and out
-     * @param slots migrations that it may take part in
-     * @param memoryAvailable bytes that new guests could have, the node's reserve taken off
-     * @param memoryPromised bytes promised to other guests and not taken yet
-     * @param transport hypervisor and transport of its migrations
-     * @param machine machine type or configuration version that its guests get
-     * @param cpuFeatures processor features that its guests may use
-     * @param networks names of its virtual switches
-     * @param unreachable disks of the offered VM that it cannot reach
-     * @param present what its hypervisor says of a guest of that name that is there already; empty if there is none
+     * @param notAccepting why it accepts no new guests (paused, draining, unhealthy); empty if it accepts them
+     * @param slotsInUse its current migrations, incoming and outgoing
+     * @param slots its limit of simultaneous migrations
+     * @param memoryAvailable bytes available to new guests, excluding the node's reserve
+     * @param memoryPromised bytes promised to other guests and not yet in use
+     * @param transport the hypervisor and transport of its migrations
+     * @param machine the machine type or configuration version its guests get
+     * @param cpuFeatures the processor features its guests may use
+     * @param networks the names of its virtual switches
+     * @param unreachable the offered VM's disks that it cannot reach
+     * @param present the state of an existing guest with the same name on its hypervisor, if any
      */
     public record Target(
             NodeId node,
@@ -50,7 +48,6 @@ public final class AdmissionControl {
             Set<String> networks,
             List<DiskSpec> unreachable,
             Optional<GuestState> present) {
-        /** Copies the collections. */
         public Target {
             cpuFeatures = Set.copyOf(cpuFeatures);
             networks = Set.copyOf(networks);
@@ -59,9 +56,9 @@ public final class AdmissionControl {
     }
 
     /**
-     * Why the target refuses; empty if it takes the guest.
+     * Returns why the target refuses the guest, or empty if it accepts.
      *
-     * @param record as the target read it; empty if there is none
+     * @param record the record as the target read it; empty if there is none
      */
     public static Optional<Refusal> refusal(MigrationOffer offer, Optional<VmRecord> record, Target target) {
         return stale(offer, record, target.node())
@@ -75,9 +72,9 @@ public final class AdmissionControl {
     }
 
     /**
-     * All that would stand in the way of a guest that is not offered yet.
+     * Returns every objection to a guest that has not been offered yet.
      *
-     * @param offer as it would be; what it says of a record counts for nothing
+     * @param offer the hypothetical offer; its fields about the record are ignored
      */
     public static List<Refusal> objections(MigrationOffer offer, Target target) {
         return Stream.of(
@@ -92,10 +89,7 @@ public final class AdmissionControl {
                 .toList();
     }
 
-    /**
-     * Whether a reading of the record is older than the one by which the source acts, so that it is worth reading again
-     * before the offer is judged.
-     */
+    /** Whether the record as read is older than the source's, so it should be read again before the offer is judged. */
     public static boolean isBehind(MigrationOffer offer, Optional<VmRecord> record) {
         return record.map(seen -> seen.revision() < offer.revision()).orElse(true);
     }

@@ -11,16 +11,15 @@ import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 
 /**
- * One try to move one VM, as one of the two sides takes part in it.
+ * One attempt to move one VM, as seen by the source or the target.
  *
- * @param vm the VM
- * @param self the side that looks at it
- * @param incarnation the present incarnation of that side
- * @param migrating the phase that names the try
+ * @param self the local node
+ * @param incarnation its current incarnation
+ * @param migrating the phase that identifies the attempt
  */
 public record Attempt(VmId vm, NodeId self, long incarnation, Phase.Migrating migrating) {
     /**
-     * Checks that the side takes part.
+     * Checks that this node is involved.
      *
      * @throws IllegalArgumentException if the node is neither source nor target
      */
@@ -32,9 +31,9 @@ public record Attempt(VmId vm, NodeId self, long incarnation, Phase.Migrating mi
     }
 
     /**
-     * The try that a record names.
+     * Returns the attempt that a record names.
      *
-     * @throws IllegalArgumentException if the record is not migrating, or not from or to this node
+     * @throws IllegalArgumentException if the record is not migrating from or to this node
      */
     public static Attempt of(VmRecord record, NodeId self, long incarnation) {
         if (record.phase() instanceof Phase.Migrating migrating) {
@@ -44,7 +43,7 @@ public record Attempt(VmId vm, NodeId self, long incarnation, Phase.Migrating mi
                 "migration of VM '" + record.id() + "': phase " + record.phase() + " (expected: Migrating)");
     }
 
-    /** Whether the record is still in this try. */
+    /** Whether the record still names this attempt. */
     public boolean isCurrent(VmRecord record) {
         return record.phase() instanceof Phase.Migrating now
                 && now.operation().equals(migrating.operation())
@@ -53,7 +52,7 @@ public record Attempt(VmId vm, NodeId self, long incarnation, Phase.Migrating mi
                 && now.target().equals(migrating.target());
     }
 
-    /** Whether a result is of this try. */
+    /** Whether a result belongs to this attempt. */
     public boolean isOf(MigrationResult result) {
         return result.operation().equals(migrating.operation())
                 && result.attempt() == migrating.attempt()
@@ -61,7 +60,7 @@ public record Attempt(VmId vm, NodeId self, long incarnation, Phase.Migrating mi
                 && result.target().equals(migrating.target());
     }
 
-    /** Whether the target has noted that it holds nothing of this try and never will, while the try is current. */
+    /** Whether this attempt is current and the target has noted that it has no copy from it and never will. */
     public boolean hasNote(VmRecord record) {
         return isCurrent(record)
                 && record.lastMigration()
@@ -70,7 +69,7 @@ public record Attempt(VmId vm, NodeId self, long incarnation, Phase.Migrating mi
                         .isPresent();
     }
 
-    /** Whether the note says that the guest may have run at the target, so that what has left the source is out of date. */
+    /** Whether the note says the guest may have run on the target, which makes the source's copy stale. */
     public boolean isLost(VmRecord record) {
         return hasNote(record)
                 && record.lastMigration()
@@ -78,7 +77,7 @@ public record Attempt(VmId vm, NodeId self, long incarnation, Phase.Migrating mi
                         .isPresent();
     }
 
-    /** Whether the record makes this node the owner: placed here, or already leaving from here in another try. */
+    /** Whether the record makes this node the owner: the VM is placed here, or is leaving in another attempt. */
     public boolean isWon(VmRecord record) {
         if (record.phase() instanceof Phase.Placed placed) {
             return placed.owner().equals(self);
@@ -88,7 +87,7 @@ public record Attempt(VmId vm, NodeId self, long incarnation, Phase.Migrating mi
                 && next.source().equals(self);
     }
 
-    /** Whether the target has committed this try. */
+    /** Whether the target has committed this attempt. */
     public boolean isArrived(VmRecord record) {
         return record.lastMigration()
                 .filter(this::isOf)
@@ -96,7 +95,7 @@ public record Attempt(VmId vm, NodeId self, long incarnation, Phase.Migrating mi
                 .isPresent();
     }
 
-    /** The result of a try that moved the guest. */
+    /** Returns the result of a successful attempt. */
     public MigrationResult moved(MigrationFigures figures) {
         return new MigrationResult(
                 migrating.operation(),
@@ -113,13 +112,13 @@ public record Attempt(VmId vm, NodeId self, long incarnation, Phase.Migrating mi
                 figures.bytes());
     }
 
-    /** The result of a try that did not. */
+    /** Returns the result of an unsuccessful attempt. */
     public MigrationResult notMoved(AttemptFailure ending) {
         return MigrationResult.notMoved(
                 migrating, ending.outcome(), ending.reason(), ending.remedy(), ending.isRetryable());
     }
 
-    /** A reason about this try. */
+    /** Creates a reason that refers to this attempt. */
     public Reason reason(Severity severity, String text) {
         return Reason.of(severity, Topic.MIGRATION, vm, text).in(migrating.operation());
     }

@@ -3,38 +3,38 @@ package io.drover.engine.migration;
 import io.drover.model.MigrationResult;
 
 /**
- * Why a try did not move the guest.
+ * Why an attempt did not move the guest.
  *
  * @param outcome failed, cancelled or lost
  * @param reason what went wrong, or who cancelled
- * @param remedy what can be done about it; may be empty
+ * @param remedy the suggested fix; may be empty
  * @param isRetryable false if the same target would refuse again
  */
 public record AttemptFailure(MigrationResult.Outcome outcome, String reason, String remedy, boolean isRetryable) {
-    /** What to do about a guest that neither host has, where nobody knows better. */
+    /** The default remedy for a guest that neither host has. */
     static final String SEE_BOTH_HOSTS = "see what both hosts log about it before it is moved again";
 
-    /** A failure that may not happen again. */
+    /** A failure that a retry might avoid. */
     public static AttemptFailure failed(String reason, String remedy) {
         return new AttemptFailure(MigrationResult.Outcome.FAILED, reason, remedy, true);
     }
 
-    /** A failure that would happen again. */
+    /** A failure that a retry would repeat. */
     public static AttemptFailure hopeless(String reason, String remedy) {
         return new AttemptFailure(MigrationResult.Outcome.FAILED, reason, remedy, false);
     }
 
-    /** Nobody can say whether the guest has run at the target, which has lost it. */
+    /** The target has lost the guest, and it is unknown whether the guest ran there. */
     public static AttemptFailure lost(String reason, String remedy) {
         return new AttemptFailure(MigrationResult.Outcome.LOST, reason, remedy, true);
     }
 
-    /** The guest is on neither node, so that it has to start anew. Another try may cost it another start. */
+    /** The guest is on neither node and must be restarted. A retry could cost it another restart. */
     public static AttemptFailure vanished(String reason, String remedy) {
         return new AttemptFailure(MigrationResult.Outcome.LOST, reason, remedy, false);
     }
 
-    /** An end that was asked for. */
+    /** A requested cancellation. */
     public static AttemptFailure cancelled(String why) {
         return new AttemptFailure(MigrationResult.Outcome.CANCELLED, why, "", true);
     }

@@ -1,21 +1,21 @@
 package io.drover.engine.migration;
 
-/** Something that a session has its hypervisor do to the guest. At most one is under way, except a cancel. */
+/** A hypervisor action that a session requests for the guest. At most one runs at a time, except for a cancel. */
 public enum GuestAct {
-    /** Begin to send it. */
+    /** Start sending the guest. */
     SEND,
-    /** Make ready to receive it. */
+    /** Prepare to receive the guest. */
     RECEIVE,
-    /** Let it execute here. */
+    /** Resume the guest here. */
     RESUME,
-    /** Destroy the copy that does not execute here and is not needed any more. */
+    /** Destroy the local copy, which is not running and is no longer needed. */
     FORGET,
-    /** Destroy what has been received. */
+    /** Destroy the received copy. */
     DISCARD,
-    /** End a sending that nobody leads any more. */
+    /** Abort an orphaned transfer. */
     ABANDON,
-    /** Make it stop executing here, at once. */
+    /** Turn off the guest here immediately. */
     TURN_OFF,
-    /** See what state it is in. */
+    /** Query the guest's state. */
     LOOK
 }

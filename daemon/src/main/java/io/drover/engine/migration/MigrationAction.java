@@ -5,23 +5,23 @@ import io.drover.model.MoveProgress;
 import io.drover.model.VmRecord;
 import java.time.Duration;
 
-/** Something that a session wants done. Its outcome comes back as a {@link MigrationEvent}. */
+/** An action that a session requests. Its outcome comes back as a {@link MigrationEvent}. */
 public sealed interface MigrationAction {
     /** Read the record. */
     record ReadRecord() implements MigrationAction {}
 
     /**
-     * Write the record if it still is as it was seen.
+     * Compare-and-set the record.
      *
-     * @param seen the newest reading that the session was told of
-     * @param next what it should say
+     * @param seen the newest version the session has seen
+     * @param next the new value
      */
     record Commit(VmRecord seen, VmRecord next) implements MigrationAction {}
 
-    /** Have the hypervisor do something; {@link GuestAct#SEND} has an action of its own. */
+    /** Run a hypervisor action. {@link GuestAct#SEND} has an action of its own. */
     record Act(GuestAct act) implements MigrationAction {}
 
-    /** The session is over and can be dropped; the stream is to be ended properly. */
+    /** Close the stream cleanly. The session is over and can be dropped. */
     record Finish(MigrationResult result) implements MigrationAction {}
 
     /** End the stream with an error. */
@@ -30,19 +30,19 @@ public sealed interface MigrationAction {
     /** Source: offer the VM. */
     record SendOffer() implements MigrationAction {}
 
-    /** Source: begin to send the guest to where the target's hypervisor listens. */
+    /** Source: start sending the guest to the target hypervisor's endpoint. */
     record StartSending(String endpoint) implements MigrationAction {}
 
-    /** Source: ask the hypervisor to end the sending. */
+    /** Source: ask the hypervisor to cancel the transfer. */
     record CancelSending(String why) implements MigrationAction {}
 
-    /** Source: tell the target how far it is. */
+    /** Source: report progress to the target. */
     record SendProgress(MoveProgress progress) implements MigrationAction {}
 
-    /** Source: tell the target that the sending is being cancelled. */
+    /** Source: tell the target that the transfer is being cancelled. */
     record SendCancel(String why) implements MigrationAction {}
 
-    /** Source: give up the right to execute the guest. There is no way back once this action has been returned. */
+    /** Source: give up the right to run the guest. Irreversible once this action has been returned. */
     record SendHandOver(Duration pausedFor, Duration hypervisorTime, long bytes) implements MigrationAction {}
 
     /** Source: tell the target that the guest runs here. */
@@ -54,18 +54,18 @@ public sealed interface MigrationAction {
     /** Target: refuse the offer after all. */
     record SendReject(Refusal refusal) implements MigrationAction {}
 
-    /** Target: tell the source that the guest executes here. */
+    /** Target: tell the source that the guest is running here. */
     record SendResumed() implements MigrationAction {}
 
     /** Target: tell the source that the record names this node. */
     record SendCommitted(long generation) implements MigrationAction {}
 
-    /** Target: tell the source that the copy is destroyed and this try is never committed. */
+    /** Target: tell the source that the copy is destroyed and this attempt will never be committed. */
     record SendTargetFailed(String text, String remedy) implements MigrationAction {}
 
-    /** Target: the promise of memory and a slot lives on, for the expiry from now. */
+    /** Target: extend the reservation of memory and a slot to one expiry period from now. */
     record RenewPromise() implements MigrationAction {}
 
-    /** Target: the promised memory is free again. */
+    /** Target: release the reserved memory. */
     record ReleasePromise() implements MigrationAction {}
 }

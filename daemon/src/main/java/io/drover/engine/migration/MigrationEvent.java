@@ -6,18 +6,18 @@ import io.drover.model.VmRecord;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Something that a session is told. */
+/** An input to a session. */
 public sealed interface MigrationEvent {
-    /** Something that a source is told. */
+    /** An input to a source. */
     sealed interface ForSource extends MigrationEvent {}
 
-    /** Something that a target is told. */
+    /** An input to a target. */
     sealed interface ForTarget extends MigrationEvent {}
 
     /** The record as it was read; possibly stale. */
     record RecordSeen(VmRecord record) implements ForSource, ForTarget {}
 
-    /** There is no such record any more. */
+    /** The record no longer exists. */
     record RecordGone() implements ForSource, ForTarget {}
 
     /** The record could not be read. */
@@ -29,30 +29,30 @@ public sealed interface MigrationEvent {
     /** The write is stored. */
     record CommitWon(VmRecord record) implements ForSource, ForTarget {}
 
-    /** The write is not stored, or nobody can say whether it is: read again. */
+    /** The write failed or its outcome is unknown, so the record must be read again. */
     record CommitLost(String text) implements ForSource, ForTarget {}
 
-    /** The hypervisor has done what it was asked. */
+    /** The hypervisor completed the action. */
     record ActDone(GuestAct act) implements ForSource, ForTarget {}
 
-    /** The hypervisor could not, or did not say that it had. */
+    /** The hypervisor failed the action or did not confirm it. */
     record ActFailed(GuestAct act, String text, String remedy) implements ForSource, ForTarget {}
 
     /**
-     * What the hypervisor says of the guest.
+     * The hypervisor's report on the guest.
      *
      * @param state empty if it knows no such guest
-     * @param isSending whether its memory is being sent now
+     * @param isSending whether the guest's memory is being sent
      */
     record GuestSeen(Optional<GuestState> state, boolean isSending) implements ForSource, ForTarget {}
 
-    /** The stream has ended: nothing will be received on it, and what was sent last may not have arrived. */
+    /** The stream has ended. Nothing more will be received, and the last messages sent may not have arrived. */
     record StreamBroken(String text) implements ForSource, ForTarget {}
 
-    /** Time has passed; several times a second. */
+    /** A timer tick, several times a second. */
     record Timer() implements ForSource, ForTarget {}
 
-    /** The node's lease is about to end, or has ended: nothing may begin to execute here, and no record be claimed. */
+    /** The node's lease is expiring or has expired. No guest may start running here, and no record may be claimed. */
     record LeaseLost() implements ForSource, ForTarget {}
 
     /** The node holds its lease again. */
@@ -64,49 +64,49 @@ public sealed interface MigrationEvent {
     /** The target refuses. */
     record Rejected(Refusal refusal) implements ForSource {}
 
-    /** How far the copy is. */
+    /** The progress of the copy. */
     record Progressed(MoveProgress progress) implements ForSource {}
 
-    /** The guest is held for the last part of the copy: its blackout has begun. */
+    /** The guest is paused for the last part of the copy: its blackout has begun. */
     record GuestPaused() implements ForSource {}
 
-    /** The guest is complete at the target and does not execute here any more. */
+    /** The target has the whole guest, which no longer runs here. */
     record GuestDeparted(Duration hypervisorTime, long bytes) implements ForSource {}
 
     /** The guest runs here as before. */
     record GuestStayed(boolean isCancelled, String reason) implements ForSource {}
 
-    /** The hypervisor cannot say where the guest is. */
+    /** The hypervisor cannot tell where the guest is. */
     record Unclear(String reason) implements ForSource {}
 
-    /** The guest executes at the target. */
+    /** The guest is running on the target. */
     record ResumedAtTarget() implements ForSource {}
 
     /** The record names the target. */
     record CommittedAtTarget(long generation) implements ForSource {}
 
-    /** The target has destroyed its copy and will never commit this try. */
+    /** The target has destroyed its copy and will never commit this attempt. */
     record TargetFailed(String text, String remedy) implements ForSource {}
 
-    /** Somebody wants the migration stopped. */
+    /** Cancellation was requested. */
     record CancelAsked(String why) implements ForSource {}
 
     /** The hypervisor is ready to receive. */
     record Prepared(String endpoint) implements ForTarget {}
 
-    /** The source says how far it is. */
+    /** The source reports its progress. */
     record ProgressReported(MoveProgress progress) implements ForTarget {}
 
     /**
-     * The source has given up its right.
+     * The source has given up its right to run the guest.
      *
-     * @param pausedFor how long the guest had been held when the source said so
+     * @param pausedFor how long the guest had been paused at that point
      */
     record HandedOver(Duration pausedFor, Duration hypervisorTime, long bytes) implements ForTarget {}
 
     /** The copy failed and the guest runs at the source. */
     record SourceFailed(String text) implements ForTarget {}
 
-    /** The source has been asked to stop, and tries to. */
+    /** The source was asked to cancel and is trying to. */
     record CancelReported(String why) implements ForTarget {}
 }

@@ -6,14 +6,12 @@ import io.drover.model.VmSpec;
 import java.util.List;
 
 /**
- * What a source wants to send.
+ * A source's offer to send a VM.
  *
- * @param spec the VM
- * @param generation that of the record by which the source acts
- * @param revision that of the record by which the source acts
- * @param source the node that offers
- * @param operation on whose behalf
- * @param attempt which try; from 1
+ * @param generation the generation of the record the source is acting on
+ * @param revision the revision of that record
+ * @param operation the operation that requested the move
+ * @param attempt the attempt number, from 1
  * @param transport hypervisor and transport, for example {@code qemu/tcp}
  * @param cpuFeatures processor features that the guest may rely on
  * @param machine machine type or configuration version
@@ -28,7 +26,6 @@ public record MigrationOffer(
         String transport,
         List<String> cpuFeatures,
         String machine) {
-    /** Copies the list. */
     public MigrationOffer {
         cpuFeatures = List.copyOf(cpuFeatures);
     }

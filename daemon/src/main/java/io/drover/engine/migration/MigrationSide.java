@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What both sides of a try have in common: the newest reading of the record, the one compare-and-set that may be under
- * way, and what the present step leads to.
+ * State common to both sides of an attempt: the newest record read, the one compare-and-set that may be in flight, and
+ * the output of the current step.
  *
- * <p>Fields are assigned only while a step is made, on a copy that nobody else has seen yet.
+ * <p>Fields are assigned only during a step, on a copy that has not been published yet.
  */
 abstract class MigrationSide {
     final Attempt attempt;
@@ -26,7 +26,7 @@ abstract class MigrationSide {
     Duration now = Duration.ZERO;
     boolean isStreamOpen = true;
     boolean isCommitting;
-    /** Whether the node holds its lease: without it, no guest is let go on here and no record is claimed. */
+    /** Without the lease, no guest is resumed here and no record is claimed. */
     boolean isLeaseHeld = true;
 
     MoveProgress progress = MoveProgress.NONE;
@@ -58,12 +58,10 @@ abstract class MigrationSide {
         losses = from.losses;
     }
 
-    /** Which try this is. */
     public final Attempt attempt() {
         return attempt;
     }
 
-    /** How far the copy is. */
     public final MoveProgress progress() {
         return progress;
     }
@@ -90,7 +88,7 @@ abstract class MigrationSide {
         reasons.add(MigrationText.ended(attempt, result));
     }
 
-    /** Takes a reading, unless it is older than what this session has seen; whether it did. */
+    /** Adopts a record unless this session has seen a newer one, and returns whether it did. */
     final boolean adopt(VmRecord seen) {
         if (seen.revision() < record.revision()) {
             return false;
@@ -105,7 +103,7 @@ abstract class MigrationSide {
         actions.add(new MigrationAction.Commit(record, next));
     }
 
-    /** The first loss is explained by a reading; more of them, without a newer one, are stale readings: then wait. */
+    /** Rereads after the first lost write. More losses without a newer record mean stale reads, so it waits. */
     final void commitLost() {
         isCommitting = false;
         losses++;
@@ -126,7 +124,7 @@ abstract class MigrationSide {
         retryAt = Optional.of(now.plus(MigrationTerms.RETRY_AFTER));
     }
 
-    /** Whether something is to be tried again by now; true once. */
+    /** Whether a retry is due. Returns true only once per retry. */
     final boolean isRetryDue() {
         boolean isDue = retryAt.filter(at -> now.compareTo(at) >= 0).isPresent();
         if (isDue) {

@@ -4,15 +4,14 @@ import io.drover.model.Reason;
 import java.util.List;
 
 /**
- * What an event leads to.
+ * The result of handling an event.
  *
- * @param next the state from now on
- * @param actions to be done in this order
- * @param reasons what to tell people
- * @param <S> the machine
+ * @param next the new state
+ * @param actions the actions to run, in order
+ * @param reasons the messages for operators
+ * @param <S> the state machine
  */
 public record MigrationStep<S>(S next, List<MigrationAction> actions, List<Reason> reasons) {
-    /** Copies the lists. */
     public MigrationStep {
         actions = List.copyOf(actions);
         reasons = List.copyOf(reasons);

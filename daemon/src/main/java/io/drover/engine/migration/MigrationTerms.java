@@ -3,21 +3,21 @@ package io.drover.engine.migration;
 import java.time.Duration;
 
 /**
- * What a session goes by.
+ * A session's settings.
  *
- * @param isAtomic whether the hypervisors let the guest run at the target by themselves
- * @param offerTimeout longest wait for the answer to an offer
- * @param promiseExpiry how long a target keeps memory and a slot without hearing of progress
- * @param copyTimeout longest time of the copy, from the start of the sending to the switch-over
+ * @param isAtomic whether the hypervisors resume the guest on the target by themselves
+ * @param offerTimeout the longest wait for the answer to an offer
+ * @param promiseExpiry how long a target reserves memory and a slot without a progress report
+ * @param copyTimeout the time limit from the start of the transfer to the switch-over
  */
 public record MigrationTerms(boolean isAtomic, Duration offerTimeout, Duration promiseExpiry, Duration copyTimeout) {
-    /** Longest time of a copy that takes the guest's files with it: disks are large. */
+    /** The time limit for a copy that includes the guest's files, since disks are large. */
     public static final Duration WITH_FILES = Duration.ofHours(24);
 
-    /** Wait before a read or a write is tried again. */
+    /** The delay before a read or write is retried. */
     public static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
-    /** Wait before an atomic hypervisor is looked at again for a guest that is about to run. */
+    /** The interval for polling an atomic hypervisor for a guest that is about to run. */
     public static final Duration LOOK_AFTER = Duration.ofMillis(100);
 
     /**
@@ -31,7 +31,7 @@ public record MigrationTerms(boolean isAtomic, Duration offerTimeout, Duration p
         positive("copyTimeout", copyTimeout);
     }
 
-    /** With the usual 15 s for an answer and 30 s for a promise. */
+    /** Returns terms with the default 15 s offer timeout and 30 s promise expiry. */
     public static MigrationTerms of(boolean isAtomic, Duration copyTimeout) {
         return new MigrationTerms(isAtomic, Duration.ofSeconds(15), Duration.ofSeconds(30), copyTimeout);
     }

@@ -7,18 +7,18 @@ import io.drover.model.Severity;
 import java.time.Duration;
 import java.util.Locale;
 
-/** The sentences that both sides use. */
+/** Messages shared by both sides. */
 final class MigrationText {
     private static final double MEGABYTE = 1e6;
 
     private MigrationText() {}
 
-    /** That a guest is lost, and what is known of why. */
+    /** Describes a lost guest and what is known of the cause. */
     static String onNeither(Attempt attempt, String why) {
         return "neither " + attempt.self() + " nor " + attempt.migrating().target() + " has it: " + why;
     }
 
-    /** The copy took too long. */
+    /** Returns the failure for a copy that timed out. */
     static AttemptFailure didNotConverge(Duration limit, MoveProgress progress) {
         String text = String.format(
                 Locale.ROOT,
@@ -30,7 +30,7 @@ final class MigrationText {
                 text, "raise migrationBandwidth or downtimeLimit, or move the VM while its guest is less busy");
     }
 
-    /** How a try ended. */
+    /** Describes how an attempt ended. */
     static Reason ended(Attempt attempt, MigrationResult result) {
         if (result.outcome() == MigrationResult.Outcome.SUCCEEDED) {
             String text = String.format(

@@ -9,51 +9,46 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Memory and slots that a target holds for guests that are to arrive. Immutable. Times are monotonic, from any fixed
- * point.
- *
- * @param byVm what is promised to each
+ * Memory and slots that a target reserves for incoming guests. Immutable. Times are monotonic, from any fixed origin.
  */
 public record Promises(SortedMap<VmId, Promise> byVm) {
-    /** Nothing promised. */
+    /** No reservations. */
     public static final Promises NONE = new Promises(new TreeMap<>());
 
     /**
-     * One promise.
+     * One reservation.
      *
-     * @param memory bytes
-     * @param expiry how long it lasts without being renewed
-     * @param endsAt when it ends
+     * @param memory in bytes
+     * @param expiry how long it lasts without renewal
+     * @param endsAt when it expires
      */
     public record Promise(long memory, Duration expiry, Duration endsAt) {}
 
-    /** Copies the map. */
     public Promises {
         byVm = Collections.unmodifiableSortedMap(new TreeMap<>(byVm));
     }
 
-    /** With one more. */
+    /** Returns a copy with a reservation added. */
     public Promises with(VmId vm, long memory, Duration expiry, Duration now) {
         SortedMap<VmId, Promise> next = new TreeMap<>(byVm);
         next.put(vm, new Promise(memory, expiry, now.plus(expiry)));
         return new Promises(next);
     }
 
-    /** With one lasting for its expiry from now; unchanged if there is none or it has ended. */
+    /** Returns a copy with a reservation renewed from now; unchanged if it is missing or has expired. */
     public Promises renewed(VmId vm, Duration now) {
         return Optional.ofNullable(expired(now).byVm.get(vm))
                 .map(promise -> with(vm, promise.memory(), promise.expiry(), now))
                 .orElse(this);
     }
 
-    /** With one less. */
     public Promises without(VmId vm) {
         SortedMap<VmId, Promise> next = new TreeMap<>(byVm);
         next.remove(vm);
         return new Promises(next);
     }
 
-    /** Without those that have ended. */
+    /** Returns a copy without the expired reservations. */
     public Promises expired(Duration now) {
         SortedMap<VmId, Promise> next = new TreeMap<>(byVm);
         next.values().removeIf(promise -> promise.endsAt().compareTo(now) <= 0);
@@ -61,10 +56,10 @@ public record Promises(SortedMap<VmId, Promise> byVm) {
     }
 
     /**
-     * Bytes that are promised and not taken yet.
+     * Returns the bytes reserved but not yet in use.
      *
-     * @param taken bytes that guests hold here already; those of a guest that arrives count against its own promise, or
-     *     its memory would be counted twice
+     * @param taken the bytes each guest already uses here, which are subtracted from an incoming guest's reservation so
+     *     that its memory is not counted twice
      */
     public long outstanding(Map<VmId, Long> taken) {
         return byVm.entrySet().stream()

@@ -52,14 +52,14 @@ public final class Recovery {
     /**
      * What the agent sees.
      *
-     * @param guest the hypervisor's word; empty if it knows no such guest
-     * @param isSending whether the guest's memory is being sent now
-     * @param isNew whether the attempt was not there yet when this agent first read the records after it had joined;
-     *     that reading must not be older than the joining (a reading of the session that made the join's write is not)
-     * @param waited how long this agent has seen the attempt
-     * @param isAtomic whether the hypervisors let the guest run at the target by themselves
-     * @param hasDestroyed whether this process has destroyed, by a {@link Destroy} verdict, what the target had received
-     *     in this attempt: so it had not begun to execute. A caller that does not know says false
+     * @param guest the state the hypervisor reports; empty if it knows no such guest
+     * @param isSending whether the guest's memory is being sent
+     * @param isNew whether the attempt was absent from this agent's first read of the records after joining. That read
+     *     must not predate the join; a read on the session that wrote the join never does
+     * @param waited how long this agent has known of the attempt
+     * @param isAtomic whether the hypervisors resume the guest on the target by themselves
+     * @param hasDestroyed whether this process destroyed the copy received in this attempt after a {@link Destroy}
+     *     verdict, which shows that the copy never ran; false if the caller does not know
      */
     public record Situation(
             Optional<GuestState> guest,
@@ -68,17 +68,17 @@ public final class Recovery {
             Duration waited,
             boolean isAtomic,
             boolean hasDestroyed) {
-        /** Of an agent that does not know of having destroyed anything. */
+        /** For an agent that is not aware of having destroyed a copy. */
         public Situation(
                 Optional<GuestState> guest, boolean isSending, boolean isNew, Duration waited, boolean isAtomic) {
             this(guest, isSending, isNew, waited, isAtomic, false);
         }
     }
 
-    /** What the agent is to do. */
+    /** What the agent should do. */
     public sealed interface Verdict {}
 
-    /** Nothing here is left of a migration, or it is not this node's to decide. */
+    /** No migration left anything here, or the decision is not this node's. */
     public record Nothing() implements Verdict {}
 
     /** Nothing may be done until the record or the guest changes. */
@@ -87,30 +87,29 @@ public final class Recovery {
     /** Source: begin a session. */
     public record Begin() implements Verdict {}
 
-    /** Source: end the sending that an earlier process began, and ask again. */
+    /** Source: abort the transfer that an earlier process started, and ask again. */
     public record Abandon() implements Verdict {}
 
-    /** Destroy the copy here, which does not execute, and ask again. */
+    /** Destroy the local copy, which is not running, and ask again. */
     public record Destroy(String why) implements Verdict {}
 
     /**
-     * Write the record if it is still as it was decided upon; in any doubt about the outcome read it and ask again.
+     * Compare-and-set the record that the decision was based on. If the outcome is in doubt, reread it and ask again.
      *
-     * @param next what it should say
-     * @param isResuming whether to let the guest go on once that is stored, and never before
-     * @param isNote whether this ends the attempt as far as this target is concerned: from before the write on, it must
-     *     not accept an offer of this attempt any more
+     * @param next the new value
+     * @param isResuming whether to resume the guest once the write is stored, and never before
+     * @param isNote whether this ends the attempt for this target, which must stop accepting offers for the attempt
+     *     before it writes
      */
     public record Write(VmRecord next, boolean isResuming, boolean isNote) implements Verdict {}
 
     /**
-     * Decides.
+     * Decides what to do with the guest.
      *
-     * @param self this node
-     * @param incarnation its present incarnation
-     * @param record as read; not older than what this process has read or written before, its sessions included (one
-     *     session of the coordination service never reads backwards). A reading that others have overtaken leads to a
-     *     write that loses, never to a guest that executes
+     * @param incarnation this node's current incarnation
+     * @param record must not be older than anything this process, including its sessions, has read or written (reads on
+     *     one coordination service session never go backwards). A record that others have since changed leads to a
+     *     failed write, never to a running guest
      */
     public static Verdict decide(NodeId self, long incarnation, VmRecord record, Situation situation) {
         if (record.phase() instanceof Phase.Migrating migrating
@@ -162,8 +161,8 @@ public final class Recovery {
         boolean isWaitingForAtomic =
                 situation.isAtomic() && situation.waited().compareTo(OFFER_PATIENCE) < 0 && !attempt.hasNote(record);
         if (is(guest, GuestState.INCOMING) || is(guest, GuestState.ARRIVED)) {
-            // However complete: a HandOver may have come, but the process that knew is gone, and without one the source
-            // may execute the guest. The note lets the source take back in either case.
+            // Even a complete copy goes. A HandOver may have arrived, but the process that knew is gone, and without
+            // one the source may run the guest. The note lets the source take it back either way.
             return isWaitingForAtomic
                     ? new Wait("the guest is still being received, or is about to run")
                     : new Destroy("received without a session that knows of a hand-over");
@@ -177,13 +176,13 @@ public final class Recovery {
         String text = situation.isNew()
                 ? "no offer from node " + attempt.migrating().source() + " in " + OFFER_PATIENCE.toSeconds() + " s"
                 : String.format(RESTARTED, attempt.self());
-        // One that was here before this process began may have executed, and been lost with its host since.
+        // A guest that arrived before this process started may have run and then been lost with its host.
         boolean isSure = situation.isNew() || situation.hasDestroyed();
         AttemptFailure ending = isSure ? failed(text) : AttemptFailure.lost(text, "");
         return new Write(record.withLastMigration(attempt.notMoved(ending)), false, true);
     }
 
-    /** The record has left the attempt; the guest here may be a copy that its session could not deal with any more. */
+    /** Handles a record that has moved past the attempt. The local guest may be a copy its session left behind. */
     private static Verdict afterwards(NodeId self, long incarnation, VmRecord record, Situation situation) {
         boolean isDeparted = is(situation.guest(), GuestState.DEPARTED);
         boolean isReceived = is(situation.guest(), GuestState.INCOMING) || is(situation.guest(), GuestState.ARRIVED);
@@ -193,10 +192,8 @@ public final class Recovery {
         if (!(record.phase() instanceof Phase.Placed placed) || !placed.owner().equals(self)) {
             return new Destroy("a copy left by a migration; the record says " + record.phase());
         }
-        // What was received never began to run, or it would not be in this state: it is nobody's guest. Of what was
-        // sent,
-        // only the copy that the record's last change of hands was about is fresh: an older one would go on with an
-        // old memory on newer disks.
+        // A received copy in this state never ran, so it has no owner. A departed copy is current only if the record's
+        // last change of ownership was about it. An older one would resume with old memory on newer disks.
         boolean isTakenBack = isDeparted
                 && record.lastMigration()
                         .filter(last -> last.outcome() == MigrationResult.Outcome.FAILED
@@ -220,14 +217,14 @@ public final class Recovery {
         return new Write(next, isResuming, false);
     }
 
-    /** What is here to be taken back is not lost, whatever the target's side had to fear. */
+    /** A guest that is still here to take back is not lost, whatever the target had to assume. */
     private static AttemptFailure ofNote(MigrationResult note) {
         MigrationResult.Outcome outcome =
                 note.outcome() == MigrationResult.Outcome.LOST ? MigrationResult.Outcome.FAILED : note.outcome();
         return new AttemptFailure(outcome, note.reason(), note.remedy(), note.retryable());
     }
 
-    /** The target holds nothing, and nothing is here. Whether the move or a restart of the host did that, nobody knows. */
+    /** Neither node has the guest. It is unknown whether the move or a host restart caused that. */
     private static Verdict takeBackNothing(Attempt attempt, VmRecord record) {
         String why = record.lastMigration().map(MigrationResult::reason).orElse("");
         AttemptFailure ending =

@@ -2,24 +2,24 @@ package io.drover.engine.migration;
 
 /** Why a target refuses a guest. */
 public enum RefusalCause {
-    /** The memory that is free and not promised does not suffice. */
+    /** Too little memory is free and unreserved. */
     NOT_ENOUGH_MEMORY,
-    /** It takes part in as many migrations as it may. */
+    /** The target is at its limit of simultaneous migrations. */
     NO_SLOT,
-    /** The record does not say what the offer says. */
+    /** The record does not match the offer. */
     STALE_RECORD,
-    /** Its processors lack a feature. */
+    /** The target's processors lack a feature. */
     INCOMPATIBLE_CPU,
-    /** A disk cannot be reached from it. */
+    /** The target cannot reach a disk. */
     STORAGE_UNREACHABLE,
-    /** It lacks a virtual switch. */
+    /** The target lacks a virtual switch. */
     NETWORK_MISSING,
     /** Hypervisor, transport or machine type differ. */
     TRANSPORT_UNSUPPORTED,
-    /** It is paused, draining or unhealthy. */
+    /** The target is paused, draining or unhealthy. */
     NOT_ACCEPTING,
-    /** Its hypervisor could not make ready. */
+    /** The target's hypervisor could not prepare to receive. */
     HYPERVISOR_FAILED,
-    /** It does not hold its lease. */
+    /** The target does not hold its lease. */
     NO_LEASE
 }

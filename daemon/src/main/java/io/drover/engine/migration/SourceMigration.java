@@ -9,50 +9,50 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The source's side of one try. Immutable: {@link #on} returns the next state. The rules are in the package's
- * description. Its transitions:
+ * The source's side of one attempt. Immutable: {@link #on} returns the next state. The package documentation gives the
+ * rules. The transitions are:
  *
  * <ul>
- *   <li>{@link State#OFFERED}: to {@code SENDING} once accepted; to {@code TAKING_BACK} when refused, cancelled, not
- *       answered in time, or the stream breaks.
- *   <li>{@link State#SENDING}: to {@code HANDED_OVER} when the guest has departed and the stream is open, HandOver
- *       given; to {@code TAKING_BACK} when the guest stayed, or has departed while the stream is broken or the target
- *       has failed; to {@code LOOKING} when the hypervisor cannot say. A cancel, a broken stream, a failed target, the
- *       loss of the lease and the time limit end the sending, but only until the switch-over begins: a cancel that hits the last part of the
- *       copy could leave a guest that executes here and is complete there.
- *   <li>{@link State#LOOKING}: to where {@code SENDING} would have gone, once the hypervisor says what state it is in.
- *   <li>{@link State#HANDED_OVER}: to {@code LEAVING} once the target has committed, on the stream or in the record; to
- *       {@code TAKING_BACK} only by TargetFailed or the target's note (an atomic hypervisor: through {@code LOOKING}, and
- *       what is not here either is lost). A broken stream changes nothing: the record is
- *       read on each hint and each second.
- *   <li>{@link State#TAKING_BACK}: to {@code FINISHED} (guest executes, or is lost) or {@code RESUMING} (guest held) once the
- *       compare-and-set is won, which is tried only while the lease is held; to {@code LEAVING} (guest held) or {@code TURNING_OFF} (guest executes) once the record
- *       names another.
+ *   <li>{@link State#OFFERED}: to {@code SENDING} once accepted; to {@code TAKING_BACK} on a refusal, a cancel, a
+ *       timeout or a broken stream.
+ *   <li>{@link State#SENDING}: to {@code HANDED_OVER}, sending HandOver, when the guest has departed and the stream is
+ *       open; to {@code TAKING_BACK} when the guest stayed, or departed after the stream broke or the target failed; to
+ *       {@code LOOKING} when the hypervisor cannot tell. A cancel, a broken stream, a failed target, lease loss and the
+ *       time limit all abort the transfer, but only before the switch-over begins. Cancelling the last part of the copy
+ *       could leave the guest running here and complete on the target.
+ *   <li>{@link State#LOOKING}: as for {@code SENDING}, once the hypervisor reports the guest's state.
+ *   <li>{@link State#HANDED_OVER}: to {@code LEAVING} once the stream or the record shows the target's commit; to
+ *       {@code TAKING_BACK} only on TargetFailed or the target's note. An atomic hypervisor goes through
+ *       {@code LOOKING} first, and a guest that is not here either is lost. A broken stream changes nothing: the record
+ *       is read every second and on each watch notification.
+ *   <li>{@link State#TAKING_BACK}: to {@code FINISHED} (guest running or lost) or {@code RESUMING} (guest paused) after
+ *       winning the compare-and-set, which is tried only under the lease; to {@code LEAVING} (guest paused) or
+ *       {@code TURNING_OFF} (guest running) once the record names another node.
  *   <li>{@link State#RESUMING}, {@link State#LEAVING}, {@link State#TURNING_OFF}: to {@code FINISHED} when done.
  * </ul>
  */
 public final class SourceMigration extends SourceSettlement {
     private static final Duration PROGRESS_EVERY = Duration.ofMillis(500);
 
-    /** Where the source stands. */
+    /** The source's state. */
     public enum State {
-        /** Waits for the answer to its offer; nothing is sent. */
+        /** Waiting for the answer to the offer. The transfer has not started. */
         OFFERED,
-        /** The hypervisor sends the guest. */
+        /** The hypervisor is sending the guest. */
         SENDING,
-        /** The hypervisor could not say what became of the guest, and is asked. */
+        /** Querying the hypervisor, which could not tell what happened to the guest. */
         LOOKING,
-        /** The right to execute has been given up; only the target or the record can give it back. */
+        /** The source has given up the right to run the guest. Only the target or the record can restore it. */
         HANDED_OVER,
-        /** Wants the record to name this node again. */
+        /** Trying to make the record name this node again. */
         TAKING_BACK,
-        /** The record names this node; the held guest is let go on. */
+        /** The record names this node, and the paused guest is being resumed. */
         RESUMING,
-        /** The record names the target; the copy here is destroyed and the figures are written. */
+        /** The record names the target. The source destroys its copy and records the figures. */
         LEAVING,
-        /** The guest executes here and the record names another: it is turned off. */
+        /** Turning off the guest, which is running here although the record names another node. */
         TURNING_OFF,
-        /** Over. */
+        /** The session is over. */
         FINISHED
     }
 
@@ -70,7 +70,7 @@ public final class SourceMigration extends SourceSettlement {
     }
 
     /**
-     * Begins: the VM is offered.
+     * Starts the session by offering the VM.
      *
      * @param record the record, in the attempt's phase
      * @throws IllegalArgumentException if the record is not in that phase, or this node is not its source
@@ -84,15 +84,14 @@ public final class SourceMigration extends SourceSettlement {
         return next.step(next);
     }
 
-    /** Where it stands. */
     public State state() {
         return state;
     }
 
     /**
-     * Takes an event.
+     * Handles an event.
      *
-     * @param elapsed monotonic time from the beginning of the session to the moment at which the event came about
+     * @param elapsed monotonic time from the start of the session to the event
      */
     public MigrationStep<SourceMigration> on(MigrationEvent.ForSource event, Duration elapsed) {
         SourceMigration next = new SourceMigration(this);
@@ -142,7 +141,7 @@ public final class SourceMigration extends SourceSettlement {
         }
     }
 
-    /** Takes what an action led to. */
+    /** Handles the outcome of an action. */
     private void handleOutcome(MigrationEvent.ForSource event) {
         if (event instanceof MigrationEvent.RecordSeen seen) {
             recordSeen(seen.record());
@@ -210,7 +209,7 @@ public final class SourceMigration extends SourceSettlement {
         }
     }
 
-    /** Ends the migration before its switch-over; does nothing once that has begun. */
+    /** Aborts the migration, unless the switch-over has begun. */
     private void end(AttemptFailure why) {
         if (state == State.OFFERED) {
             act(new MigrationAction.SendCancel(why.reason()));
@@ -233,7 +232,7 @@ public final class SourceMigration extends SourceSettlement {
             isTargetGone = true;
             endSending(failed);
         } else if (state == State.HANDED_OVER) {
-            // The target destroyed its copy before it said so: from here on the record may name the source again.
+            // The target destroyed its copy before reporting this, so the record may now name the source again.
             handedBack(failed);
         }
     }
@@ -258,7 +257,7 @@ public final class SourceMigration extends SourceSettlement {
         }
     }
 
-    /** Ends the sending, unless the switch-over has begun: then its outcome is waited for. */
+    /** Aborts the transfer, or waits for the outcome if the switch-over has begun. */
     private void endSending(AttemptFailure why) {
         boolean isFirst = ending.isEmpty();
         ending = ending.or(() -> Optional.of(why));
@@ -333,7 +332,7 @@ public final class SourceMigration extends SourceSettlement {
         } else if (isRunning && guest.isSending()) {
             act(GuestAct.ABANDON);
         } else if (!guest.isSending()) {
-            // A guest that is not to be found is no proof that it does not execute: no HandOver for it.
+            // A guest that cannot be found may still be running, so no HandOver is sent.
             stayed("the hypervisor could not say what became of the copy; it now says that the guest is "
                     + guest.state().map(GuestState::name).orElse("not there"));
         } else {
@@ -364,7 +363,7 @@ public final class SourceMigration extends SourceSettlement {
             tell(Severity.ERROR, text);
             finish(attempt.notMoved(endingOr(text)));
         } else if (failed.act() == GuestAct.FORGET && state == State.LEAVING) {
-            // A resume that hung here, from before the move, may have let it go on.
+            // A hung resume call from before the move may have resumed the guest here.
             act(GuestAct.TURN_OFF);
         } else if (state == State.LEAVING) {
             tell(Severity.WARNING, "the copy left here could not be destroyed: " + failed.text());

@@ -7,7 +7,7 @@ import io.drover.model.VmRecord;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The source after the copy: who has the guest now, by the record. */
+/** The source's logic after the copy: settles through the record which node has the guest. */
 abstract sealed class SourceSettlement extends MigrationSide permits SourceMigration {
     private static final int FIGURE_TRIES = 5;
 
@@ -44,7 +44,7 @@ abstract sealed class SourceSettlement extends MigrationSide permits SourceMigra
         committedAt = from.committedAt;
     }
 
-    /** The guest does not execute here any more and is complete at the target, or so the hypervisor says. */
+    /** Handles the hypervisor's report that the guest no longer runs here and is complete on the target. */
     final void leftHere() {
         retryAt = Optional.empty();
         if (isStreamOpen && !isTargetGone) {
@@ -56,7 +56,7 @@ abstract sealed class SourceSettlement extends MigrationSide permits SourceMigra
             act(new MigrationAction.SendHandOver(pausedFor, hypervisorTime, bytes));
             retryLater();
         } else if (terms.isAtomic() && !isTargetGone) {
-            // The guest runs at the target without being told to: the record will say so.
+            // The guest runs on the target without a HandOver. The record will confirm it.
             state = SourceMigration.State.HANDED_OVER;
             read();
             retryLater();
@@ -65,7 +65,7 @@ abstract sealed class SourceSettlement extends MigrationSide permits SourceMigra
         }
     }
 
-    /** An atomic hypervisor holds no copy of what has left: if the target has none either, there is none any more. */
+    /** An atomic hypervisor keeps no copy of a departed guest. If the target has none either, the guest is gone. */
     private AttemptFailure vanished() {
         AttemptFailure why = endingOr("it did not arrive");
         String remedy = why.remedy().isEmpty() ? AttemptFailure.SEE_BOTH_HOSTS : why.remedy();
@@ -73,8 +73,8 @@ abstract sealed class SourceSettlement extends MigrationSide permits SourceMigra
     }
 
     /**
-     * The target holds nothing of what was handed over. An atomic hypervisor may have kept the guest here all the same,
-     * and called it gone: it is asked before the record says what has become of it.
+     * Handles a target that has no copy after the hand-over. An atomic hypervisor may have kept the guest here while
+     * reporting it gone, so it is queried before the outcome is recorded.
      */
     final void handedBack(AttemptFailure why) {
         if (!terms.isAtomic() || isGivingUp) {
@@ -109,8 +109,7 @@ abstract sealed class SourceSettlement extends MigrationSide permits SourceMigra
         } else if (!attempt.isWon(record)) {
             lostToAnother();
         } else if (isExecutingHere || hasVanished()) {
-            // One that has vanished is started anew by whoever starts guests here, under the record that is written
-            // now.
+            // A vanished guest is restarted by this node's normal start path, under the record just written.
             finish(notMoved());
         } else if (isLeaseHeld) {
             state = SourceMigration.State.RESUMING;
@@ -143,11 +142,11 @@ abstract sealed class SourceSettlement extends MigrationSide permits SourceMigra
     private void decideHandedOver() {
         if (attempt.hasNote(record)) {
             MigrationResult note = record.lastMigration().orElseThrow();
-            // It was handed over, so it may have run there: what is here must not go on.
+            // After the hand-over the guest may have run on the target, so the local copy must not resume.
             isGivingUp = attempt.isLost(record);
             handedBack(new AttemptFailure(note.outcome(), note.reason(), note.remedy(), note.retryable()));
         } else if (attempt.isWon(record)) {
-            // Not by this session, which has given up its right: whoever wrote it resumes the guest, by a commit.
+            // This session gave up its right and did not write this. The writer resumes the guest, through a commit.
             String text = "the record names " + attempt.self() + " again, written by another node";
             tell(Severity.WARNING, text);
             finish(attempt.notMoved(AttemptFailure.failed(text, "")));
@@ -156,7 +155,7 @@ abstract sealed class SourceSettlement extends MigrationSide permits SourceMigra
         }
     }
 
-    /** The lease is back: what waited for it goes on, by a new reading. */
+    /** Continues the work that was waiting for the lease, starting with a fresh read. */
     final void leaseHeld() {
         isLeaseHeld = true;
         if (state == SourceMigration.State.TAKING_BACK) {
@@ -189,7 +188,7 @@ abstract sealed class SourceSettlement extends MigrationSide permits SourceMigra
         }
     }
 
-    /** The target has destroyed what it had and will never commit this try. */
+    /** Handles a target that has destroyed its copy and will never commit this attempt. */
     abstract void targetFailed(String text, String remedy);
 
     final void recordGone() {
@@ -253,7 +252,7 @@ abstract sealed class SourceSettlement extends MigrationSide permits SourceMigra
         }
     }
 
-    /** Best effort: the migration is over, and figures that do not get written are no loss to anybody's guest. */
+    /** Best effort: the migration is over, and missing figures harm no guest. */
     private void writeFigures() {
         if (isCommitting || isRecorded) {
             return;
@@ -264,7 +263,7 @@ abstract sealed class SourceSettlement extends MigrationSide permits SourceMigra
         } else if (attempt.isArrived(record)) {
             commit(record.withLastMigration(moved()));
         } else {
-            // A stale reading: the target has said that it committed.
+            // A stale read: the target has reported its commit.
             retryLater();
         }
     }
@@ -294,7 +293,7 @@ abstract sealed class SourceSettlement extends MigrationSide permits SourceMigra
         return attempt.notMoved(endingOr(""));
     }
 
-    /** Whether the target has the guest, when the session leaves: by the record, or by what it said on the stream. */
+    /** Whether the record or the stream shows that the target has the guest when the session leaves. */
     private boolean isMoved() {
         return attempt.isCurrent(record) || attempt.isArrived(record);
     }

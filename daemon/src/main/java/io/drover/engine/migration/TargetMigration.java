@@ -8,52 +8,52 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The target's side of one try, from its admission on. Immutable: {@link #on} returns the next state. The rules are in
- * the package's description. Its transitions:
+ * The target's side of one attempt, starting at admission. Immutable: {@link #on} returns the next state. The package
+ * documentation gives the rules. The transitions are:
  *
  * <ul>
- *   <li>{@link State#PREPARING}: to {@code RECEIVING}, the offer accepted; to {@code FINISHED}, refused, when the
- *       hypervisor cannot; to {@code DISCARDING} when the source has gone meanwhile.
- *   <li>{@link State#RECEIVING}: to {@code RESUMING} by HandOver (an atomic hypervisor: to {@code LOOKING}); to
- *       {@code DISCARDING} when the source says that the guest runs there, when this node loses its lease, when the
- *       stream breaks or when nothing is heard for the expiry, however complete the copy is (an atomic hypervisor: to
- *       {@code LOOKING} by the last two).
- *   <li>{@link State#LOOKING}: guest executes: to {@code COMMITTING}; otherwise to {@code DISCARDING}, with an atomic
- *       hypervisor only once the guest is not about to run any more.
- *   <li>{@link State#RESUMING}: to {@code COMMITTING}: the guest executes before anything is written, because this is
- *       blackout. A resume that failed: to {@code LOOKING}; what executes in spite of it is committed, anything else
+ *   <li>{@link State#PREPARING}: to {@code RECEIVING}, accepting the offer; to {@code FINISHED}, refusing it, if the
+ *       hypervisor fails; to {@code DISCARDING} if the source has gone in the meantime.
+ *   <li>{@link State#RECEIVING}: to {@code RESUMING} on HandOver (to {@code LOOKING} with an atomic hypervisor); to
+ *       {@code DISCARDING}, even if the copy is complete, when the source reports that it runs the guest, this node
+ *       loses its lease, the stream breaks or the source is silent for the expiry period. With an atomic hypervisor the
+ *       last two lead to {@code LOOKING}.
+ *   <li>{@link State#LOOKING}: to {@code COMMITTING} if the guest is running; otherwise to {@code DISCARDING}, but with
+ *       an atomic hypervisor only once the guest is no longer about to run.
+ *   <li>{@link State#RESUMING}: to {@code COMMITTING}. The guest resumes before any write, because this time counts as
+ *       blackout. A failed resume leads to {@code LOOKING}: a guest that runs anyway is committed, and any other is
  *       discarded.
- *   <li>{@link State#COMMITTING}, which writes only while the lease is held: to {@code FINISHED} once the record names this node; to {@code TURNING_OFF} when it
- *       names another.
+ *   <li>{@link State#COMMITTING}, which writes only under the lease: to {@code FINISHED} once the record names this
+ *       node; to {@code TURNING_OFF} if it names another.
  *   <li>{@link State#DISCARDING}: to {@code TELLING} if the stream is open, otherwise to {@code NOTING}.
- *   <li>{@link State#TELLING}: TargetFailed has been sent; when the stream ends, to {@code NOTING}.
- *   <li>{@link State#NOTING}: to {@code FINISHED} once the record carries the note or has left this attempt.
+ *   <li>{@link State#TELLING}, after sending TargetFailed: to {@code NOTING} when the stream ends.
+ *   <li>{@link State#NOTING}: to {@code FINISHED} once the record has the note or has moved past this attempt.
  * </ul>
  *
  * <p>No state from {@code DISCARDING} on leads to a commit of this attempt.
  */
 public final class TargetMigration extends TargetSettlement {
-    /** Where the target stands. */
+    /** The target's state. */
     public enum State {
-        /** The hypervisor makes ready. */
+        /** The hypervisor is preparing to receive. */
         PREPARING,
-        /** Accepted; waits for the copy and the HandOver. */
+        /** The offer is accepted. Waiting for the copy and the HandOver. */
         RECEIVING,
-        /** Needs to know what state the guest is in. */
+        /** Querying the guest's state. */
         LOOKING,
-        /** Has the right to execute, by HandOver; the guest is being resumed. */
+        /** Resuming the guest, now that HandOver has granted the right to run it. */
         RESUMING,
-        /** The guest executes here; wants the record to say so. */
+        /** Trying to record that the guest is running here. */
         COMMITTING,
-        /** What was received is being destroyed. */
+        /** Destroying the received copy. */
         DISCARDING,
-        /** Has told the source that it failed; waits for the source to end the stream. */
+        /** The failure is reported. Waiting for the source to end the stream. */
         TELLING,
-        /** Wants the record to carry the note that it holds nothing. */
+        /** Trying to note in the record that the target has no copy. */
         NOTING,
-        /** The guest executes here and the record names another: it is turned off. */
+        /** Turning off the guest, which is running here although the record names another node. */
         TURNING_OFF,
-        /** Over. */
+        /** The session is over. */
         FINISHED
     }
 
@@ -75,7 +75,7 @@ public final class TargetMigration extends TargetSettlement {
     }
 
     /**
-     * Begins: the offer has been admitted, its memory and slot are promised, and the hypervisor is to make ready.
+     * Starts the session by preparing the hypervisor, once the offer is admitted and its memory and slot reserved.
      *
      * @param record the record, in the attempt's phase
      * @throws IllegalArgumentException if the record is not in that phase, or this node is not its target
@@ -89,15 +89,14 @@ public final class TargetMigration extends TargetSettlement {
         return next.step(next);
     }
 
-    /** Where it stands. */
     public State state() {
         return state;
     }
 
     /**
-     * Takes an event.
+     * Handles an event.
      *
-     * @param elapsed monotonic time from the offer to the moment at which the event came about
+     * @param elapsed monotonic time from the offer to the event
      */
     public MigrationStep<TargetMigration> on(MigrationEvent.ForTarget event, Duration elapsed) {
         TargetMigration next = new TargetMigration(this);
@@ -200,12 +199,12 @@ public final class TargetMigration extends TargetSettlement {
         isSourceKeeping = true;
         ending = ending.or(() -> Optional.of(AttemptFailure.failed(text, "")));
         if (isWaitingForHandOver()) {
-            // The source says that the guest executes there: what is here is never to run, however complete.
+            // The source reports that it runs the guest, so this copy must never run, even if complete.
             discard();
         }
     }
 
-    /** What is here may not run any more; and should it run already, that is found out when it cannot be destroyed. */
+    /** The local copy may no longer run. If it is already running, the failure to destroy it reveals that. */
     private void leaseIsLost() {
         isLeaseHeld = false;
         if (isWaitingForHandOver()) {
@@ -247,9 +246,9 @@ public final class TargetMigration extends TargetSettlement {
     }
 
     /**
-     * No HandOver has come, and none is waited for any more. However complete the copy is, the source may execute the
-     * guest: its hypervisor lets it go on by itself when it takes its sending for failed. So nothing here may run. An
-     * atomic hypervisor may have let it run already.
+     * Stops waiting for a HandOver. Even if the copy is complete, the source may be running the guest, because its
+     * hypervisor resumes it when it considers the transfer failed. So the local copy must not run, although an atomic
+     * hypervisor may already have started it.
      */
     private void endWaiting() {
         if (terms.isAtomic()) {
@@ -279,7 +278,7 @@ public final class TargetMigration extends TargetSettlement {
         boolean isRunning = guest.filter(GuestState::isExecuting).isPresent();
         boolean isHeld = guest.filter(found -> found == GuestState.PAUSED).isPresent();
         if (isRunning || (isHeld && (isResumeFailed || terms.isAtomic()))) {
-            // It has begun to execute, and may be held since: its copy at the source is out of date.
+            // The guest has run here, even if it is now paused, so the source's copy is stale.
             executes();
         } else if (terms.isAtomic() && !isGivenUp) {
             awaitAtomic(guest);
@@ -288,7 +287,7 @@ public final class TargetMigration extends TargetSettlement {
         }
     }
 
-    /** An atomic hypervisor may still be about to let the guest run here. */
+    /** An atomic hypervisor may still be about to resume the guest here. */
     private void awaitAtomic(Optional<GuestState> guest) {
         boolean isCopying = guest.filter(found -> found == GuestState.INCOMING || found == GuestState.ARRIVED)
                 .isPresent();

@@ -7,7 +7,7 @@ import io.drover.model.VmRecord;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The target and the record: committing, and noting that nothing is held. */
+/** The target's writes to the record: the commit, and the note that it has no copy. */
 abstract sealed class TargetSettlement extends MigrationSide permits TargetMigration {
     TargetMigration.State state = TargetMigration.State.PREPARING;
     boolean isSourceKeeping;
@@ -32,10 +32,10 @@ abstract sealed class TargetSettlement extends MigrationSide permits TargetMigra
         resumedAt = from.resumedAt;
     }
 
-    /** Destroys what is here. */
+    /** Destroys the local copy. */
     abstract void discard();
 
-    /** Asks the hypervisor what is here. */
+    /** Asks the hypervisor for the guest's state. */
     abstract void look();
 
     // ---- the record
@@ -55,7 +55,7 @@ abstract sealed class TargetSettlement extends MigrationSide permits TargetMigra
         }
     }
 
-    /** The lease is back: what waited for it goes on, by a new reading. */
+    /** Continues the work that was waiting for the lease, starting with a fresh read. */
     final void leaseHeld() {
         isLeaseHeld = true;
         if (state == TargetMigration.State.COMMITTING) {
@@ -138,7 +138,7 @@ abstract sealed class TargetSettlement extends MigrationSide permits TargetMigra
         switch (state) {
             case COMMITTING, NOTING -> read();
             case TELLING -> note();
-            // What could not be destroyed may execute by now: it is looked at again first.
+            // A copy that could not be destroyed may be running by now, so check it first.
             case LOOKING, DISCARDING -> look();
             case TURNING_OFF -> act(GuestAct.TURN_OFF);
             case PREPARING, RECEIVING, RESUMING, FINISHED -> {
@@ -154,7 +154,7 @@ abstract sealed class TargetSettlement extends MigrationSide permits TargetMigra
         finished(result);
     }
 
-    /** What is known here: the source knows the blackout better, and writes it afterwards. */
+    /** Returns the result with the target's figures. The source later writes a more accurate blackout. */
     final MigrationResult moved() {
         Duration resume = handedOverAt
                 .flatMap(from -> resumedAt.map(to -> to.minus(from)))

@@ -16,9 +16,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The cluster's rules as placement needs them: whom each VM must be with or apart from, and whom it would rather be with
- * or apart from. Enforced rules that keep VMs together and share one are one: all of them belong together. Used by one
- * thread.
+ * The cluster's rules, indexed for placement: the VMs that each VM must, or would prefer to, be with or apart from.
+ * Enforced keep-together rules that share a VM merge into one group. Used by one thread.
  */
 public final class Affinity {
     /** No rules. */
@@ -30,7 +29,7 @@ public final class Affinity {
     private final Partners ratherApart = new Partners();
     private final Partners ratherTogether = new Partners();
 
-    /** The VMs that rules of one kind name beside each VM. Found on demand, because a large rule has very many pairs. */
+    /** Each VM's partners under one kind of rule. Computed on demand, because a large rule has very many pairs. */
     private static final class Partners {
         private final Map<VmId, List<AffinityRule>> rules = new HashMap<>();
         private final Map<VmId, SortedMap<VmId, String>> found = new HashMap<>();
@@ -70,7 +69,6 @@ public final class Affinity {
         }
     }
 
-    /** What the rules ask for. */
     public static Affinity of(List<AffinityRule> rules) {
         return rules.isEmpty() ? NONE : new Affinity(rules);
     }
@@ -86,47 +84,47 @@ public final class Affinity {
         all.forEach(vm -> groups.put(vm, merged));
     }
 
-    /** Whether nothing is enforced. */
+    /** Whether no rule is enforced. */
     public boolean isFree() {
         return groups.isEmpty() && apart.rules.isEmpty();
     }
 
-    /** The VMs that must be on one node with a VM, itself included. */
+    /** Returns the VMs that must share a node with a VM, including the VM itself. */
     public SortedSet<VmId> group(VmId vm) {
         SortedSet<VmId> found = groups.get(vm);
         return found == null ? Collections.unmodifiableSortedSet(new TreeSet<>(Set.of(vm))) : found;
     }
 
-    /** Whether it must be with any other. */
+    /** Whether the VM must share a node with another. */
     public boolean isGrouped(VmId vm) {
         return groups.containsKey(vm);
     }
 
-    /** All sets of VMs that must be on one node, each of at least two, in the order of their first members. */
+    /** Returns all groups of two or more VMs that must share a node, sorted by first member. */
     public Collection<SortedSet<VmId>> groups() {
         SortedMap<VmId, SortedSet<VmId>> byFirst = new TreeMap<>();
         groups.values().forEach(group -> byFirst.put(group.first(), group));
         return byFirst.values();
     }
 
-    /** The VMs that must not be on one node with a VM, with the name of a rule that says so. */
+    /** Returns the VMs that must not share a node with a VM, each with the name of a rule that says so. */
     public SortedMap<VmId, String> apartFrom(VmId vm) {
         return apart.of(vm);
     }
 
-    /** The VMs that must be apart from any other. */
+    /** Returns the VMs that must be kept apart from some other VM. */
     public Set<VmId> separated() {
         return Collections.unmodifiableSet(apart.rules.keySet());
     }
 
-    /** The name of a rule that asks for two VMs of one group: the one that names both, or one that names the first. */
+    /** Returns the name of a rule that groups two VMs: one that names both, or else one that names the first. */
     public String groupRule(VmId vm, VmId other) {
         SortedMap<VmId, String> named = together.of(vm);
         return Optional.ofNullable(named.get(other))
                 .orElseGet(() -> named.values().stream().findFirst().orElse(""));
     }
 
-    /** Pairs of one group that must be apart at the same time: no node can please them. */
+    /** Describes the pairs that must be both together and apart, which no placement can satisfy. */
     public List<String> contradictions() {
         List<String> found = new ArrayList<>();
         separated().stream()
@@ -141,7 +139,7 @@ public final class Affinity {
         return found;
     }
 
-    /** How ill it suits the wishes of rules that are not enforced if a VM is where these are; lower is better. */
+    /** Scores placing a VM with the given VMs against the rules that are not enforced. Lower is better. */
     int displeasure(VmId vm, Set<VmId> there) {
         int displeasure = 0;
         for (VmId other : ratherApart.of(vm).keySet()) {

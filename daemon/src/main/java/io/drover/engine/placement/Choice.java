@@ -7,31 +7,29 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
-/** The answer to where a VM should go. */
+/** A placement decision for a VM. */
 public sealed interface Choice {
     /**
-     * A host that may have it.
+     * A host that can take the VM.
      *
-     * @param target the host
-     * @param why why this one
+     * @param why why this host was chosen
      */
     record Chosen(NodeId target, String why) implements Choice {}
 
     /**
-     * No host may have it.
+     * No host can take the VM.
      *
-     * @param refusals for each host, why not; in the order of names
+     * @param refusals each host's reason, sorted by host name
      */
     record Nowhere(List<Refusal> refusals) implements Choice {
-        /** Characters: the steps of the largest drain, each with such a text, must fit into one transaction. */
+        /** In characters. All steps of the largest drain, each with such a text, must fit in one transaction. */
         private static final int LONGEST = 500;
 
-        /** Copies the list. */
         public Nowhere {
             refusals = List.copyOf(refusals);
         }
 
-        /** The refusals in one line. A reason that many hosts share is told once. */
+        /** Returns the refusals on one line. A reason shared by many hosts appears once. */
         public String text() {
             if (refusals.isEmpty()) {
                 return "there is no other node";
@@ -53,11 +51,10 @@ public sealed interface Choice {
     }
 
     /**
-     * Why one host may not have it.
+     * Why one host cannot take the VM.
      *
-     * @param node the host
-     * @param why with the host's own figures
-     * @param reason without them: the same for all hosts that refuse alike
+     * @param why the reason with the host's own figures
+     * @param reason the reason without figures, identical for all hosts that refuse on the same grounds
      */
     record Refusal(NodeId node, String why, String reason) {
         Refusal(NodeId node, String why) {

@@ -7,24 +7,23 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * VMs that go to one node together, because a rule wants that or because it is only one.
+ * VMs that are placed on one node together: a group formed by a rule, or a single VM.
  *
- * @param movers those that need room there, unless they have it; the first gives the party its name
- * @param companions those of the group that stay where they are: the more of them are there the better
+ * @param movers the VMs that need capacity there, unless they already have it; the first names the party
+ * @param companions the group's VMs that stay put; nodes with more of them are preferred
  */
 public record Party(List<VmSpec> movers, Set<VmId> companions) {
-    /** Copies the collections. */
     public Party {
         movers = List.copyOf(movers);
         companions = Set.copyOf(companions);
     }
 
-    /** One VM that belongs to nobody. */
+    /** Returns a party of one ungrouped VM. */
     public static Party of(VmSpec vm) {
         return new Party(List.of(vm), Set.of());
     }
 
-    /** Names of those that move. */
+    /** Returns the names of the VMs that move. */
     String names() {
         return movers.stream().map(vm -> vm.id().value()).collect(Collectors.joining(", "));
     }

@@ -17,11 +17,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Chooses hosts for VMs. Hard: the host is open, a possible owner, has the VM's networks and the memory, and nobody from
- * whom an enforced rule keeps it apart. Soft, in this order: the better health, the more companions there already, the
- * fewer that have to move, the higher preferred owner, the wishes of rules that are not enforced, the larger share of
- * memory left afterwards, the fewer guests; equal hosts are told apart by name, so that the same question always has the
- * same answer.
+ * Chooses hosts for VMs.
+ *
+ * <p>Hard constraints: the host is open, is a possible owner, has the VM's networks and enough memory, and has no VM
+ * that an enforced rule keeps apart from it.
+ *
+ * <p>Preferences, in order: better health, more companions already there, fewer VMs to move, higher preferred owner
+ * rank, rules that are not enforced, larger share of memory left afterwards, fewer guests. Ties are broken by name, so
+ * the result is deterministic.
  */
 public final class Placement {
     private Placement() {}
@@ -29,23 +32,20 @@ public final class Placement {
     /**
      * Chooses a host for one VM that no rule names.
      *
-     * @param vm what is to be placed
-     * @param hosts all hosts, as they are now
-     * @param barred hosts that must not have it although they are open: where it is now, and those that refused it
-     * @param wanted the only host that will do; empty: any
+     * @param hosts the current state of all hosts
+     * @param barred hosts to exclude even if open: the VM's current host, and those that refused it
+     * @param wanted the only acceptable host; empty for any
      */
     public static Choice choose(VmSpec vm, Collection<Host> hosts, Set<NodeId> barred, Optional<NodeId> wanted) {
         return choose(Party.of(vm), hosts, Affinity.NONE, barred, wanted);
     }
 
     /**
-     * Chooses a host for VMs that go to one together.
+     * Chooses one host for a party of VMs.
      *
-     * @param party who goes
-     * @param hosts all hosts, as they are now
-     * @param affinity the rules
-     * @param barred hosts that must not have them although they are open
-     * @param wanted the only host that will do; empty: any
+     * @param hosts the current state of all hosts
+     * @param barred hosts to exclude even if open
+     * @param wanted the only acceptable host; empty for any
      */
     public static Choice choose(
             Party party, Collection<Host> hosts, Affinity affinity, Set<NodeId> barred, Optional<NodeId> wanted) {
@@ -64,12 +64,12 @@ public final class Placement {
         return new Chosen(best.get().id(), why(party, best.get(), open.size(), wanted.isPresent()));
     }
 
-    /** Why a host may not have a VM that no rule names; empty if it may. */
+    /** Returns why a host cannot take a VM that no rule names, or empty if it can. */
     public static Optional<String> objection(VmSpec vm, Host host, Set<NodeId> barred) {
         return objection(Party.of(vm), host, Affinity.NONE, barred);
     }
 
-    /** Why a host may not have VMs that go there together; empty if it may. */
+    /** Returns why a host cannot take a party of VMs, or empty if it can. */
     public static Optional<String> objection(Party party, Host host, Affinity affinity, Set<NodeId> barred) {
         return refusal(party, host, affinity, barred).map(Refusal::why);
     }
@@ -145,7 +145,7 @@ public final class Placement {
         return Optional.empty();
     }
 
-    /** Better hosts first. */
+    /** Sorts better hosts first. */
     static Comparator<Host> preference(Party party, Affinity affinity) {
         return Comparator.comparing(Host::health)
                 .thenComparing(host -> -companions(party, host))
@@ -173,13 +173,13 @@ public final class Placement {
         return found;
     }
 
-    /** Place of a node among the preferred owners; those that are not named come after all that are. */
+    /** Returns a node's rank among the preferred owners. Unlisted nodes rank last. */
     public static int preferenceRank(VmSpec vm, NodeId node) {
         int index = vm.preferredOwners().indexOf(node);
         return index < 0 ? vm.preferredOwners().size() : index;
     }
 
-    /** The ranks of a node for all of a party together: the lower the better it suits them. */
+    /** Returns the sum of a node's ranks for a party. Lower is better. */
     public static int preferenceRank(Party party, NodeId node) {
         int sum = 0;
         for (VmSpec vm : party.movers()) {

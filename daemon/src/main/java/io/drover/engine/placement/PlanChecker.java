@@ -15,14 +15,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Vetoes the moves of a plan that must not be made, whoever planned them. Carries the plan out in the given order on a
- * ledger of its own, and knows nothing of {@link Placement}, so that a mistake in one of the two is seen by the other (as
- * btrplace keeps a checker for each constraint beside its solver).
+ * Vetoes a plan's invalid moves, whatever produced the plan. It replays the plan in order on its own ledger and is
+ * independent of {@link Placement}, so each catches the other's mistakes. (btrplace likewise pairs its solver with a
+ * checker for each constraint.)
  *
- * <p>What holds after each move: the VM came from where it was; its target is another node, is known, takes VMs, may own
- * it and has its networks; no node has promised more memory than it had; and no two VMs that an enforced rule keeps apart
- * are on one node. A move gives memory back to its source, and so to the moves after it. What holds after the last move:
- * VMs that were on one node, as an enforced rule wants, are on one node again.
+ * <p>For each move it checks that the VM is on the source; the target is a different, known node that accepts VMs, may
+ * own the VM and has its networks; no node overcommits memory; and no two VMs that an enforced rule keeps apart share a
+ * node. A move frees memory on its source for later moves. After the last move, VMs that shared a node under an
+ * enforced rule must share one again.
  */
 public final class PlanChecker {
     private final Map<NodeId, Host> hosts = new HashMap<>();
@@ -48,15 +48,15 @@ public final class PlanChecker {
     /** One move of a plan. */
     public record Move(VmSpec vm, NodeId source, NodeId target) {}
 
-    /** A move that must not be made, and why not. */
+    /** A rejected move and the reason. */
     public record Veto(Move move, String why) {}
 
     /**
-     * Checks a plan where there are no rules.
+     * Checks a plan without rules.
      *
-     * @param hosts all hosts, as they are before the first move
-     * @param moves in the order in which they are made; those that are vetoed count as not made
-     * @return what must not be made, in the same order; empty if the plan is sound
+     * @param hosts all hosts before the first move
+     * @param moves the moves in order; vetoed moves count as not made
+     * @return the vetoes in the same order; empty if the plan is sound
      */
     public static List<Veto> check(Collection<Host> hosts, List<Move> moves) {
         return check(hosts, moves, List.of());
@@ -65,10 +65,10 @@ public final class PlanChecker {
     /**
      * Checks a plan.
      *
-     * @param hosts all hosts, as they are before the first move
-     * @param moves in the order in which they are made; those that are vetoed count as not made
-     * @param rules all rules of the cluster
-     * @return what must not be made, in the same order; empty if the plan is sound
+     * @param hosts all hosts before the first move
+     * @param moves the moves in order; vetoed moves count as not made
+     * @param rules all of the cluster's rules
+     * @return the vetoes in the same order; empty if the plan is sound
      */
     public static List<Veto> check(Collection<Host> hosts, List<Move> moves, List<AffinityRule> rules) {
         Map<Move, String> torn = new HashMap<>();
@@ -77,7 +77,7 @@ public final class PlanChecker {
             List<Veto> vetoes = checker.run(moves, torn);
             int before = torn.size();
             torn.putAll(checker.torn(hosts, moves));
-            // Without the moves that tear VMs apart the others may lack the room that those would have made.
+            // Other moves may have depended on memory freed by the moves that split a group.
             if (torn.size() == before) {
                 return vetoes;
             }
@@ -97,7 +97,7 @@ public final class PlanChecker {
         return vetoes;
     }
 
-    /** The moves that leave VMs on several nodes that were on one before, and have to be together. */
+    /** Returns the moves that split up VMs that shared a node and must stay together. */
     private Map<Move, String> torn(Collection<Host> hosts, List<Move> moves) {
         Map<VmId, Set<NodeId>> before = new PlanChecker(hosts, rules).seen;
         Map<Move, String> torn = new HashMap<>();

@@ -15,10 +15,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Finds the fewest live moves after which enforced rules hold again, or as many of them as can. What is wrong is counted:
- * one for each pair on one node that must be apart, one for each node too many of a group that must be together, one for
- * each VM on a node that may not own it, one for each VM that waits since rules leave it no node. A plan is given only if
- * it ends with a lower count; together with the fewest moves that makes sure that plan after plan comes to an end.
+ * Finds the fewest live migrations that restore the enforced rules, or as many of them as possible. One violation is
+ * counted for each pair on one node that must be apart, each extra node of a group that must be together, each VM on a
+ * node that may not own it, and each VM that waits because the rules leave it no node. A plan is returned only if it
+ * lowers the count. Together with using the fewest moves, this ensures that repeated planning terminates.
  */
 public final class Repair {
     private Repair() {}
@@ -26,51 +26,45 @@ public final class Repair {
     /**
      * A VM that rules name.
      *
-     * @param vm what it is
-     * @param at the node that it is on; empty: it should run, and waits
-     * @param movable whether it can move live now
+     * @param at its node; empty if it is waiting to run
+     * @param movable whether it can be live-migrated now
      * @param barred nodes that will not take it
      */
     public record Piece(VmSpec vm, Optional<NodeId> at, boolean movable, Set<NodeId> barred) {
-        /** Copies the set. */
         public Piece {
             barred = Set.copyOf(barred);
         }
     }
 
     /**
-     * Moves to one node that belong together.
+     * A group of moves to one node.
      *
-     * @param moves in the order in which they fit; at least one
-     * @param target where to
+     * @param moves at least one, in an order in which they fit
      */
     public record Step(List<PlanChecker.Move> moves, NodeId target) {
-        /** Copies the list. */
         public Step {
             moves = List.copyOf(moves);
         }
     }
 
     /**
-     * What can be done.
+     * A repair plan.
      *
-     * @param steps in the order in which they can be made; empty if nothing helps or nothing has to
-     * @param before what is wrong now, counted
-     * @param after what is still wrong once the steps are made, and VMs that wait have started
+     * @param steps the steps in a feasible order; empty if nothing helps or nothing is needed
+     * @param before the current number of violations
+     * @param after the number left once the steps are done and the waiting VMs have started
      */
     public record Answer(List<Step> steps, int before, int after) {
-        /** Copies the list. */
         public Answer {
             steps = List.copyOf(steps);
         }
     }
 
     /**
-     * Finds the moves for VMs that rules link with each other.
+     * Finds the moves for VMs linked by rules.
      *
-     * @param hosts all hosts, as they are now
+     * @param hosts the current state of all hosts
      * @param pieces all VMs of one of the {@link #components}
-     * @param affinity the rules
      */
     public static Answer find(Collection<Host> hosts, Collection<Piece> pieces, Affinity affinity) {
         List<Host> sorted =
@@ -78,7 +72,7 @@ public final class Repair {
         return new RepairSearch(sorted, units(sorted, pieces, affinity), affinity).run();
     }
 
-    /** What is wrong with VMs as they are now, counted. */
+    /** Counts the current violations. */
     public static int wrong(Collection<Host> hosts, Collection<Piece> pieces, Affinity affinity) {
         return new RepairSearch(List.copyOf(hosts), units(List.copyOf(hosts), pieces, affinity), affinity).wrongNow();
     }
@@ -94,7 +88,7 @@ public final class Repair {
                 .toList();
     }
 
-    /** Sets of VMs that rules link with each other, directly or through others; a VM that none names is alone. */
+    /** Groups the VMs that rules link, directly or transitively. A VM that no rule names is its own group. */
     public static Collection<SortedSet<VmId>> components(Collection<VmId> vms, Affinity affinity) {
         Map<VmId, SortedSet<VmId>> found = new HashMap<>();
         Set<VmId> known = new TreeSet<>(vms);

@@ -12,10 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Brings moves into an order in which each of them has the memory that it needs, and passes no VM from which it is kept
- * apart. Made for one question.
- */
+/** Orders moves so that each has the memory it needs and no VM meets one it must be kept apart from. Single use. */
 final class RepairOrder {
     private final Map<NodeId, Long> free = new HashMap<>();
     private final Map<VmId, NodeId> at = new HashMap<>();
@@ -28,7 +25,7 @@ final class RepairOrder {
         hosts.forEach(host -> free.put(host.id(), host.memoryFree()));
     }
 
-    /** The steps in such an order; empty if there is none. */
+    /** Returns the steps in such an order, or empty if there is none. */
     Optional<List<Step>> of(List<RepairUnit> units, Option[] chosen) {
         List<Going> waiting = new ArrayList<>();
         for (int i = 0; i < units.size(); i++) {
@@ -58,7 +55,7 @@ final class RepairOrder {
         return waiting.isEmpty() && allStart(units, chosen) ? Optional.of(steps) : Optional.empty();
     }
 
-    /** Makes the moves of a unit, or none of them if one cannot be made now. */
+    /** Applies all of a unit's moves, or none if any is impossible now. */
     private Optional<List<PlanChecker.Move>> made(RepairUnit unit, Host target) {
         List<PlanChecker.Move> moves = new ArrayList<>();
         long needed = 0;
@@ -84,7 +81,7 @@ final class RepairOrder {
         return Optional.of(moves);
     }
 
-    /** Whether those that wait have room at the end. */
+    /** Whether the waiting VMs fit after all moves. */
     private boolean allStart(List<RepairUnit> units, Option[] chosen) {
         for (int i = 0; i < units.size(); i++) {
             for (Piece member : units.get(i).members()) {

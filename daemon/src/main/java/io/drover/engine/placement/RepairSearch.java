@@ -13,12 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Looks for the best combination of what can become of each unit: the least wrong, then the fewest moves, then the first
- * found. Looks first for one in which nothing is wrong, then for one with one wrong, and so on, so that hopeless branches
- * are cut early. Made for one question.
+ * Searches for the best combination of the units' options: fewest violations, then fewest moves, then first found. It
+ * allows no violations at first, then one, and so on, which prunes hopeless branches early. Single use.
  */
 final class RepairSearch {
-    /** Combinations that are looked at, at most, for each count of wrongs. */
+    /** The most combinations examined for each violation count. */
     static final int PATIENCE = 20_000;
 
     private final List<Host> hosts;
@@ -63,7 +62,7 @@ final class RepairSearch {
         return new Answer(List.of(), before, before);
     }
 
-    /** What is wrong if everybody stays. */
+    /** Counts the violations if no VM moves. */
     int wrongNow() {
         int wrong = 0;
         for (int i = 0; i < units.size(); i++) {
@@ -99,8 +98,8 @@ final class RepairSearch {
     }
 
     /**
-     * A search that was cut short may find another plan each time. Only a first step that leaves less wrong than before
-     * makes sure that this ends.
+     * A truncated search may find a different plan each time, so repair is sure to terminate only if the first step
+     * reduces the violations.
      */
     private boolean helpsAtOnce(int before) {
         if (best.isEmpty()) {

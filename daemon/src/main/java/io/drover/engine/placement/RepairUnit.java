@@ -10,21 +10,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * VMs that belong on one node, or one alone, with everything that can become of them.
+ * A group of VMs that belong on one node, or a single VM, with all its placement options.
  *
- * @param members those that run or wait
- * @param options what can become of them: first that they stay as they are, then the fewest moves first
+ * @param members the VMs that are running or waiting
+ * @param options staying put first, then the rest by fewest moves
  */
 record RepairUnit(List<Piece> members, List<Option> options) {
     /**
-     * One thing that can become of a unit.
+     * One placement option for a unit.
      *
-     * @param target where all of them go; empty: they stay as they are, and those that wait go on waiting
-     * @param moves how many of them move
-     * @param wrong what is wrong within the unit then
+     * @param target where all members go; empty if they stay put and waiting VMs keep waiting
+     * @param moves how many members move
+     * @param wrong the resulting number of violations within the unit
      */
     record Option(Optional<Host> target, int moves, int wrong) {
-        /** Where a member is then; empty if it waits on. */
+        /** Returns a member's node under this option, or empty if it keeps waiting. */
         Optional<NodeId> placeOf(Piece member) {
             return target.isPresent() ? Optional.of(target.get().id()) : member.at();
         }
@@ -78,7 +78,7 @@ record RepairUnit(List<Piece> members, List<Option> options) {
         return new Option(target, moves, wrong);
     }
 
-    /** Members that are to be both together and apart. */
+    /** Counts the pairs of members that must be both together and apart. */
     private static int pairs(Option option, List<Piece> members, Affinity affinity) {
         int found = 0;
         for (int i = 0; i < members.size(); i++) {
@@ -97,7 +97,7 @@ record RepairUnit(List<Piece> members, List<Option> options) {
         return place.isPresent() && place.equals(ofOther.placeOf(other));
     }
 
-    /** Pairs of members of two units that are on one node then and must be apart. */
+    /** Counts the pairs across two units that would share a node but must be apart. */
     static int pairs(RepairUnit one, Option ofOne, RepairUnit other, Option ofOther, Affinity affinity) {
         int found = 0;
         for (Piece member : one.members) {

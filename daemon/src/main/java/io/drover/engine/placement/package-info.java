@@ -1,4 +1,4 @@
-/** Where VMs go, and the independent checker of plans. Pure. */
+/** Pure logic for VM placement, with an independent plan checker. */
 @NullMarked
 package io.drover.engine.placement;
 

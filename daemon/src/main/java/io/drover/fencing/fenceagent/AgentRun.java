@@ -15,11 +15,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * One run of a program, by no shell and without arguments. The run ends with the program, not with its output: a
- * process that it leaves behind and that still holds its output is not waited for.
+ * Runs a program once, without a shell or arguments. The run ends when the program exits, even if a leftover child
+ * process still holds its output open.
  */
 final class AgentRun {
-    // A pipe holds 4 to 64 KiB: a program that writes more waits for this long at most before it can go on.
+    // A pipe holds 4 to 64 KiB. A program that writes more blocks for at most this long.
     private static final long DRAIN_EVERY_MILLIS = 20;
     private static final int OUTPUT_KEPT = 4096;
     private static final int DRAIN_ATTEMPTS = 5;
@@ -27,16 +27,16 @@ final class AgentRun {
     private AgentRun() {}
 
     /**
-     * How a program ended.
+     * The result of a run.
      *
-     * @param code its exit code
-     * @param output the begin of its standard output
-     * @param errors the begin of its error output
+     * @param code the exit code
+     * @param output the start of standard output
+     * @param errors the start of standard error
      */
     record Result(int code, String output, String errors) {}
 
     /**
-     * Starts the program, which waits for its input then.
+     * Starts the program, which then waits for its input.
      *
      * @throws FencingException if it cannot be run
      */
@@ -46,8 +46,7 @@ final class AgentRun {
         }
         try {
             ProcessBuilder builder = new ProcessBuilder(List.of(program.toString()));
-            // Most agents are Python programs, and its remarks about their age would stand before what they have to
-            // say.
+            // Most agents are Python programs, and deprecation warnings would precede their real output.
             builder.environment().putIfAbsent("PYTHONWARNINGS", "ignore");
             return builder.start();
         } catch (IOException e) {
@@ -56,9 +55,9 @@ final class AgentRun {
     }
 
     /**
-     * Gives a started program its input, and waits for its end.
+     * Sends a started program its input and waits for it to exit. Always kills it and its descendants afterwards.
      *
-     * @throws FencingException if it has not ended in time; it is ended in any case, with all that it has started
+     * @throws FencingException if it does not exit in time
      */
     static Result of(Process process, String input, FencingDeadline deadline) {
         try {
@@ -73,11 +72,11 @@ final class AgentRun {
     }
 
     private static void feed(Process process, String input) {
-        // The input is smaller than any pipe, so that this waits for nobody.
+        // The input is smaller than any pipe buffer, so this never blocks.
         try (OutputStream pipe = process.getOutputStream()) {
             pipe.write(input.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            // It has ended, or does not listen: its exit code and its words tell.
+            // The program has exited or is not reading. Its exit code and output will explain.
         }
     }
 
@@ -88,7 +87,7 @@ final class AgentRun {
             if (deadline.isPassed()) {
                 throw new FencingException("has not ended in time" + said(errors));
             }
-            // Only bytes that are there are read: a read that blocks could not be interrupted.
+            // Read only the available bytes, because a blocking read cannot be interrupted.
             drain(process.getInputStream(), output);
             drain(process.getErrorStream(), errors);
         } while (!process.waitFor(DRAIN_EVERY_MILLIS, TimeUnit.MILLISECONDS));
@@ -98,8 +97,8 @@ final class AgentRun {
     }
 
     /**
-     * Reads what is there. The JDK replaces a pipe by its content at the moment at which the program ends, by a thread
-     * of its own, and a read that meets this fails: it is tried again, a few times, and then given up.
+     * Reads the available bytes. When the program exits, a JDK thread replaces the pipe with its contents, and a read
+     * that races with this fails. The read is retried a few times and then abandoned.
      */
     private static void drain(InputStream pipe, ByteArrayOutputStream kept) {
         byte[] bytes = new byte[OUTPUT_KEPT];
@@ -125,12 +124,12 @@ final class AgentRun {
         return bytes.toString(StandardCharsets.UTF_8);
     }
 
-    /** Ends the program and everything that it started, as far as the system still knows that it did. */
+    /** Kills the program and all descendants that the system can still trace to it. */
     static void destroy(Process process) {
         List<ProcessHandle> descendants = process.descendants().toList();
-        // The program first: a script whose child has gone would go on with its next line.
+        // Kill the program first: a script whose child died would continue with its next line.
         process.destroyForcibly();
-        // What they start between the question and their end is asked for again before they go.
+        // List descendants again before killing them, to catch any started since the first listing.
         descendants.stream()
                 .flatMap(each -> Stream.concat(each.descendants(), Stream.of(each)))
                 .toList()

@@ -18,10 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node's power by a program of the fence-agents project, or one like it: it reads lines {@code name=value} from its
- * standard input, {@code action} among them, and ends with 0 when it has done what it should (or the power is on). When it
- * is asked for the status and the power is off, it writes {@code Status: OFF} and ends with 2. Anything else means that it
- * does not know.
+ * Controls a node's power through a fence-agents program or a compatible one. The program reads {@code name=value}
+ * lines, including {@code action}, from standard input, and exits with 0 on success or if the power is on. If a status
+ * request finds the power off, it prints {@code Status: OFF} and exits with 2. Anything else means unknown.
  */
 public final class FenceAgentDevice implements FencingDevice {
     private static final Logger LOG = LoggerFactory.getLogger(FenceAgentDevice.class);
@@ -30,10 +29,10 @@ public final class FenceAgentDevice implements FencingDevice {
     private static final int OFF = 2;
     private static final String EXPECTED = " (expected: exit code 0, or the line 'Status: OFF' and exit code 2)";
 
-    /** A whole line: the word alone also stands in the list of options that an agent writes when it is called wrongly. */
+    /** Matches a whole line, because the word alone also appears in an agent's usage message. */
     private static final Pattern STATUS = Pattern.compile("(?im)^[ \\t]*status:[ \\t]*(.*?)[ \\t\\r]*$");
 
-    /** Has agents take a machine that they do not find for one that is off. */
+    /** This option makes agents report a machine they cannot find as off. */
     private static final String MISSING_AS_OFF = "missing_as_off";
 
     private final FencingConfig.FenceAgent config;
@@ -41,7 +40,7 @@ public final class FenceAgentDevice implements FencingDevice {
     private final String address;
     private final SpareAgent spare;
 
-    /** A device of the configuration; nothing is run yet. */
+    /** Creates the device without running anything. */
     public FenceAgentDevice(FencingConfig.FenceAgent config) {
         this.config = config;
         password = config.passwordFile().map(PasswordFile::new);
@@ -79,8 +78,8 @@ public final class FenceAgentDevice implements FencingDevice {
     }
 
     /**
-     * The exit code of off is also that of an agent that was called wrongly, and of a shell that does not understand its
-     * script; either may be silent. So it counts only together with the words.
+     * The exit code for off is also returned, possibly silently, on an agent's usage error or a shell's syntax error.
+     * So it counts only together with the status line.
      */
     private static PowerState power(Result status) {
         List<String> said = STATUS.matcher(status.output())
@@ -111,26 +110,26 @@ public final class FenceAgentDevice implements FencingDevice {
         }
     }
 
-    /** How a run ended, and the same in words. */
+    /** A run's result and its description. */
     private record Answer(Result result, String words) {}
 
     private Answer run(String action, FencingDeadline deadline) {
         Optional<Secret> secret = password.map(PasswordFile::read);
         try {
-            // Bad options are found before anything runs.
+            // Validate the options before anything runs.
             String input = input(action, secret);
             Result result = AgentRun.of(spare.take(), input, deadline);
-            // The errors come first: they say why, and the output, if there is any, only that.
+            // Standard error goes first: it gives the cause, while any output gives only the outcome.
             String said = hide(secret, oneLine(result.errors() + "\n" + result.output()));
             String words = "action " + action + " ended with exit code " + result.code();
             return new Answer(result, said.isEmpty() ? words : words + ": " + said);
         } catch (FencingException e) {
-            // Without its cause, whose words may hold what is hidden here.
+            // Omit the cause, whose message may contain the secret.
             throw new FencingException("action " + action + ": " + hide(secret, oneLine(e.getMessage() + "")));
         }
     }
 
-    /** What the program reads. Nothing of it stands in the list of processes. */
+    /** Builds the program's standard input, which does not show in the process list. */
     private String input(String action, Optional<Secret> secret) {
         String options = config.options().entrySet().stream()
                 .filter(option -> !isMissingAsOff(option.getKey()))
@@ -138,7 +137,7 @@ public final class FenceAgentDevice implements FencingDevice {
                 .collect(Collectors.joining());
         String input = options
                 + secret.map(each -> line("password", each.reveal())).orElse("")
-                // Last, so that no option could have the last word.
+                // Last, so that no option can override it.
                 + line("action", action);
         if (input.length() > INPUT_MAX) {
             throw new FencingException(
@@ -147,12 +146,12 @@ public final class FenceAgentDevice implements FencingDevice {
         return input;
     }
 
-    /** Agents take either dash, and the option for set whatever its value is. */
+    /** Agents accept a hyphen or an underscore, and treat the option as set whatever its value. */
     private static boolean isMissingAsOff(String option) {
         return option.replace('-', '_').equals(MISSING_AS_OFF);
     }
 
-    /** A line break in a value would be an option more. */
+    /** A line break in a value would inject another option. */
     private static String line(String name, String value) {
         if (name.isEmpty()
                 || name.contains("=")
@@ -179,7 +178,7 @@ public final class FenceAgentDevice implements FencingDevice {
 
     @Override
     public void close() {
-        // Each run has ended with its request.
+        // Each run already ended with its request.
         spare.close();
     }
 

@@ -9,13 +9,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A program that has been started ahead, for the next request: most of what an agent of the fence-agents project takes is
- * the start of its interpreter, and nothing runs of a host's VMs meanwhile. It waits for its options, the device's address
- * and the action among them, so that it has done nothing and knows of no device until it is taken; one that nobody takes
- * is ended. There is one only while the device is asked again and again. Any thread.
+ * A fence agent process started in advance for the next request. Interpreter startup takes most of a fence agent's
+ * time, and the host's VMs are down meanwhile. The spare waits for its options, including the device address and the
+ * action, so it does nothing and knows no device until it is used. An unused spare is killed, so one exists only while
+ * the device is being polled. Thread-safe.
  */
 final class SpareAgent implements AutoCloseable {
-    /** Questions that come more seldom than this wait for a start of their own. */
+    /** Requests further apart than this wait for a new process to start. */
     private static final Duration KEPT = Duration.ofSeconds(3);
 
     private final Path program;
@@ -27,9 +27,9 @@ final class SpareAgent implements AutoCloseable {
     }
 
     /**
-     * A program that waits for its options: the one that is ready, and another is started for who comes next, or a new one.
+     * Returns a process that is waiting for its options: the spare, which is then replaced, or else a new one.
      *
-     * @throws FencingException if it cannot be run
+     * @throws FencingException if the program cannot be run
      */
     Process take() {
         Process waiting = ready.getAndSet(null);
@@ -43,7 +43,7 @@ final class SpareAgent implements AutoCloseable {
         return AgentRun.start(program);
     }
 
-    /** Has one ready for the next request. Only for a program that has been seen to do as its options say. */
+    /** Starts a spare for the next request. Call only once the program has been seen to obey its options. */
     void prepare() {
         if (ready.get() != null || isClosed) {
             return;
@@ -52,7 +52,7 @@ final class SpareAgent implements AutoCloseable {
         try {
             next = AgentRun.start(program);
         } catch (FencingException e) {
-            return; // Whoever asks next starts it anew, and is told why that fails.
+            return; // The next request starts the program again and gets the error.
         }
         if (!ready.compareAndSet(null, next)) {
             AgentRun.destroy(next);

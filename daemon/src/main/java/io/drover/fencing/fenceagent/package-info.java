@@ -1,4 +1,4 @@
-/** Fencing by any program that follows the contract of the fence-agents project: options in, an exit code out. */
+/** Fencing through any program that follows the fence-agents contract: options in, exit code out. */
 @NullMarked
 package io.drover.fencing.fenceagent;
 

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** A resource of the schema ComputerSystem: one node as its controller sees it. */
+/** A Redfish ComputerSystem resource: one node as its controller sees it. */
 record ComputerSystem(String path, JsonNode resource) {
     private static final String RESET = "#ComputerSystem.Reset";
     private static final String ALLOWED = "ResetType@Redfish.AllowableValues";
 
-    /** What tells that this is another system than the enrolled one; empty if nothing does. */
+    /** Describes how this system's identity differs from the enrolled one; empty if it matches. */
     Optional<String> mismatch(Identity enrolled) {
         List<String> differences = new ArrayList<>();
         enrolled.uuid()
@@ -29,7 +29,7 @@ record ComputerSystem(String path, JsonNode resource) {
         return differences.isEmpty() ? Optional.empty() : Optional.of(path + ": " + String.join(", ", differences));
     }
 
-    /** What its controller says of its power; of a system that it does not see it has nothing to say. */
+    /** Returns the power state the controller reports, or unknown if the system is absent. */
     PowerReading power() {
         if (resource.at("/Status/State").asText("").equals("Absent")) {
             return new PowerReading(
@@ -38,7 +38,7 @@ record ComputerSystem(String path, JsonNode resource) {
         String state = text("PowerState");
         PowerState power = switch (state) {
             case "Off" -> PowerState.OFF;
-            // Paused keeps its memory, and a switch that is under way may still be refused.
+            // A paused system keeps its memory, and a transition in progress may still be refused.
             case "On", "PoweringOn", "PoweringOff", "Paused" -> PowerState.ON;
             default -> PowerState.UNKNOWN;
         };
@@ -46,24 +46,24 @@ record ComputerSystem(String path, JsonNode resource) {
         return new PowerReading(power, path + " says PowerState '" + state + "'" + expected);
     }
 
-    /** Where a reset is ordered; empty if the controller offers none. */
+    /** Returns the reset action's target, or empty if the controller offers none. */
     Optional<String> resetTarget() {
         String target = reset().path("target").asText("");
         return target.isEmpty() ? Optional.empty() : Optional.of(target);
     }
 
-    /** Where the action is described, if it is not described here. */
+    /** Returns the link to the action's description, unless the description is inline. */
     Optional<String> resetInfo() {
         String info = reset().path("@Redfish.ActionInfo").asText("");
         return reset().has(ALLOWED) || info.isEmpty() ? Optional.empty() : Optional.of(info);
     }
 
-    /** The kinds of reset that the controller names; empty if it names none. */
+    /** Returns the reset types the controller lists, if any. */
     Set<String> resetTypes() {
         return texts(reset().path(ALLOWED));
     }
 
-    /** The same, from the description of the action. */
+    /** Returns the reset types listed in the action's description. */
     static Set<String> resetTypes(JsonNode actionInfo) {
         for (JsonNode parameter : actionInfo.path("Parameters")) {
             if (parameter.path("Name").asText("").equals("ResetType")) {

@@ -10,8 +10,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Trusts one certificate and no other. Its names and dates do not matter: controllers sign their own, for names that
- * nobody uses. That the other side has the certificate's key is proved by the handshake.
+ * Trusts exactly one certificate. Its names and dates are ignored, because controllers self-sign for names that are not
+ * in use. The handshake proves that the peer has the certificate's key.
  */
 final class PinnedCertificate extends X509ExtendedTrustManager {
     private final byte[] sha256;

@@ -20,12 +20,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A node's power by a Redfish service. Each request logs in, finds the node's system, compares what it says of itself
- * with what was enrolled, asks or acts, and logs out; nothing is remembered between requests, so that a controller that
- * was replaced, or a blade that was moved, is noticed before it is believed.
+ * Controls a node's power through a Redfish service. Each request logs in, finds the node's system, checks its identity
+ * against the enrolled one, reads or acts, and logs out. Nothing is cached between requests, so a replaced controller
+ * or a moved blade is detected before its answer is trusted.
  */
 public final class RedfishDevice implements FencingDevice {
-    /** A service may manage a whole chassis; one with more systems than this has to be told which. */
+    /** A service may manage a whole chassis. With more systems than this, the path must be configured. */
     private static final int SYSTEMS_MAX = 128;
 
     private static final int PAGES_MAX = 16;
@@ -34,7 +34,7 @@ public final class RedfishDevice implements FencingDevice {
     private final PasswordFile password;
     private final ServiceConnection connection;
 
-    /** A device of the configuration; nothing is connected yet. */
+    /** Creates the device without connecting. */
     public RedfishDevice(FencingConfig.Redfish config) {
         this.config = config;
         password = new PasswordFile(config.passwordFile());
@@ -57,7 +57,7 @@ public final class RedfishDevice implements FencingDevice {
 
     @Override
     public void requestOff(FencingDeadline deadline) {
-        // Nothing softer will do: a shutdown that the node is asked for lets its guests run on.
+        // Only a forced power-off will do: guests keep running during a graceful shutdown.
         reset(PowerState.OFF, List.of("ForceOff"), deadline);
     }
 
@@ -69,7 +69,7 @@ public final class RedfishDevice implements FencingDevice {
     private void reset(PowerState wanted, List<String> types, FencingDeadline deadline) {
         inSession(deadline, session -> {
             ComputerSystem system = enrolled(session);
-            // Controllers refuse to switch off what is off.
+            // Controllers refuse to power off a system that is already off.
             if (system.power().power() != wanted) {
                 order(session, system, types);
             }
@@ -84,7 +84,7 @@ public final class RedfishDevice implements FencingDevice {
                 .map(info -> ComputerSystem.resetTypes(session.get(info)))
                 .orElseGet(system::resetTypes);
         String type = types.stream()
-                // A controller that does not say what it takes has to be tried.
+                // If the controller lists no types, just try one.
                 .filter(each -> offered.isEmpty() || offered.contains(each))
                 .findFirst()
                 .orElseThrow(() -> new FencingException(system.path() + " offers the resets " + new TreeSet<>(offered)
@@ -92,7 +92,7 @@ public final class RedfishDevice implements FencingDevice {
         session.post(target, JsonNodeFactory.instance.objectNode().put("ResetType", type));
     }
 
-    /** The node's system, which has said that it is the enrolled one. */
+    /** Returns the node's system after checking that it is the enrolled one. */
     private ComputerSystem enrolled(Session session) {
         if (config.system().isEmpty()) {
             return searched(session);
@@ -106,7 +106,7 @@ public final class RedfishDevice implements FencingDevice {
         return system;
     }
 
-    /** Looks at all systems: two that both say that they are the one prove that what they say tells nothing. */
+    /** Checks every system, because an identity that two of them claim proves nothing. */
     private ComputerSystem searched(Session session) {
         List<String> paths = systems(session);
         List<ComputerSystem> found = paths.stream()

@@ -30,14 +30,15 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * HTTPS to one Redfish service: no redirects, no proxy, answers of bounded size within a deadline. It knows the service
- * by nothing but the configured address and trust; a link that leads elsewhere is not followed. For any thread.
+ * An HTTPS client for one Redfish service, with no redirects, no proxy, a response size limit and a deadline. It
+ * identifies the service only by the configured address and trust, and does not follow links that lead elsewhere.
+ * Thread-safe.
  */
 final class ServiceConnection {
     private static final int ANSWER_BYTES_MAX = 1 << 20;
     private static final int NESTING_MAX = 100;
 
-    /** A controller on its own network answers a connection at once, or it is not there. */
+    /** A controller on its own network either accepts a connection at once or is not there. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
     private static final JsonMapper JSON = JsonMapper.builder(JsonFactory.builder()
@@ -58,18 +59,16 @@ final class ServiceConnection {
     }
 
     /**
-     * An answer.
+     * An HTTP response.
      *
-     * @param status HTTP's code
-     * @param headers HTTP's headers
-     * @param body the JSON; a missing node if there is none
+     * @param body the JSON, or a missing node if there is none
      */
     record Answer(int status, HttpHeaders headers, JsonNode body) {
         boolean isSuccess() {
             return status >= 200 && status < 300;
         }
 
-        /** The code, and what the service says about it. */
+        /** Returns the status code and the service's error message. */
         String words() {
             String message = body.at("/error/@Message.ExtendedInfo/0/Message").asText("");
             String text = message.isEmpty() ? body.at("/error/message").asText("") : message;
@@ -78,12 +77,12 @@ final class ServiceConnection {
     }
 
     /**
-     * Makes one request.
+     * Sends one request.
      *
-     * @param path where, as the service wrote it or the configuration
-     * @param token the session's; null without one
-     * @param body JSON to send; null without one
-     * @throws FencingException if there is no answer in time, or none that can be read
+     * @param path the path as given by the service or the configuration
+     * @param token the session token, or null
+     * @param body the JSON to send, or null
+     * @throws FencingException if the response is late or unreadable
      */
     Answer send(String method, String path, @Nullable String token, @Nullable JsonNode body, FencingDeadline deadline) {
         HttpRequest.Builder request = HttpRequest.newBuilder(within(path))
@@ -118,7 +117,7 @@ final class ServiceConnection {
         }
     }
 
-    /** The innermost of a chain of causes is the one that knows, but for a certificate the one that judged it. */
+    /** Describes the root cause, or the certificate exception if the chain has one. */
     private static String reason(ExecutionException failure) {
         Throwable cause = failure;
         while (cause.getCause() != null && !(cause instanceof CertificateException)) {
@@ -138,7 +137,7 @@ final class ServiceConnection {
         try {
             return Optional.ofNullable(JSON.readTree(response.body())).orElseGet(MissingNode::getInstance);
         } catch (JsonProcessingException e) {
-            // Its message quotes the answer, which may hold anything.
+            // The exception's message quotes the response, which could contain anything.
             throw new FencingException(
                     what + ": HTTP " + response.statusCode() + ", and the answer is not JSON (expected: Redfish)");
         } catch (IOException e) {
@@ -146,7 +145,7 @@ final class ServiceConnection {
         }
     }
 
-    /** A link of the service as a URL of this same service. */
+    /** Resolves a link from the service to a URL on the same service. */
     private URI within(String path) {
         try {
             URI link = new URI(path);
@@ -179,7 +178,7 @@ final class ServiceConnection {
         return made;
     }
 
-    /** Forgets the client: its threads end when its last request has. */
+    /** Drops the client. Its threads exit after its last request ends. */
     synchronized void close() {
         client = null;
     }

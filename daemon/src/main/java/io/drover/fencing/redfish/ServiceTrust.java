@@ -16,14 +16,14 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Makes the TLS of one service from the way in which it proves who it is. There is no way to trust everybody. */
+/** Builds a service's TLS context from its configured trust. There is no trust-all mode. */
 final class ServiceTrust {
     private static final int CA_BYTES_MAX = 1 << 20;
 
     private ServiceTrust() {}
 
     /**
-     * The certificates of the file, as bytes; empty for a fingerprint. They change when the TLS has to be made anew.
+     * Returns the CA file's bytes, or none for a fingerprint. If they change, the context must be rebuilt.
      *
      * @throws FencingException if the file cannot be read
      */
@@ -39,9 +39,9 @@ final class ServiceTrust {
     }
 
     /**
-     * The TLS of a service.
+     * Builds a service's TLS context.
      *
-     * @throws FencingException if the authorities are no certificates
+     * @throws FencingException if the authorities are not certificates
      */
     static SSLContext tls(Trust trust, byte[] authorities) {
         try {

@@ -14,15 +14,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A session at a Redfish service. Controllers have few: it is deleted when it is closed, and ends by itself at the
- * service if that fails. For one thread.
+ * A Redfish session. Controllers allow only a few, so closing it deletes it. If that fails, the session expires on the
+ * service. Used by one thread.
  */
 final class Session implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Session.class);
     private static final String ROOT = "/redfish/v1/";
     private static final String SESSIONS = "/redfish/v1/SessionService/Sessions";
 
-    /** To say goodbye is worth this much more, even when the time for the request itself is over. */
+    /** Extra time for logging out, even after the request's own deadline has passed. */
     private static final Duration LOGOUT_TIMEOUT = Duration.ofSeconds(1);
 
     private final ServiceConnection connection;
@@ -47,7 +47,7 @@ final class Session implements AutoCloseable {
     /**
      * Logs in.
      *
-     * @throws FencingException if the service does not answer, is no Redfish service, or refuses
+     * @throws FencingException if the service does not answer, is not a Redfish service, or refuses
      */
     static Session open(ServiceConnection connection, String user, Secret password, FencingDeadline deadline) {
         Answer root = connection.send("GET", ROOT, null, null, deadline);
@@ -70,7 +70,7 @@ final class Session implements AutoCloseable {
         return new Session(connection, root.body(), token, location(answer), deadline);
     }
 
-    /** Where the session can be deleted: services name it with or without their own address. */
+    /** Returns the path for deleting the session. Services give it with or without their own address. */
     private static Optional<String> location(Answer answer) {
         return answer.headers()
                 .firstValue("Location")
@@ -85,7 +85,7 @@ final class Session implements AutoCloseable {
                 .filter(path -> path.startsWith("/") && !path.startsWith("//"));
     }
 
-    /** The service's root, from which everything is found. */
+    /** Returns the service root, which links to all other resources. */
     JsonNode root() {
         return root;
     }
@@ -106,7 +106,7 @@ final class Session implements AutoCloseable {
     /**
      * Calls an action.
      *
-     * @throws FencingException if the service does not say that it has taken it
+     * @throws FencingException if the service does not confirm it
      */
     void post(String path, JsonNode body) {
         Answer answer = connection.send("POST", path, token, body, deadline);

@@ -1,6 +1,6 @@
 /**
- * Fencing by a Redfish service: HTTPS to a baseboard controller that proves who it is, a session of its own for each
- * request, and a system that is acted on only after it has named itself.
+ * Fencing through Redfish. Uses HTTPS to an authenticated baseboard controller, opens a session for each request, and
+ * acts on a system only after checking its identity.
  */
 @NullMarked
 package io.drover.fencing.redfish;

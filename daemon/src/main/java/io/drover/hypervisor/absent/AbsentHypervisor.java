@@ -21,11 +21,10 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * The hypervisor of a machine that has none: it has no guests and no memory for any, and refuses whatever would make one.
- * Safe for any thread; nothing blocks.
+ * A stand-in for a machine without a hypervisor. It has no guests or guest memory, and refuses any call that would
+ * create a guest. Thread-safe and non-blocking.
  */
 public final class AbsentHypervisor implements Hypervisor, LiveMigration {
-    /** Nothing is opened. */
     public AbsentHypervisor() {}
 
     @Override
@@ -53,11 +52,11 @@ public final class AbsentHypervisor implements Hypervisor, LiveMigration {
         throw noGuest(vm);
     }
 
-    /** Off it is. */
+    /** Does nothing, because no guest runs here. */
     @Override
     public void stop(VmId vm, Duration grace, BooleanSupplier isWanted) {}
 
-    /** Nothing is left of it. */
+    /** Does nothing, because there is no copy to destroy. */
     @Override
     public void forget(VmId vm) {}
 
@@ -92,7 +91,7 @@ public final class AbsentHypervisor implements Hypervisor, LiveMigration {
         throw noGuest(vm.id());
     }
 
-    /** None is being sent. */
+    /** Does nothing, because no guest is being sent. */
     @Override
     public void abandonSending(VmId vm) {}
 
@@ -110,7 +109,6 @@ public final class AbsentHypervisor implements Hypervisor, LiveMigration {
                 "ask the node that runs it");
     }
 
-    /** Nothing is open. */
     @Override
     public void close() {}
 }

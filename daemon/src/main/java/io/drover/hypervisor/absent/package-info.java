@@ -1,4 +1,4 @@
-/** Of a witness: a machine without a hypervisor. */
+/** The adapter for a witness, a machine without a hypervisor. */
 @NullMarked
 package io.drover.hypervisor.absent;
 

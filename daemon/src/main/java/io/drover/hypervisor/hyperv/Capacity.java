@@ -9,9 +9,9 @@ import io.drover.wsman.CimQuery;
 import java.util.Collection;
 import java.util.List;
 
-/** What the host is and has. What is free on its NUMA nodes is what VMs can have. */
+/** Reads the host's properties and resources. VMs can use the memory that is free on its NUMA nodes. */
 final class Capacity {
-    /** Blocks of memory are of one MiB. */
+    /** Memory blocks are 1 MiB each. */
     private static final int MEBI = 20;
 
     private final HostCalls calls;
@@ -21,17 +21,17 @@ final class Capacity {
     }
 
     /**
-     * What the host is.
+     * Returns the host's capabilities.
      *
-     * @param used bytes that VMs hold now; with what is free, it is what the host keeps for VMs
-     * @param networks names of switches that VMs may be connected to
+     * @param used bytes that VMs use now; added to the free memory, this gives the host's total for VMs
+     * @param networks the names of switches that VMs may connect to
      */
     HostFacts facts(long used, Collection<String> networks) {
         List<CimInstance> nodes = nodes();
         return new HostFacts(
                 memoryFree(nodes) + used,
                 (int) processors(nodes),
-                // Which features a VM needs is only known for each VM; the host says so before every move.
+                // The required features differ by VM, so the host checks them before every move.
                 List.of("checked-by-hyper-v"),
                 "hyperv",
                 "hyperv/migration-service",
@@ -40,9 +40,9 @@ final class Capacity {
     }
 
     /**
-     * What is free and how busy it is.
+     * Returns the free memory and CPU load.
      *
-     * @param busyProcessors processors that VMs keep busy
+     * @param busyProcessors how many processors the VMs keep busy
      */
     HostLoad load(double busyProcessors) {
         List<CimInstance> nodes = nodes();
@@ -66,7 +66,7 @@ final class Capacity {
         return memoryFree(nodes());
     }
 
-    /** What is free, and what of it is on the NUMA node that has most. */
+    /** Returns the free memory, in total and on the NUMA node with the most. */
     Memory memory() {
         List<CimInstance> nodes = nodes();
         return new Memory(
@@ -75,10 +75,10 @@ final class Capacity {
     }
 
     /**
-     * Bytes that VMs can have.
+     * Bytes available to VMs.
      *
      * @param free on all NUMA nodes
-     * @param largestNode on the one that has most
+     * @param largestNode on the NUMA node with the most
      */
     record Memory(long free, long largestNode) {}
 
@@ -90,7 +90,7 @@ final class Capacity {
         return node.uint64("CurrentlyConsumableMemoryBlocks").orElse(0) << MEBI;
     }
 
-    /** Whether memory of a VM may span NUMA nodes; a host that does not say so is as it is delivered, and it may. */
+    /** Whether a VM's memory may span NUMA nodes. True, the factory default, if the host does not report it. */
     boolean isSpanning() {
         return calls
                 .list(
@@ -112,7 +112,7 @@ final class Capacity {
                 .orElse("Hyper-V");
     }
 
-    /** Full name of the host. */
+    /** Returns the host's full name. */
     String fullName() {
         return calls.list("the host's name", CimQuery.all(CimNamespace.CIMV2.cimClass("Win32_ComputerSystem"))).stream()
                 .findFirst()
@@ -120,7 +120,7 @@ final class Capacity {
                 .orElseThrow(Capacity::nameless);
     }
 
-    /** The same by its Win32_ComputerSystem; in a workgroup, whose name stands where a domain would, it has no domain. */
+    /** Returns the full name from a Win32_ComputerSystem. Omits a workgroup name given in place of a domain. */
     static String fullName(CimInstance computer) {
         String host = computer.text("DNSHostName").orElse("");
         if (host.isEmpty()) {

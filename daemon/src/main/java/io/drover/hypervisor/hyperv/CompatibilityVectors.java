@@ -15,11 +15,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The offline check whether a VM's processor features fit a host: vectors of the same number are compared, the VM's on
- * the left, by the operation that the vector names (Msvm_CompatibilityVector).
+ * Checks offline whether a host has the processor features a VM needs. Vectors with the same ID are compared using the
+ * operation that the vector names, with the VM's on the left (Msvm_CompatibilityVector).
  */
 final class CompatibilityVectors {
-    /** Number, operation and bits of each, with their kind before them. */
+    /** A prefix for the kind, then each vector's ID, operation and bits. */
     private static final Pattern FORM =
             Pattern.compile("hyperv-vectors:(?:[0-9]{1,5}/[0-9]{1,5}/[0-9a-f]{1,16}(?:,|$)){1,64}");
 
@@ -51,16 +51,16 @@ final class CompatibilityVectors {
                 case 7 -> Long.compareUnsigned(bits, host.bits) <= 0;
                 case 8 -> host.bits != 0 && Long.remainderUnsigned(bits, host.bits) == 0;
                 case 9 -> bits != 0 && Long.remainderUnsigned(host.bits, bits) == 0;
-                // An operation that nobody knows is not taken for fulfilled.
+                // An unknown operation counts as not satisfied.
                 default -> false;
             };
         }
     }
 
     /**
-     * The vectors of a VM, or of the host itself.
+     * Reads the vectors of a VM or of the host itself.
      *
-     * @throws io.drover.hypervisor.HypervisorException if the host does not tell them
+     * @throws io.drover.hypervisor.HypervisorException if the host does not return them
      */
     static List<Vector> read(HostCalls calls, CimReference system) {
         String what = "cannot read the processor compatibility vectors";
@@ -84,7 +84,7 @@ final class CompatibilityVectors {
         }
     }
 
-    /** The vectors of a host, which is one of its own systems: the one whose name is not an identifier. */
+    /** Reads the host's vectors. The host is listed among its own systems, as the one whose name is not a GUID. */
     static List<Vector> ofHost(HostCalls calls) {
         return calls.list("the host's name among its systems", NAMES).stream()
                 .flatMap(each -> each.text("Name").stream())
@@ -94,7 +94,7 @@ final class CompatibilityVectors {
                 .orElse(List.of());
     }
 
-    /** In a form that {@link #parse} reads; empty if there are none, or more than anybody would compare. */
+    /** Formats vectors for {@link #parse}. Returns an empty string if there are none or implausibly many. */
     static String text(List<Vector> vectors) {
         boolean isPlain = vectors.stream().allMatch(each -> each.id() >= 0 && each.operation() >= 0);
         return vectors.isEmpty() || vectors.size() > MOST || !isPlain
@@ -105,9 +105,9 @@ final class CompatibilityVectors {
     }
 
     /**
-     * Reads what {@link #text} wrote.
+     * Parses the output of {@link #text}.
      *
-     * @throws io.drover.hypervisor.HypervisorException with {@link Kind#REFUSED} if it is something else
+     * @throws io.drover.hypervisor.HypervisorException with {@link Kind#REFUSED} if the text is malformed
      */
     static List<Vector> parse(String text) {
         if (!FORM.matcher(text).matches()) {
@@ -123,7 +123,7 @@ final class CompatibilityVectors {
                 .toList();
     }
 
-    /** The first vector of the VM that the host does not fulfil; empty if it may run there. */
+    /** Returns the VM's first vector that the host does not satisfy, or empty if the VM can run there. */
     static Optional<Vector> misfit(List<Vector> vm, List<Vector> host) {
         return vm.stream()
                 .filter(each ->

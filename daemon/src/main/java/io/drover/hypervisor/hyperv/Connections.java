@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Network cards of planned VMs that come from another host, and the switches of this one. */
+/** Connects the network adapters of planned VMs from another host to this host's switches. */
 final class Connections {
     private static final Duration STEP = Duration.ofMinutes(2);
     private static final int CONNECTED = 2;
@@ -27,16 +27,16 @@ final class Connections {
     private final Map<String, String> switches;
 
     /**
-     * Of one host.
+     * Creates the connections for one host.
      *
-     * @param switches switches to use where one of another name does not exist here
+     * @param switches maps switch names that do not exist here to their local replacements
      */
     Connections(HostCalls calls, Map<String, String> switches) {
         this.calls = calls;
         this.switches = Map.copyOf(switches);
     }
 
-    /** Names of switches that a VM may have been connected to elsewhere, for it to find one here. */
+    /** Returns the switch names for which an incoming VM finds a switch here. */
     Set<String> names() {
         Set<String> here = switchesHere().keySet();
         Set<String> names = new TreeSet<>(here);
@@ -48,7 +48,7 @@ final class Connections {
         return names;
     }
 
-    /** Those that a specification asks for and this host cannot give. */
+    /** Returns the switches that a specification needs and this host cannot provide. */
     Set<String> missing(VmSpec vm) {
         Set<String> missing = new TreeSet<>(vm.networks());
         if (!missing.isEmpty()) {
@@ -57,12 +57,12 @@ final class Connections {
         return missing;
     }
 
-    /** Names of the switches that a VM of this host is connected to; a card that says of none counts as one without a name. */
+    /** Returns the names of a local VM's switches. An adapter that names no switch yields an empty name. */
     Set<String> of(String guid) {
         return switchesOf(connected(guid));
     }
 
-    /** The same of several VMs, by their identifiers in capitals: with all connections of the host at once. */
+    /** Returns the switch names of several VMs, given as upper-case GUIDs, reading all connections at once. */
     Set<String> ofAll(Set<String> guids) {
         return switchesOf(calls.list("the connections of VMs", CimQuery.all(HostCalls.type(CONNECTION))).stream()
                 .filter(Connections::isConnected)
@@ -71,7 +71,7 @@ final class Connections {
                 .toList());
     }
 
-    /** By the switch that a connection leads to; by the name that is kept with it, if that switch is gone. */
+    /** Returns the name of each connection's switch, or its last known name if the switch is gone. */
     private Set<String> switchesOf(List<CimInstance> connections) {
         Map<String, CimReference> known = switchesHere();
         Set<String> names = new TreeSet<>();
@@ -97,9 +97,9 @@ final class Connections {
     }
 
     /**
-     * Connects the cards of a planned VM that lead to no switch of this host.
+     * Reconnects a planned VM's adapters that are not connected to a local switch.
      *
-     * @throws HypervisorException if no switch is known for one of them: nothing is changed then
+     * @throws HypervisorException if no switch is known for one of them, in which case nothing changes
      */
     void mend(VmId vm, String guid) {
         Map<String, CimReference> known = switchesHere();
@@ -124,7 +124,7 @@ final class Connections {
                 "");
     }
 
-    /** Writes connections, and reads them back: hosts have been seen to accept a setting and not to keep it. */
+    /** Writes connections and reads them back, because hosts have been seen to accept a setting and drop it. */
     private void connect(VmId vm, String guid, Map<String, CimReference> wanted) {
         String what = "cannot connect VM '" + vm + "' to the switches of this host";
         calls.run(
@@ -147,7 +147,7 @@ final class Connections {
         }
     }
 
-    /** Paths name the host in more than one way, but a switch always by its identifier. */
+    /** Paths name the host in several ways, but always name a switch by its identifier. */
     private static boolean leadsTo(CimInstance connection, CimReference which) {
         String id = which.key("Name").orElseThrow().toUpperCase(Locale.ROOT);
         return connection.texts("HostResource").stream()

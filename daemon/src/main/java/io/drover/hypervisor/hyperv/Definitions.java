@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Where the definitions of VMs are: asked for once, and again when another VM has come or files have moved. Any thread. */
+/** Caches the paths of VM definitions, and rereads them when a VM arrives or files move. Thread-safe. */
 final class Definitions {
     private static final Logger LOG = LoggerFactory.getLogger(Definitions.class);
     private static final String REALIZED = "Microsoft:Hyper-V:System:Realized";
@@ -32,7 +32,7 @@ final class Definitions {
         this.calls = calls;
     }
 
-    /** Their paths, by identifier; of what is not known there is none. A host that does not say it is asked the next time. */
+    /** Returns the known paths by VM identifier. If the host does not answer, the next call asks again. */
     synchronized Map<String, String> of(List<SystemFacts> systems) {
         Set<String> ids = systems.stream().map(SystemFacts::guid).collect(Collectors.toSet());
         known.keySet().retainAll(ids);
@@ -47,7 +47,7 @@ final class Definitions {
         return Map.copyOf(known);
     }
 
-    /** Its files are about to move. While they do, it is not to be asked for. */
+    /** Forgets the path of a VM whose files are about to move. Do not request the path during the move. */
     synchronized void forget(String guid) {
         known.remove(guid);
     }
@@ -63,7 +63,7 @@ final class Definitions {
         return read;
     }
 
-    /** The file of a VM's definition, by its settings; empty if they do not say it. */
+    /** Returns a VM's definition file from its settings, or empty if they do not give one. */
     static Optional<String> file(CimInstance settings) {
         String root = settings.text("ConfigurationDataRoot").orElse("");
         return settings.text("ConfigurationFile")

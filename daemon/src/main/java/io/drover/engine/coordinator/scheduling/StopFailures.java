@@ -15,8 +15,8 @@ import io.drover.model.VmRecord;
 import java.util.Optional;
 
 /**
- * Shows VMs that cannot be stopped as failed, for an operator has to do something about them. Their records go on naming
- * the node on which they still run, and its agent goes on trying.
+ * Marks VMs that cannot be stopped as failed, because they need an operator. Their records still name the node they run
+ * on, and its agent keeps trying.
  */
 public final class StopFailures {
     private StopFailures() {}
@@ -35,7 +35,7 @@ public final class StopFailures {
         }
     }
 
-    /** It went off in the end. What cannot be started is given up while it should run, so it is not meant here. */
+    /** Whether the VM finally stopped. Excludes VMs that failed to start: their desired state is running. */
     private static boolean isOver(VmRecord vm) {
         return vm.failed() && vm.desired() == DesiredState.OFF && vm.phase() instanceof Phase.Stopped;
     }

@@ -15,8 +15,8 @@ import io.drover.model.VmRecord;
 import java.util.Optional;
 
 /**
- * Takes back requests to stop a VM for which there is no reason any more: the move that needed it was cancelled, or given up,
- * or its host does not shut down after all. The VM runs on where it is.
+ * Withdraws stop requests that are no longer needed: the move was cancelled or abandoned, or the host is not shutting
+ * down after all. The VM keeps running where it is.
  */
 public final class StopRequests {
     private StopRequests() {}
@@ -48,7 +48,7 @@ public final class StopRequests {
                 .isPresent();
     }
 
-    /** Whether a node says that its host does not shut down. */
+    /** Whether a node reports that its host is not shutting down. */
     private static boolean isStaying(Round round, NodeId node) {
         return round.view()
                 .node(node)

@@ -15,16 +15,16 @@ import io.drover.model.VmRecord;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Moves of a VM's files while the VM stays where it is: its owner is asked to, in the record. */
+/** Moves a VM's files without moving the VM. The request to its owner is written in the VM's record. */
 final class StorageSteps {
     private StorageSteps() {}
 
-    /** Whether only the files are to move, of a VM that is at this node. */
+    /** Whether the step moves only the files and leaves the VM on its owner. */
     static boolean isMeant(OperationStep step, NodeId owner, Optional<NodeId> wanted) {
         return !step.storage().isEmpty() && wanted.map(owner::equals).orElse(true);
     }
 
-    /** Asks the owner. */
+    /** Asks the owner to move the files. */
     static OperationStep start(Round round, Operation operation, OperationStep step, VmRecord vm, Phase.Placed placed) {
         NodeId owner = placed.owner();
         Instant now = round.view().now();
@@ -53,7 +53,7 @@ final class StorageSteps {
         return begun;
     }
 
-    /** Whether the owner is still asked to, on behalf of an operation. */
+    /** Whether the operation's request to the owner is still pending. */
     static boolean isAsked(Operation operation, VmRecord vm) {
         return vm.storageMove()
                 .filter(move -> move.operation().equals(operation.id()))

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The words for what a VM waits for that should run and does not. */
+/** Messages that explain why a VM that should be running is waiting. */
 public final class WaitReasons {
     private WaitReasons() {}
 
-    /** No node has room for it, or none of those that may own it takes VMs. */
+    /** Explains that no node has capacity for the VM, or that none of its possible owners accepts VMs. */
     static String forRoom(ClusterView view, VmRecord vm, Choice.Nowhere nowhere) {
         List<NodeId> owners = vm.spec().possibleOwners();
         List<String> closed = owners.stream()
@@ -33,7 +33,7 @@ public final class WaitReasons {
         return known == null ? Optional.of("is unknown") : NodeStates.closed(known, view);
     }
 
-    /** Its node has to be proved down first, and who could prove that is out of contact itself. */
+    /** Explains that the VM's node cannot be proved down because too many voters are out of contact. */
     public static Optional<String> forQuorum(ClusterView view) {
         VoterSet voters = view.voters();
         List<NodeId> heard = voters.members().stream()

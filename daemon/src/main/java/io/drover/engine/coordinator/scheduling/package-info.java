@@ -1,4 +1,4 @@
-/** Where VMs go, and the operations that take them there. */
+/** VM placement and the operations that carry it out. */
 @NullMarked
 package io.drover.engine.coordinator.scheduling;
 

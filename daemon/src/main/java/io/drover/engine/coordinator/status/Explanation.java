@@ -20,28 +20,25 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Why a VM is where it is, or why it is nowhere.
+ * Explains a VM's placement, or why it has none.
  *
- * @param sentences what it does, why, and what would be next
- * @param candidates each node, and whether the VM could be there
+ * @param sentences what the VM is doing, why, and what comes next
+ * @param candidates each node, and whether the VM could run there
  */
 public record Explanation(List<String> sentences, List<Candidate> candidates) {
-    /** Copies the lists. */
     public Explanation {
         sentences = List.copyOf(sentences);
         candidates = List.copyOf(candidates);
     }
 
     /**
-     * Whether a VM could be on a node.
+     * Whether a VM could run on a node.
      *
-     * @param node which
-     * @param possible whether it could
-     * @param why why it could not, or what speaks for it
+     * @param why the objection, or the points in the node's favor
      */
     public record Candidate(NodeId node, boolean possible, String why) {}
 
-    /** Of one VM, by everything known. */
+    /** Explains one VM from the cluster view. */
     public static Explanation of(VmRecord vm, ClusterView view) {
         List<String> sentences = new ArrayList<>();
         VmStates.Condition condition = VmStates.of(vm, view);

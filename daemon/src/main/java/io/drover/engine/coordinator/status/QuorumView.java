@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which failure would stop the cluster now.
+ * Shows which failures would stop the cluster now.
  *
- * @param voters who votes, by name
- * @param version of the set of voters; 0: there is none yet
- * @param known whether a majority of the set before has this one on disk
- * @param majority how many must answer
- * @param alive how many of them are alive
- * @param spare how many more may fail; negative: there is no quorum
- * @param text the answer in one sentence
- * @param change what is about to change, in words; empty if nothing is
+ * @param voters the voters, sorted by name
+ * @param version the voter set's version, or 0 if there is no set yet
+ * @param known whether a majority of the previous set has this one on disk
+ * @param majority how many voters must answer
+ * @param alive how many voters are alive
+ * @param spare how many more may fail; negative if there is no quorum
+ * @param text a one-sentence summary
+ * @param change a description of the pending change, if any
  */
 public record QuorumView(
         List<Voter> voters,
@@ -34,19 +34,16 @@ public record QuorumView(
     /**
      * One voter.
      *
-     * @param node its name
-     * @param witness whether it runs no VMs
+     * @param witness whether it is a witness, which runs no VMs
      * @param alive whether it answers
-     * @param why why it does not; empty if it does
+     * @param why why it does not answer; empty if it does
      */
     public record Voter(NodeId node, boolean witness, boolean alive, String why) {}
 
-    /** Copies the list. */
     public QuorumView {
         voters = List.copyOf(voters);
     }
 
-    /** Of everything known. */
     public static QuorumView of(ClusterView view) {
         VoterSet set = view.voters();
         List<Voter> voters =
@@ -61,8 +58,8 @@ public record QuorumView(
     }
 
     /**
-     * Whether the failures that there are have used up what the set can bear. A set that is as small as the cluster is
-     * not at risk: while a cluster forms, its voters are added one by one.
+     * Whether current failures have used up the set's fault tolerance. A set that is small only because the cluster is
+     * small is not at risk: a new cluster adds its voters one by one.
      */
     public boolean isAtRisk() {
         return spare < 0 || (spare == 0 && !silent(voters).isEmpty());

@@ -23,20 +23,19 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Says which rules are broken, and why. */
+/** Reports which rules are broken, and why. */
 public final class RuleStates {
     private RuleStates() {}
 
     /**
-     * A rule that does not hold now.
+     * A rule that is currently broken.
      *
-     * @param rule which
-     * @param where which of its VMs are where
-     * @param why why it is not put right; empty if that is under way
+     * @param where the nodes its VMs are on
+     * @param why why it is not being repaired; empty if a repair is under way
      */
     public record Broken(AffinityRule rule, String where, String why) {}
 
-    /** All rules that do not hold, in the order of the settings. */
+    /** Returns the broken rules in the order the settings list them. */
     public static List<Broken> broken(ClusterView view) {
         List<Broken> broken = new ArrayList<>();
         Round round = new Round(view);

@@ -18,16 +18,16 @@ public final class VmStateChanges {
     private VmIndex vms = VmIndex.EMPTY;
     private Map<NodeId, Standing> nodes = Map.of();
 
-    /** What the states of VMs depend on in a node, besides its guests. */
+    /** The properties of a node, other than its guests, that VM states depend on. */
     private record Standing(NodeState state, FencingState fencing) {}
 
     /** Starts from a cluster without VMs. */
     public VmStateChanges() {}
 
-    /** Returns the names to look at again since the previous call. Some may have no record any more. */
+    /** Returns the VMs to recheck since the previous call. Some may no longer have a record. */
     public Set<VmId> next(ClusterView view) {
         Set<VmId> changed = view.vms().changedSince(vms);
-        // The states of these also depend on the time and on the settings.
+        // The states of these VMs also depend on the time and the settings.
         view.vms().unsettledOrAbsent().forEach(vm -> changed.add(vm.id()));
         Map<NodeId, Standing> now = new HashMap<>();
         view.nodes()

@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says what VMs are doing, and what they wait for. What is needed for many of them is looked up once. Used by one thread, for
+ * Reports what VMs are doing and what they are waiting for. Caches lookups that many VMs share. Used by one thread, for
  * one view.
  */
 public final class VmStates {
@@ -42,44 +42,41 @@ public final class VmStates {
     private @Nullable Map<VmId, String> complaints;
     private @Nullable Map<VmId, String> brokenRules;
 
-    /** Of the VMs of one view. */
     public VmStates(ClusterView view) {
         this.view = view;
     }
 
     /**
-     * A VM's state in words.
+     * A VM's state with an explanation.
      *
-     * @param state what it does
-     * @param message what it waits for or what is wrong; empty when there is nothing to say
-     * @param waits it should run, nobody runs it, and it cannot be started now: the message says for what it waits
+     * @param message what the VM is waiting for or what is wrong; empty if there is nothing to report
+     * @param waits whether the VM should run, runs nowhere and cannot be started now; the message says why
      */
     public record Condition(VmState state, String message, boolean waits) {
-        /** Of a VM that does not wait for a place to run. */
+        /** Creates the condition of a VM that is not waiting for placement. */
         public Condition(VmState state, String message) {
             this(state, message, false);
         }
     }
 
-    /** A state whose message is found only when it is asked for, which takes longer. */
+    /** A state whose message is computed lazily, because that is the slower part. */
     private record Found(VmState state, boolean waits, Supplier<String> message) {
         Found(VmState state, Supplier<String> message) {
             this(state, false, message);
         }
     }
 
-    /** What a single VM is doing. */
+    /** Returns the condition of a single VM. */
     public static Condition of(VmRecord vm, ClusterView view) {
         return new VmStates(view).of(vm);
     }
 
-    /** What a VM is doing. */
     public Condition of(VmRecord vm) {
         Found found = find(vm);
         return new Condition(found.state, found.message.get(), found.waits);
     }
 
-    /** The same without the words. */
+    /** Returns a VM's state without computing the message. */
     public VmState state(VmRecord vm) {
         return find(vm).state;
     }
@@ -149,7 +146,7 @@ public final class VmStates {
         };
     }
 
-    /** What is to be said of a VM that runs where it should. */
+    /** Returns the message for a VM that is running on its owner. */
     private String aside(VmRecord vm, String message) {
         if (!message.isEmpty()) {
             return message;
@@ -164,7 +161,7 @@ public final class VmStates {
                 : node + " is not among its possible owners";
     }
 
-    /** What ended by itself in a disarmed cluster is not started again by itself. */
+    /** In a disarmed cluster, a VM that stopped on its own is not restarted automatically. */
     private Found starting(boolean isReported, Supplier<String> message) {
         boolean isLeftAlone = isReported
                 && !view.settings().failover().isArmed(view.now())
@@ -174,7 +171,7 @@ public final class VmStates {
                 : new Found(VmState.STARTING, message);
     }
 
-    /** What can be said of a VM whose owner cannot be asked. */
+    /** Returns the state of a VM whose owner is unreachable. */
     private Optional<Found> unseen(NodeId owner) {
         NodeView node = view.nodes().get(owner);
         if (node == null) {
@@ -236,7 +233,7 @@ public final class VmStates {
         return brokenRules;
     }
 
-    /** By VM: what the waiting step says that has it in hand. */
+    /** Maps each VM to the message of the waiting step that handles it. */
     private Map<VmId, String> waitingSteps() {
         if (waitingSteps == null) {
             Map<VmId, String> found = new HashMap<>();
@@ -252,7 +249,7 @@ public final class VmStates {
         return waitingSteps;
     }
 
-    /** By VM: the first node that says that it executes it, though no record places it there. */
+    /** Maps each VM to the first node that reports running it although no record places it there. */
     private Map<VmId, NodeId> running() {
         if (running == null) {
             Map<VmId, NodeId> found = new HashMap<>();
@@ -269,7 +266,7 @@ public final class VmStates {
         return running;
     }
 
-    /** By VM: what is wrong with what the first node has of it on which it does not execute. */
+    /** Maps each VM to the first problem reported for it by a node that is not running it. */
     private Map<VmId, String> complaints() {
         if (complaints == null) {
             Map<VmId, String> found = new HashMap<>();

@@ -1,4 +1,4 @@
-/** What operators are told about VMs, rules and the quorum. */
+/** The status of VMs, rules and the quorum, as shown to operators. */
 @NullMarked
 package io.drover.engine.coordinator.status;
 

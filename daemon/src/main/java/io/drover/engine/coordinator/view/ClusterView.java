@@ -17,20 +17,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * All that the coordinator knows, at one moment.
+ * A snapshot of everything the coordinator knows.
  *
- * @param epoch its epoch
- * @param since when it took over; it waits one lease for nodes that it has not heard of
- * @param now by its clock, which never goes back
- * @param settings of the cluster
- * @param nodes by name
- * @param vms by name, indexed with the reports of {@code nodes}
- * @param operations by name
- * @param voters whose promises count
- * @param takeovers what is known of the nodes that are being fenced, by name
- * @param findings what else it has found out; {@link Findings#NONE} until {@code EvidenceCollector.seen} has been asked
- * @param unreadable records that are there and that this version cannot read, by path such as {@code vms/vm1}, with what is
- *     wrong. They are left alone: what they are about is not among the above, and is neither gone nor free
+ * @param epoch the coordinator's epoch
+ * @param since when it took over; it waits one lease for nodes it has not heard from
+ * @param now the time on its clock, which never goes back
+ * @param vms the VMs by name, indexed with the reports of {@code nodes}
+ * @param voters the nodes whose promises count
+ * @param takeovers the evidence on each node that is being fenced
+ * @param findings its other observations; {@link Findings#NONE} until {@code EvidenceCollector.seen} is called
+ * @param unreadable the error for each record this version cannot read, by path such as {@code vms/vm1}. These records
+ *     are left alone. The objects they describe are missing from the other maps, but are neither gone nor free
  */
 @RecordBuilder
 public record ClusterView(
@@ -49,11 +46,11 @@ public record ClusterView(
     /** Why a record from a newer release is left alone. */
     public static final String TOO_OLD = "the coordinator is too old to read its record";
 
-    /** Most views are made of the maps of another one. */
+    /** Most views reuse the maps of another view. */
     private static final Class<?> UNMODIFIABLE =
             Collections.unmodifiableSortedMap(new TreeMap<>()).getClass();
 
-    /** Copies the maps, but for those that cannot be modified: nobody may change what is behind them. */
+    /** Copies the maps unless they are unmodifiable, in which case their backing maps must not change. */
     public ClusterView {
         nodes = sorted(nodes);
 
@@ -62,7 +59,7 @@ public record ClusterView(
         unreadable = sorted(unreadable);
     }
 
-    /** All that is stored and reported, before anything has been found out. */
+    /** Creates a view of the stored and reported state, with no findings yet. */
     public ClusterView(
             long epoch,
             Instant since,
@@ -87,22 +84,20 @@ public record ClusterView(
                 new TreeMap<>());
     }
 
-    /** Looks up a node. */
     public Optional<NodeView> node(NodeId node) {
         return Optional.ofNullable(nodes.get(node));
     }
 
-    /** Looks up a VM. */
     public Optional<VmRecord> vm(VmId vm) {
         return Optional.ofNullable(vms.get(vm));
     }
 
-    /** Whether the cluster has a VM whose record cannot be read. */
+    /** Whether the VM has a record that cannot be read. */
     public boolean isUnreadable(VmId vm) {
         return unreadable.containsKey("vms/" + vm);
     }
 
-    /** VMs whose records cannot be read. */
+    /** Returns the VMs whose records cannot be read. */
     public List<VmId> unreadableVms() {
         return unreadable.keySet().stream()
                 .filter(path -> path.startsWith("vms/"))
@@ -110,7 +105,7 @@ public record ClusterView(
                 .toList();
     }
 
-    /** Whether the cluster has a node whose record cannot be read. */
+    /** Whether the node has a record that cannot be read. */
     public boolean isUnreadable(NodeId node) {
         return unreadable.containsKey("nodes/" + node);
     }

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What follows from a VM's failures. Its owner starts it again in place as often as {@code maxRestarts} says; then it
- * gives it back, and the coordinator gives it to another node, {@code maxRelocates} times. Only failures within
+ * Interprets a VM's failures. The owner restarts the VM in place up to {@code maxRestarts} times and then releases it.
+ * The coordinator assigns it to another node up to {@code maxRelocates} times. Only failures within
  * {@code restartWindow} count.
  */
 public final class FailureHistory {
@@ -32,14 +32,14 @@ public final class FailureHistory {
                 .toList();
     }
 
-    /** The nodes on which it failed lately. */
+    /** Returns the nodes on which the VM failed recently. */
     public static Set<NodeId> nodes(VmRecord vm, ClusterView view) {
         Set<NodeId> nodes = new HashSet<>();
         recent(vm, view).forEach(failure -> nodes.add(failure.node()));
         return nodes;
     }
 
-    /** The node on which it failed last, if that was lately. */
+    /** Returns the node of the VM's last failure, if that was recent. */
     public static Optional<NodeId> last(VmRecord vm, ClusterView view) {
         List<VmFailure> recent = recent(vm, view);
         return recent.isEmpty()
@@ -47,7 +47,7 @@ public final class FailureHistory {
                 : Optional.of(recent.get(recent.size() - 1).node());
     }
 
-    /** Whether all its tries in place and elsewhere are used up. */
+    /** Whether the VM has used up its restarts and relocations. */
     public static boolean areTooMany(VmRecord vm, ClusterView view) {
         List<VmFailure> recent = recent(vm, view);
         if (recent.isEmpty()) {
@@ -55,13 +55,13 @@ public final class FailureHistory {
         }
         Map<Long, Long> stays = recent.stream()
                 .collect(Collectors.groupingBy(VmFailure::generation, TreeMap::new, Collectors.counting()));
-        // A record keeps so many failures and no more: what has filled it has failed often enough for any limit.
+        // A record keeps a limited number of failures, so a full record counts as exceeding any limit.
         int most = Math.min(vm.spec().maxRestarts(), VmRecord.FAILURES_KEPT - 1);
         long givenUp = stays.values().stream().filter(count -> count > most).count();
         return givenUp > vm.spec().maxRelocates() || recent.size() >= VmRecord.FAILURES_KEPT;
     }
 
-    /** All that it tried, in words. */
+    /** Describes the VM's recent failures. */
     public static String history(VmRecord vm, ClusterView view) {
         List<VmFailure> recent = recent(vm, view);
         String tries = recent.stream()
@@ -73,7 +73,7 @@ public final class FailureHistory {
         return recent.size() + " failures (" + tries + "), the last: " + lastFailure(vm);
     }
 
-    /** Why a VM was given up. */
+    /** Returns the reason the cluster gave up on the VM. */
     public static String lastFailure(VmRecord vm) {
         return vm.failures().isEmpty()
                 ? "it failed"

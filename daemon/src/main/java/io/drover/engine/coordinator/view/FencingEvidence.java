@@ -9,16 +9,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What this coordinator has found out since it first saw an incarnation of a node being fenced. Never stored, and never
- * inherited: another coordinator begins its own.
+ * The evidence this coordinator has collected since it first saw a node's incarnation being fenced. Never stored or
+ * inherited: each coordinator collects its own.
  *
- * @param node which node
- * @param incarnation which incarnation of it is being fenced
- * @param since when this coordinator saw the record that says so: before that no answer counts
- * @param promiseEnds by voter that has the revocation on its disk: when the last promise that it ever made to this
- *     incarnation ends at the latest, by this coordinator's clock
- * @param votersVersion version of the set of voters that were asked
- * @param power what the node's fencing device says; empty if it has none
+ * @param incarnation the incarnation being fenced
+ * @param since when this coordinator saw the fencing record; earlier answers do not count
+ * @param promiseEnds for each voter with the revocation on disk, the latest time at which any of its promises to this
+ *     incarnation can expire, on this coordinator's clock
+ * @param votersVersion the version of the voter set that was asked
+ * @param power the report of the node's fencing device; empty if it has none
  */
 public record FencingEvidence(
         NodeId node,
@@ -28,17 +27,16 @@ public record FencingEvidence(
         long votersVersion,
         Optional<Power> power) {
 
-    /** Copies the map. */
     public FencingEvidence {
         promiseEnds = Collections.unmodifiableSortedMap(new TreeMap<>(promiseEnds));
     }
 
     /**
-     * What a fencing device says of a node's power.
+     * A fencing device's report of a node's power.
      *
-     * @param state its last word
-     * @param at when it was asked, by this coordinator's clock
-     * @param offSent whether this coordinator has told it to switch the node off
+     * @param state the last reported state
+     * @param at when the device was asked, on this coordinator's clock
+     * @param offSent whether this coordinator has sent it a power-off command
      */
     public record Power(PowerState state, Instant at, boolean offSent) {}
 }

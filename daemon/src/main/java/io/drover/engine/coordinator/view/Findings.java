@@ -13,22 +13,21 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What this coordinator has found out by asking and by watching, besides what is stored and what nodes report. Never
- * stored, and never inherited: another coordinator begins with {@link #NONE}. Kept by {@code EvidenceCollector}.
+ * This coordinator's own observations, as opposed to stored records and node reports. Never stored or inherited: a new
+ * coordinator starts with {@link #NONE}. Maintained by {@code EvidenceCollector}.
  *
- * @param self the node on which this coordinator runs
- * @param fenceable nodes that have a fencing device
- * @param powers the last word of each node's fencing device
- * @param knownSince since when this coordinator has known of each node's present incarnation
- * @param sessionlessSince since when it has seen a node without a session, of those that have none now
- * @param startingSince since when it has known of each VM that is starting, or is to, that it does
- * @param votersKnownSince since when it has known that the present set of voters is known; empty while it is not
- * @param leaseKnownSince since when every node that is not gone has said that it goes by the present terms of leases; empty
- *     while not all do
- * @param votersOnDisk by voter: the newest version of the set of voters that it has said it has on its disk; 0 if it has
- *     said that it has none
- * @param revocations by voter: what it has said it has on its disk, the highest revoked incarnation of each node, once
- *     the last promise that it had made to the node has ended
+ * @param self the node this coordinator runs on
+ * @param fenceable the nodes that have a fencing device
+ * @param powers the last report from each node's fencing device
+ * @param knownSince when this coordinator learned of each node's current incarnation
+ * @param sessionlessSince for each node that has no session now, when that was first seen
+ * @param startingSince for each VM that is starting or due to start, when that was first seen
+ * @param votersKnownSince when the current voter set was first seen to be known; empty while it is not
+ * @param leaseKnownSince since when every node that is not gone has reported using the current lease terms; empty while
+ *     some do not
+ * @param votersOnDisk the newest voter set version each voter has reported having on disk; 0 if it reported none
+ * @param revocations for each voter, the highest revoked incarnation of each node that it has reported having on disk,
+ *     once its last promise to that node has expired
  */
 @RecordBuilder
 public record Findings(
@@ -43,7 +42,7 @@ public record Findings(
         SortedMap<NodeId, Long> votersOnDisk,
         SortedMap<NodeId, SortedMap<NodeId, Long>> revocations) {
 
-    /** Of a coordinator that has just taken over. */
+    /** The findings of a newly elected coordinator. */
     public static final Findings NONE = new Findings(
             Optional.empty(),
             new TreeSet<>(),
@@ -56,7 +55,6 @@ public record Findings(
             new TreeMap<>(),
             new TreeMap<>());
 
-    /** Copies the collections. */
     public Findings {
         fenceable = Collections.unmodifiableSortedSet(new TreeSet<>(fenceable));
         powers = sorted(powers);
@@ -69,7 +67,7 @@ public record Findings(
         revocations = Collections.unmodifiableSortedMap(copies);
     }
 
-    /** Whether a voter has said that it promises nothing more to an incarnation of a node, and none of old lives. */
+    /** Whether a voter has reported revoking a node's incarnation, and its earlier promises have expired. */
     public boolean isRevoked(NodeId voter, NodeId node, long incarnation) {
         Map<NodeId, Long> known = revocations.getOrDefault(voter, Collections.emptySortedMap());
         return known.getOrDefault(node, 0L) >= incarnation;

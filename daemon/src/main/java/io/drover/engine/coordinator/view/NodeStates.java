@@ -17,27 +17,26 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Tells node states apart. In this order:
+ * Derives a node's state. The states are tested in this order:
  *
  * <ul>
  *   <li>{@code DOWN}: its incarnation is fenced, or it left, or it never joined.
- *   <li>{@code ISOLATED}: it is being fenced; or it has a session and a report is still to come, too late; or it is {@link
- *       Suspicion suspected}; or nothing was reported for {@link #SILENCE}; or it reports and has had no session for as
- *       long. Its VMs are left alone, for nothing proves that they do not run.
- *   <li>{@code JOINING}: it has a session, and its first report in this incarnation, or to this coordinator, is still to
- *       come and has one lease to do so; or it reports that it holds no lease.
- *   <li>{@code QUARANTINED}: it came and went too often.
- *   <li>{@code PAUSED}: an operator wants it so, or its host shuts down.
+ *   <li>{@code ISOLATED}: it is being fenced; or it has a session but its report is overdue; or it is {@link Suspicion
+ *       suspected}; or it has not reported for {@link #SILENCE}; or it reports but has had no session for that long.
+ *       Its VMs are left alone, because nothing proves that they have stopped.
+ *   <li>{@code JOINING}: it has a session and is within the one lease allowed for its first report in this incarnation
+ *       or to this coordinator; or it reports that it holds no lease.
+ *   <li>{@code QUARANTINED}: it has been flapping.
+ *   <li>{@code PAUSED}: an operator paused it, or its host is shutting down.
  *   <li>{@code UP}: everything else.
  * </ul>
  */
 public final class NodeStates {
-    /** Without a report for this long a node is out of contact: five reports. */
+    /** A node is out of contact after this long without a report: five report intervals. */
     public static final Duration SILENCE = Duration.ofSeconds(5);
 
     private NodeStates() {}
 
-    /** What the node is taken for. */
     public static NodeState of(NodeView node, ClusterView view) {
         NodeRecord record = node.record();
         if (isGone(record) || record.incarnation() == 0) {
@@ -56,7 +55,7 @@ public final class NodeStates {
         return record.mode() == NodeMode.ACTIVE ? NodeState.UP : NodeState.PAUSED;
     }
 
-    /** Whether it is on record that the node's incarnation executes nothing, so that others may have what it owned. */
+    /** Whether the record shows that the node's incarnation runs nothing, so other nodes may take its VMs. */
     public static boolean isGone(NodeRecord record) {
         return record.fencing() == FencingState.FENCED || record.fencing() == FencingState.LEFT;
     }
@@ -70,7 +69,7 @@ public final class NodeStates {
         return waited.compareTo(lease) < 0;
     }
 
-    /** It reports, so it will have one in a moment, or says in each report that it has none. */
+    /** The node is reporting, so it either gets a lease shortly or keeps reporting that it has none. */
     private static boolean isWithoutLease(NodeView node) {
         return node.report()
                 .filter(report -> report.lease() == LeaseState.NONE || report.lease() == LeaseState.GIVEN_UP)
@@ -83,19 +82,19 @@ public final class NodeStates {
                 || sessionless(node, view).compareTo(SILENCE) >= 0;
     }
 
-    /** For how long a node has had no session with the coordination service; zero if it has one. */
+    /** Returns how long a node has had no session with the coordination service, or zero if it has one. */
     public static Duration sessionless(NodeView node, ClusterView view) {
         return Optional.ofNullable(view.findings().sessionlessSince().get(node.id()))
                 .map(since -> Duration.between(since, view.now()))
                 .orElse(Duration.ZERO);
     }
 
-    /** Whether the node may own no VMs since it came and went too often. */
+    /** Whether the node is barred from owning VMs because it has been flapping. */
     public static boolean isQuarantined(NodeRecord record, Instant now) {
         return record.quarantinedUntil().filter(now::isBefore).isPresent();
     }
 
-    /** Whether a report of its present incarnation came lately. */
+    /** Whether the node's current incarnation has reported recently. */
     public static boolean isHeard(NodeView node, Instant now) {
         return node.report().isPresent()
                 && node.heard()
@@ -104,8 +103,8 @@ public final class NodeStates {
     }
 
     /**
-     * Whether this coordinator took over too lately to know how the cluster stands: it has not heard every node that may
-     * be alive. It waits one lease for them.
+     * Whether this coordinator is too new to know the cluster's state: it has not heard from every node that may be
+     * alive. It waits one lease for them.
      */
     public static boolean isSettling(ClusterView view) {
         Duration lease = view.settings().lease().duration();
@@ -120,7 +119,7 @@ public final class NodeStates {
                 && node.report().isEmpty();
     }
 
-    /** Why the node may be given no VMs; empty if it may. */
+    /** Returns why the node cannot accept VMs, or empty if it can. */
     public static Optional<String> closed(NodeView node, ClusterView view) {
         if (node.record().witness()) {
             return Optional.of("is a witness");
@@ -141,7 +140,7 @@ public final class NodeStates {
                 .or(() -> byItsOwnWord(node));
     }
 
-    /** Why its agent asks for no VMs now; goes after its name. */
+    /** Returns why the agent is declining VMs, worded to follow the node's name. */
     public static Optional<String> byItsOwnWord(NodeView node) {
         return node.report()
                 .map(NodeReport::closedFor)
@@ -160,7 +159,7 @@ public final class NodeStates {
         return record.drainStatus() == DrainStatus.IN_PROGRESS ? "is being drained" : "is paused";
     }
 
-    /** Without figures: this text gets into records, which must not change with every round. */
+    /** Omits figures, because this text goes into records, which must not change every round. */
     private static String isolatedInShort(NodeView node, ClusterView view) {
         if (node.record().fencing() == FencingState.FENCING) {
             return "is being fenced";
@@ -172,7 +171,7 @@ public final class NodeStates {
         return isHeard(node, view.now()) ? "has no session with the coordination service" : "is out of contact";
     }
 
-    /** Why a node counts as isolated, with figures; goes after its name. */
+    /** Returns why a node is isolated, with figures, worded to follow the node's name. */
     public static String isolated(NodeView node, ClusterView view) {
         if (node.record().fencing() == FencingState.FENCING) {
             return "is being fenced: " + fencingProgress(node, view);
@@ -211,7 +210,7 @@ public final class NodeStates {
                         "is ill: " + worstProbe(node).map(NodeStates::text).orElse("reported critical"));
     }
 
-    /** The worst of its probes that is not healthy; the first by name among equals. */
+    /** Returns the node's worst unhealthy probe. Ties go to the first by name. */
     public static Optional<ProbeStatus> worstProbe(NodeView node) {
         return node.report().stream()
                 .flatMap(report -> report.probes().stream())
@@ -223,7 +222,7 @@ public final class NodeStates {
         return "probe " + probe.name() + ": " + probe.evidence();
     }
 
-    /** How far a node that is being fenced is from the proof, in words. */
+    /** Describes the progress toward proving that a node is fenced. */
     public static String fencingProgress(NodeView node, ClusterView view) {
         FencingEvidence evidence = view.takeovers().get(node.id());
         if (evidence == null) {

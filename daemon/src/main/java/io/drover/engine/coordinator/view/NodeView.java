@@ -17,29 +17,27 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * All that the coordinator knows of a node.
+ * Everything the coordinator knows about a node.
  *
- * @param record what is stored
+ * @param record the stored record
  * @param live its session's announcement
  * @param heard its last report to this coordinator
  */
 public record NodeView(NodeRecord record, Optional<LiveNode> live, Optional<Heard> heard) {
     /**
-     * A report and when it came.
+     * A report and its arrival time.
      *
-     * @param report what it said
-     * @param at when it came, by the coordinator's clock
-     * @param guests what it said of each guest
-     * @param renewals the renewals that it has seen as a voter, by node
+     * @param at when it arrived, on the coordinator's clock
+     * @param guests the report's entry for each guest
+     * @param renewals the renewals the sender has seen as a voter, by node
      */
     public record Heard(
             NodeReport report, Instant at, Map<VmId, GuestReport> guests, Map<NodeId, List<RenewalSeen>> renewals) {
-        /** A report that has come at a moment. */
         public Heard(NodeReport report, Instant at) {
             this(report, at, byName(report), byNode(report));
         }
 
-        /** The node's next report. Unchanged guests keep their map, so that the index need not compare them again. */
+        /** Wraps the node's next report. Reuses the guest map if it is unchanged, so the index can skip it. */
         public Heard followedBy(NodeReport next, Instant now) {
             return new Heard(next, now, next.guests().equals(report.guests()) ? guests : byName(next), byNode(next));
         }
@@ -55,22 +53,21 @@ public record NodeView(NodeRecord record, Optional<LiveNode> live, Optional<Hear
         }
     }
 
-    /** Its name. */
     public NodeId id() {
         return record.id();
     }
 
-    /** Its last report, if that is of the incarnation on record. */
+    /** Returns the node's last report, if it came from the incarnation on record. */
     public Optional<NodeReport> report() {
         return isReported() ? Optional.of(heard.orElseThrow().report()) : Optional.empty();
     }
 
-    /** What that says of a guest. */
+    /** Returns a guest's entry in {@code report()}. */
     public Optional<GuestReport> guest(VmId vm) {
         return Optional.ofNullable(guests().get(vm));
     }
 
-    /** What that says of all guests. */
+    /** Returns all guests in {@code report()}. */
     public Map<VmId, GuestReport> guests() {
         return isReported() ? heard.orElseThrow().guests() : Map.of();
     }
@@ -79,7 +76,7 @@ public record NodeView(NodeRecord record, Optional<LiveNode> live, Optional<Hear
         return heard.isPresent() && heard.get().report().incarnation() == record.incarnation();
     }
 
-    /** Its verdict; healthy while nothing is known. */
+    /** Returns the reported health, or healthy if there is no report. */
     public HealthLevel health() {
         return report().map(NodeReport::health).orElse(HealthLevel.HEALTHY);
     }

@@ -58,7 +58,7 @@ public record NodeVms(
         return changed;
     }
 
-    /** Tests for the same instance, which takes no time. An equal copy only costs a comparison. */
+    /** Tests identity, which is cheap. Missing an equal copy only costs a comparison. */
     @SuppressWarnings("ReferenceEquality")
     boolean hasReport(Map<VmId, GuestReport> reported) {
         return guests == reported;

@@ -8,16 +8,16 @@ import io.drover.model.VmId;
 import java.util.Map;
 import java.util.Optional;
 
-/** Questions to the nodes' reports. */
+/** Queries over the nodes' reports. */
 public final class Reports {
     private Reports() {}
 
-    /** What a node says of a guest. */
+    /** Returns a node's report on a guest. */
     public static Optional<GuestReport> guest(ClusterView view, VmId vm, NodeId node) {
         return Optional.ofNullable(view.nodes().get(node)).flatMap(known -> known.guest(vm));
     }
 
-    /** Whether a node says that it executes a guest; one that is proved gone does not, whatever it said last. */
+    /** Whether a node reports running a guest. False for a node proved gone, whatever it last reported. */
     public static boolean isRunningOn(ClusterView view, VmId vm, NodeId node) {
         return Optional.ofNullable(view.nodes().get(node))
                 .filter(known -> !NodeStates.isGone(known.record()))
@@ -26,7 +26,7 @@ public final class Reports {
                 .isPresent();
     }
 
-    /** Whether a node reported lately. */
+    /** Whether a node has reported recently. */
     public static boolean isHeard(ClusterView view, NodeId node) {
         return Optional.ofNullable(view.nodes().get(node))
                 .filter(known -> NodeStates.isHeard(known, view.now()))
@@ -34,9 +34,9 @@ public final class Reports {
     }
 
     /**
-     * The node that said last that it executes a guest; the word of a node that is not there any more says nothing.
+     * Returns a node whose last report shows the guest running. Ignores nodes that are gone or being fenced.
      *
-     * @param but the node that is not asked
+     * @param but a node to exclude
      */
     public static Optional<NodeId> runsOn(ClusterView view, VmId vm, Optional<NodeId> but) {
         return view.nodes().entrySet().stream()

@@ -12,23 +12,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * When a node last showed that its present incarnation lives: by a report to this coordinator, or by a renewal of its
- * lease that a voter has seen.
+ * Finds when a node's current incarnation last showed a sign of life: a report to this coordinator, or a lease renewal
+ * seen by a voter.
  *
- * <p>Silence is counted only up to the moment at which a majority of the voters had last reported: while this coordinator
- * hears no majority, be it cut off itself or merely slow, nobody grows more silent.
+ * <p>Silence counts only up to the time a majority of the voters last reported. While this coordinator hears no
+ * majority, whether it is cut off or just slow, no node's silence grows.
  */
 public final class SignsOfLife {
     private SignsOfLife() {}
 
-    /** The last report of the present incarnation, or a later one. */
+    /** Returns when the current incarnation, or a later one, last reported. */
     static Optional<Instant> lastReport(NodeView node) {
         return node.heard()
                 .filter(heard -> heard.report().incarnation() >= node.record().incarnation())
                 .map(NodeView.Heard::at);
     }
 
-    /** The last renewal of the present incarnation, or a later one, that a voter has seen. */
+    /** Returns when a voter last saw a renewal from the current incarnation or a later one. */
     static Optional<Instant> lastRenewal(NodeView node, ClusterView view) {
         Instant last = null;
         for (NodeView.Heard heard : reportsOfVoters(view)) {
@@ -52,7 +52,7 @@ public final class SignsOfLife {
         return reports;
     }
 
-    /** The last sign of either kind; empty if there has been none since this coordinator took over. */
+    /** Returns the last sign of either kind, or empty if there was none since this coordinator took over. */
     public static Optional<Instant> last(NodeView node, ClusterView view) {
         Optional<Instant> report = lastReport(node);
         Optional<Instant> renewal = lastRenewal(node, view);
@@ -61,17 +61,17 @@ public final class SignsOfLife {
                 : report.or(() -> renewal);
     }
 
-    /** The last sign, or since when it would have been seen. */
+    /** Returns the last sign of life, or else the time from which one would have been seen. */
     public static Instant lastOrKnown(NodeView node, ClusterView view) {
         return last(node, view).orElse(knownSince(node, view));
     }
 
-    /** Since when this coordinator would have seen a sign of the present incarnation. */
+    /** Returns the time from which this coordinator would have seen a sign of the current incarnation. */
     static Instant knownSince(NodeView node, ClusterView view) {
         return TimeOrder.later(view.since(), view.findings().knownSince().getOrDefault(node.id(), view.since()));
     }
 
-    /** Up to when silence is counted: the last moment by which a majority of the voters had reported. */
+    /** Returns the cutoff for counting silence: the time a majority of the voters last reported. */
     static Optional<Instant> horizon(ClusterView view) {
         VoterSet voters = view.voters();
         List<NodeView.Heard> reports = reportsOfVoters(view);
@@ -81,7 +81,7 @@ public final class SignsOfLife {
                 : Optional.of(reports.get(voters.majority() - 1).at());
     }
 
-    /** For how long a node has shown no sign of life; zero if that cannot be said. */
+    /** Returns how long a node has shown no sign of life, or zero if that is unknown. */
     public static Duration silence(NodeView node, ClusterView view) {
         Optional<Instant> horizon = horizon(view);
         if (horizon.isEmpty()) {
@@ -91,7 +91,7 @@ public final class SignsOfLife {
         return silence.isNegative() ? Duration.ZERO : silence;
     }
 
-    /** The voters that reported lately. */
+    /** Returns the voters that have reported recently. */
     public static List<NodeId> heardVoters(ClusterView view) {
         return view.voters().members().stream()
                 .filter(voter -> Reports.isHeard(view, voter))

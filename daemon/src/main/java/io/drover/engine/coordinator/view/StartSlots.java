@@ -9,12 +9,13 @@ import io.drover.model.VmRecord;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Tells which VMs count against their node's limit of simultaneous starts. */
+/** Determines which VMs count against their node's limit of simultaneous starts. */
 public final class StartSlots {
     private StartSlots() {}
 
     /**
-     * Whether a VM holds a slot for starting on its node. One that has failed lately holds none: it may go on to for long.
+     * Whether a VM occupies a start slot on its node. A recently failed VM does not, because it may keep failing for a
+     * long time.
      */
     public static boolean holdsSlot(VmRecord vm, ClusterView view) {
         Instant since = view.findings().startingSince().get(vm.id());
@@ -25,7 +26,7 @@ public final class StartSlots {
         return (isNew || isStarting) && FailureHistory.recent(vm, view).isEmpty();
     }
 
-    /** Whether a VM is starting on its owner, or is to. */
+    /** Whether a VM is starting, or due to start, on its owner. */
     public static boolean isStarting(VmRecord vm, ClusterView view) {
         if (vm.phase() instanceof Phase.Assigned) {
             return true;

@@ -13,18 +13,19 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * A node that may be dead: a reason to look for the proof, never one itself.
+ * A node that may be dead. Suspicion is a reason to seek proof, never proof itself.
  *
- * @param node which node
- * @param why what has not been seen, and for how long, in words; goes after the node's name
+ * @param why which signs of life are missing and for how long, worded to follow the node's name
  */
 public record Suspicion(NodeId node, String why) {
     /**
-     * Why a node is suspected; empty if it is not. Suspected is who has shown no sign of life for {@code suspectAfter},
-     * or has missed a renewal while its fencing device says that it has no power. A node that has not been heard of in its
-     * present incarnation yet, by report or by renewal, has one lease to be so. So a coordinator that has just taken over
-     * suspects as soon as a majority of the voters has told it when each node renewed last. It does not suspect its own
-     * node, nor one whose agent was stopped in order and is expected back, unless that has no power.
+     * Returns why a node is suspected, or empty if it is not. A node is suspected if it has shown no sign of life for
+     * {@code suspectAfter}, or has missed a renewal while its fencing device reports no power. An incarnation that has
+     * not yet reported or renewed gets one lease to do so. A new coordinator can therefore suspect nodes as soon as a
+     * majority of the voters has reported each node's last renewal.
+     *
+     * <p>The coordinator never suspects its own node. A node whose agent stopped cleanly and is expected back is
+     * suspected only if it has no power.
      */
     public static Optional<Suspicion> of(NodeView node, ClusterView view) {
         boolean isSelf = view.findings().self().equals(Optional.of(node.id()));
@@ -41,7 +42,7 @@ public record Suspicion(NodeId node, String why) {
                 .filter(at -> Duration.between(at, view.now()).compareTo(least) < 0)
                 .isPresent();
         if (hasReported) {
-            // Nearly always so: the renewals need not be looked through.
+            // The common case: there is no need to scan the renewals.
             return Optional.empty();
         }
         Duration silence = SignsOfLife.silence(node, view);
@@ -57,14 +58,14 @@ public record Suspicion(NodeId node, String why) {
                 : Optional.empty();
     }
 
-    /** All that are suspected, by name. */
+    /** Returns all suspected nodes, sorted by name. */
     public static List<Suspicion> all(ClusterView view) {
         List<Suspicion> all = new ArrayList<>();
         view.nodes().values().forEach(node -> of(node, view).ifPresent(all::add));
         return all;
     }
 
-    /** Why nobody is fenced now, whoever is suspected; empty if suspicions are acted upon. */
+    /** Returns why no suspected node may be fenced now, or empty if fencing may proceed. */
     public static Optional<String> hindrance(ClusterView view) {
         FailoverPolicy policy = view.settings().failover();
         if (!policy.isArmed(view.now())) {
@@ -80,7 +81,7 @@ public record Suspicion(NodeId node, String why) {
         return storm(view);
     }
 
-    /** Many nodes that vanish at once are more likely to be right than the coordinator that misses them. */
+    /** When many nodes vanish at once, the fault is more likely the coordinator's than theirs. */
     private static Optional<String> storm(ClusterView view) {
         List<NodeView> living = view.nodes().values().stream()
                 .filter(Suspicion::isMember)
@@ -91,7 +92,7 @@ public record Suspicion(NodeId node, String why) {
                 .filter(node -> node.record().fencing() == FencingState.FENCING
                         || of(node, view).isPresent())
                 .count();
-        // Of two nodes one may be fenced: which of them has the votes has been looked at before.
+        // One of two nodes may be fenced: the caller has already checked which has the votes.
         int most = Math.max(1, (living.size() - 1) / 2);
         return lost > most
                 ? Optional.of(lost + " of " + living.size() + " nodes are out of contact at once, more than the " + most
@@ -103,7 +104,7 @@ public record Suspicion(NodeId node, String why) {
         return node.record().incarnation() > 0;
     }
 
-    /** Whether a node's device has said off since the node's last sign of life. */
+    /** Whether the fencing device has reported power off since the node's last sign of life. */
     private static boolean isOff(NodeView node, ClusterView view) {
         FencingEvidence.Power power = view.findings().powers().get(node.id());
         return power != null
@@ -111,7 +112,7 @@ public record Suspicion(NodeId node, String why) {
                 && power.at().isAfter(SignsOfLife.lastOrKnown(node, view));
     }
 
-    /** What has not been seen, with figures. */
+    /** Describes the missing signs of life, with figures. */
     private static String text(NodeView node, ClusterView view) {
         String voters = SignsOfLife.heardVoters(view).stream()
                 .filter(voter -> !voter.equals(node.id()))
@@ -128,7 +129,7 @@ public record Suspicion(NodeId node, String why) {
         return seconds(Duration.between(from, view.now()));
     }
 
-    /** A length in seconds with one decimal. */
+    /** Formats a duration in seconds with one decimal. */
     public static String seconds(Duration length) {
         long tenths = Math.max(0, length.toMillis() + 50) / 100;
         return tenths / 10 + "." + tenths % 10 + " s";

@@ -10,53 +10,53 @@ import io.drover.model.VmId;
 import java.util.Optional;
 
 /**
- * Where a VM executes that is nobody's by its record, or has none yet. By this alone such a VM is started or put into the
- * cluster.
+ * Where a VM is running when it has no owner on record, or no record yet. This is the sole basis for starting such a VM
+ * or adding it to the cluster.
  *
  * <ul>
- *   <li>Hosts that answer say it themselves. Who executes it becomes its owner, once its lease holds the guest.
- *   <li>Of a host that does not answer, silence proves nothing, and neither does a fence by the lease, which holds no
- *       {@link io.drover.model.UnmanagedGuests strangers}: the node's record has those that it was last known to execute.
- *   <li>A host that has joined anew may execute anything until it has said what.
- *   <li>A host that was found without power, or confirmed dead, executes nothing.
+ *   <li>Reachable hosts report what they run. The host running the VM becomes its owner once its lease covers the
+ *       guest.
+ *   <li>For an unreachable host, silence proves nothing. Nor does lease fencing, which does not cover
+ *       {@link io.drover.model.UnmanagedGuests unmanaged guests}. The node's record lists those it was last known to
+ *       run.
+ *   <li>A host that has rejoined may be running anything until it reports.
+ *   <li>A host found without power, or confirmed dead, runs nothing.
  * </ul>
  */
 public sealed interface Whereabouts {
-    /** No host executes it. */
+    /** No host is running the VM. */
     record Off() implements Whereabouts {}
 
-    /** A node executes it, and its lease holds it. */
+    /** A node is running the VM under its lease. */
     record Runs(NodeId node, long incarnation) implements Whereabouts {}
 
     /**
-     * A node says that it executes it, and cannot become its owner yet.
+     * A node reports running the VM but cannot become its owner yet.
      *
-     * @param node which node
-     * @param why goes after the node's name
-     * @param isPassing whether the node can be asked to hold it by its lease, which takes a moment
+     * @param why the reason, worded to follow the node's name
+     * @param isPassing whether the node can be asked to put the VM under its lease, which takes a moment
      */
     record RunsUnheld(NodeId node, String why, boolean isPassing) implements Whereabouts {}
 
     /**
-     * A node may execute it, and cannot be asked now.
+     * A node may be running the VM and cannot be asked now.
      *
-     * @param node which node
-     * @param why goes after the node's name
-     * @param isPassing whether that ends within seconds by itself: the node speaks, or is fenced
+     * @param why the reason, worded to follow the node's name
+     * @param isPassing whether this resolves itself within seconds, when the node reports or is fenced
      */
     record Unsure(NodeId node, String why, boolean isPassing) implements Whereabouts {}
 
-    /** Whether it is not known that nobody executes it, nor who may go on with it: nothing is done then. */
+    /** Whether the VM is not known to be off and no node is known that may keep it. If so, nothing is done. */
     default boolean isUnsure() {
         return this instanceof RunsUnheld || this instanceof Unsure;
     }
 
-    /** Whether that ends within seconds by itself; of what is certain there is nothing to wait for. */
+    /** Whether the uncertainty resolves itself within seconds. False if there is none. */
     default boolean isPassing() {
         return false;
     }
 
-    /** What is known, in words that can follow a colon. */
+    /** Returns a description that can follow a colon. */
     default String text() {
         if (this instanceof Runs runs) {
             return "it runs on " + runs.node;
@@ -69,10 +69,10 @@ public sealed interface Whereabouts {
     }
 
     /**
-     * Where a VM executes.
+     * Finds where a VM is running.
      *
-     * @param last the node that had it last by its record, which wrote itself that it is off, or is proved gone; empty for one
-     *     that nobody has had yet
+     * @param last the last owner on record, which either recorded the VM as off itself or is proved gone; empty if the
+     *     VM has never had an owner
      */
     static Whereabouts of(ClusterView view, VmId vm, Optional<NodeId> last) {
         Optional<NodeView> there = Reports.runsOn(view, vm, last).flatMap(node -> view.node(node));
@@ -93,8 +93,8 @@ public sealed interface Whereabouts {
         if (isNew ? isExpected : isListed) {
             return new Runs(node.id(), node.record().incarnation());
         }
-        // What a lease has paused goes on only once its record has been read: a node that cannot do that is not to hold
-        // more.
+        // A guest paused on lease loss resumes only after its record is read. A node that cannot read records must not
+        // put more guests under its lease.
         return !isListed && NodeStates.of(node, view) == NodeState.ISOLATED
                 ? new RunsUnheld(node.id(), "runs it, and " + NodeStates.isolated(node, view), false)
                 : new RunsUnheld(node.id(), "runs it, and has not said yet that its lease holds it", true);
@@ -105,11 +105,11 @@ public sealed interface Whereabouts {
         if (record.witness() || record.incarnation() == 0) {
             return Optional.empty();
         }
-        // Who is gone may have reported a moment before: that says nothing any more.
+        // A node that is gone may have reported just before. That report no longer counts.
         if (!NodeStates.isGone(record) && NodeStates.isHeard(node, view.now())) {
             Optional<GuestState> state = Reports.guest(view, vm, node.id()).map(GuestReport::state);
             if (isNew && state.equals(Optional.of(GuestState.PAUSED))) {
-                // Its lease, or a person, may let it go on at any moment.
+                // The node's lease, or a person, may resume the guest at any moment.
                 return Optional.of(new RunsUnheld(node.id(), "has it in memory, paused", true));
             }
             if (isNew && state.equals(Optional.of(GuestState.RUNNING))) {
