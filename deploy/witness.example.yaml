@@ -1,25 +1,25 @@
-# Configuration of a witness: the third voter of two nodes, on a machine of its own that runs no VMs. It also runs the
-# third server of the ensemble, so that either of the two nodes can be lost, or the witness itself. Started by
+# Configuration of a witness: the third voter of a two-node cluster, on a separate machine that runs no VMs. It also
+# runs the third ensemble server, so the cluster survives the loss of either node or of the witness. Start it with
 #
 #   drover witness --config FILE
 #
-# The keys are those of agent.example.yaml, where they are described. What only a host of VMs or a coordinator needs
-# (hypervisor, memoryReserve, fencing, watchdog, a probe of the type hypervisor) is refused.
+# The keys are described in agent.example.yaml. Those that only a VM host or a coordinator needs
+# (hypervisor, memoryReserve, fencing, watchdog, a probe of type hypervisor) are rejected.
 #
-# The machine may be small, and may do something else besides. It must not share with either node what can fail with it:
-# power, switch, and above all the node itself, as a VM of the cluster would.
+# The machine may be small and may do other work. It must not share a point of failure with either node:
+# power, a switch or, above all, the node itself, as a VM in the cluster would.
 
-# The same as on the nodes.
+# Name of the cluster, the same as on the nodes.
 cluster: prod-a
 
-# Its own name, unlike those of the nodes.
+# The witness's name, which must differ from the nodes' names.
 node: witness1
 
-# Says that it votes and runs no VMs. Default: node
+# A witness votes and runs no VMs. Default: node
 role: witness
 
-# Where it keeps what it has promised as a voter. On a disk that survives a restart of the machine: a voter that has lost
-# it does not vote before it has been taken in anew.
+# Folder where the witness stores its promises. Use a disk that survives a reboot: a voter that loses this data
+# does not vote until it has been admitted again.
 dataDirectory: /var/lib/drover
 
 grpc: 0.0.0.0:7443
@@ -29,7 +29,7 @@ http: 127.0.0.1:7480
 zookeeper:
   embedded:
     id: 3
-    # The same on all three.
+    # The same on all three machines.
     servers:
       1: {host: hv1.example, quorumPort: 2888, electionPort: 3888, clientPort: 2181}
       2: {host: hv2.example, quorumPort: 2888, electionPort: 3888, clientPort: 2181}
