@@ -2,83 +2,27 @@ package io.drover.wsman;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.Writer;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Kerberos against a real KDC, and everything that can be wrong with it made to be wrong. */
 @Tag("integration")
 @Order(1)
 @Timeout(180)
-class KerberosTest {
-    private static final String CLIENT = "drover@" + Kdc.REALM;
-    private static final String SERVICE = "HTTP/hv1.drover.test@" + Kdc.REALM;
+class KerberosTest extends KerberosFixture {
     private static final String CALL = "PT20S";
-
-    @TempDir
-    static Path folder;
-
-    private static Kdc kdc;
-    private static Path clientKeytab;
-    private static Path serviceKeytab;
-    private static Path store;
-    private static Path hosts;
-
-    private final List<Probe> probes = new ArrayList<>();
-
-    @BeforeAll
-    static void realm() throws Exception {
-        kdc = Kdc.start(folder);
-        kdc.add(CLIENT);
-        kdc.add(SERVICE);
-        clientKeytab = kdc.keytab(CLIENT, "client.keytab");
-        serviceKeytab = kdc.keytab(SERVICE, "service.keytab");
-        List<String> names = List.of("hv1.drover.test", "hv2.drover.test", "hv3.drover.test", "hv4.drover.test");
-        hosts = Files.write(
-                folder.resolve("hosts"),
-                Stream.concat(names.stream(), Stream.of("localhost"))
-                        .map(each -> "127.0.0.1 " + each)
-                        .toList());
-        TlsFiles.of(folder, names.stream().map(each -> "dns:" + each).collect(Collectors.joining(",")));
-        try (Stream<Path> found = Files.walk(folder)) {
-            store = found.filter(each -> each.endsWith("store.p12")).findFirst().orElseThrow();
-        }
-    }
-
-    @AfterAll
-    static void end() throws InterruptedException {
-        kdc.stop();
-    }
-
-    @AfterEach
-    void endProbes() throws InterruptedException, IOException {
-        for (Probe each : probes) {
-            each.end();
-        }
-    }
 
     @Test
     void bothSidesProveThemselves() throws Exception {
@@ -88,10 +32,6 @@ class KerberosTest {
         int before = ticketsGiven();
         assertThat(probe.call(CALL)).isEqualTo("OK " + CLIENT + " mutual=true");
         assertThat(ticketsGiven()).isEqualTo(before);
-    }
-
-    private static int ticketsGiven() throws IOException {
-        return Files.readString(folder.resolve("kdc.log")).split("ISSUE", -1).length;
     }
 
     @Test
@@ -191,13 +131,6 @@ class KerberosTest {
 
         // One to fetch others with, and one for the service.
         assertThat(ticketsGiven()).isEqualTo(before + 2);
-    }
-
-    private static Path nativeLibrary() throws IOException {
-        try (Stream<Path> found =
-                Files.find(Path.of("/usr/lib"), 2, (path, attributes) -> path.endsWith("libgssapi_krb5.so.2"))) {
-            return found.findFirst().orElseThrow();
-        }
     }
 
     @Test
@@ -372,75 +305,6 @@ class KerberosTest {
             assertThat(silent.isBound()).isTrue();
         } finally {
             kdc.run();
-        }
-    }
-
-    private static List<String> keytab(String principal, Path file) {
-        return List.of("keytab", principal, file.toString());
-    }
-
-    private Probe probe(String name, List<String> ticket, String service, Path serviceKeytab, String mode)
-            throws IOException {
-        return probe(List.of(), folder.resolve("no-such"), name, ticket, service, serviceKeytab, mode);
-    }
-
-    private Probe probe(
-            List<String> flags,
-            Path cache,
-            String name,
-            List<String> ticket,
-            String service,
-            Path serviceKeytab,
-            String mode)
-            throws IOException {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(flags);
-        command.addAll(List.of(
-                "-XX:TieredStopAtLevel=1",
-                "-Djava.security.krb5.conf=" + kdc.krb5Conf(),
-                "-Djdk.net.hosts.file=" + hosts,
-                "-Duser.language=ja",
-                "-cp",
-                System.getProperty("java.class.path"),
-                KerberosProbe.class.getName(),
-                name));
-        command.addAll(ticket);
-        command.addAll(List.of(service, serviceKeytab.toString(), store.toString(), mode));
-        Probe probe = new Probe(
-                command,
-                Map.of(
-                        "KRB5_CONFIG", kdc.krb5Conf().toString(),
-                        "KRB5CCNAME", "FILE:" + cache,
-                        "KRB5_KTNAME", "FILE:" + serviceKeytab));
-        probes.add(probe);
-        return probe;
-    }
-
-    /** The other process. */
-    private static final class Probe {
-        private final Process process;
-        private final BufferedReader out;
-        private final Writer in;
-
-        Probe(List<String> command, Map<String, String> environment) throws IOException {
-            ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
-            builder.environment().putAll(environment);
-            process = builder.start();
-            out = process.inputReader(StandardCharsets.UTF_8);
-            in = process.outputWriter(StandardCharsets.UTF_8);
-            assertThat(out.readLine()).isEqualTo("ready");
-        }
-
-        String call(String within) throws IOException {
-            in.write(within + "\n");
-            in.flush();
-            return String.valueOf(out.readLine());
-        }
-
-        void end() throws IOException, InterruptedException {
-            in.close();
-            process.waitFor();
         }
     }
 }

@@ -86,8 +86,8 @@ class AdministrationLabTest {
                                 .allMatch(node -> node.getState() == NodeState.NODE_STATE_UP
                                         || node.getState() == NodeState.NODE_STATE_PAUSED)
                         && restarted.stream()
-                                .allMatch(name -> Lab.node(status, name).getIncarnation()
-                                        > Lab.node(before, name).getIncarnation()));
+                                .allMatch(name -> Statuses.node(status, name).getIncarnation()
+                                        > Statuses.node(before, name).getIncarnation()));
         done("arm", "--yes");
         back.getNodesList().stream()
                 .filter(node -> node.getState() == NodeState.NODE_STATE_PAUSED)
@@ -131,9 +131,9 @@ class AdministrationLabTest {
         try {
             lab.awaitStatus(
                     "the VMs run apart",
-                    status -> !Lab.vm(status, "vm1")
+                    status -> !Statuses.vm(status, "vm1")
                                     .getNode()
-                                    .equals(Lab.vm(status, "vm2").getNode())
+                                    .equals(Statuses.vm(status, "vm2").getNode())
                             && status.getVmsList().stream().noneMatch(vm -> vm.hasMove()));
             assertThat(done("rules", "list")).containsPattern("apart +Separate +vm1, vm2 +yes +yes +-");
             done("rules", "add", "near", "together", "vm1", "vm2");
@@ -141,7 +141,7 @@ class AdministrationLabTest {
                     .containsPattern("near +Together +vm1, vm2 +no +no +vm. on node.; vm. on node.; it is a wish");
             done("rules", "remove", "near");
             GetStatusResponse status = lab.status();
-            String taken = Lab.vm(status, "vm2").getNode();
+            String taken = Statuses.vm(status, "vm2").getNode();
             assertEnds(REFUSED, "apart", "vm", "migrate", "vm1", "--to", taken, "--yes");
             assertThat(done("vm", "explain", "vm1"))
                     .contains("vm1 is running on ")
@@ -156,10 +156,10 @@ class AdministrationLabTest {
     @Test
     void aVmIsTreatedAsItIsSet() {
         done("vm", "set", "vm1", "priority=high", "preferredOwners=node1,node2");
-        assertThat(Lab.vm(lab.status(), "vm1").getPriority()).isEqualTo(VmPriority.VM_PRIORITY_HIGH);
+        assertThat(Statuses.vm(lab.status(), "vm1").getPriority()).isEqualTo(VmPriority.VM_PRIORITY_HIGH);
         assertEnds(USAGE, "priority: 'urgent'", "vm", "set", "vm1", "priority=urgent");
         done("vm", "set", "vm1", "priority=medium", "preferredOwners=");
-        assertThat(Lab.vm(lab.status(), "vm1").getSpec().getPreferredOwnersList())
+        assertThat(Statuses.vm(lab.status(), "vm1").getSpec().getPreferredOwnersList())
                 .isEmpty();
     }
 
@@ -184,14 +184,14 @@ class AdministrationLabTest {
     @Test
     void aVmMovesByARestart() {
         done("config", "set", "shutdownTimeout=1s");
-        String source = Lab.vm(lab.status(), "vm2").getNode();
+        String source = Statuses.vm(lab.status(), "vm2").getNode();
         String target = lab.nodesBut(source).get(0).name();
         String moved = done("vm", "migrate", "vm2", "--to", target, "--type", "restart", "--wait", "--yes");
         assertThat(moved).containsPattern("vm2 +Done +Restart +" + source + " +" + target);
         done("config", "set", "shutdownTimeout=");
         lab.awaitStatus(
                 "it runs on the target",
-                status -> Lab.vm(status, "vm2").getNode().equals(target));
+                status -> Statuses.vm(status, "vm2").getNode().equals(target));
     }
 
     private static String done(String... arguments) {

@@ -63,7 +63,7 @@ class DrainLabTest {
         lab.nodes().stream().filter(node -> !node.agentRuns()).forEach(LabNode::startAgent);
         lab.setBandwidth(0);
         for (LabNode node : lab.nodes()) {
-            if (Lab.node(lab.status(), node.name()).getState() == NodeState.NODE_STATE_PAUSED) {
+            if (Statuses.node(lab.status(), node.name()).getState() == NodeState.NODE_STATE_PAUSED) {
                 lab.drover("node", "resume", node.name(), "--failback", "immediate", "--wait", "--yes");
             }
         }
@@ -72,18 +72,18 @@ class DrainLabTest {
     @Test
     void drainAndResumeMoveAllGuestsLiveAndTheReportedBlackoutIsWhatGuestsLivedThrough() {
         Set<String> operationsBefore = operationIds();
-        List<String> moved = Lab.on(lab.status(), "node1");
+        List<String> moved = Statuses.on(lab.status(), "node1");
         try (GuestWatch watch = lab.watchGuests()) {
             Command.Result drained = lab.drover("node", "drain", "node1", "--wait", "--yes");
             assertThat(drained.code()).as(drained.all()).isZero();
             GetStatusResponse empty = lab.status();
-            assertThat(Lab.on(empty, "node1")).isEmpty();
-            assertThat(Lab.node(empty, "node1").getDrainStatus()).isEqualTo(DrainStatus.DRAIN_STATUS_COMPLETED);
+            assertThat(Statuses.on(empty, "node1")).isEmpty();
+            assertThat(Statuses.node(empty, "node1").getDrainStatus()).isEqualTo(DrainStatus.DRAIN_STATUS_COMPLETED);
 
             Command.Result resumed =
                     lab.drover("node", "resume", "node1", "--failback", "immediate", "--wait", "--yes");
             assertThat(resumed.code()).as(resumed.all()).isZero();
-            assertThat(Lab.on(lab.awaitAllUp(), "node1")).containsExactlyElementsOf(moved);
+            assertThat(Statuses.on(lab.awaitAllUp(), "node1")).containsExactlyElementsOf(moved);
 
             Guests.assertCounting(lab, VMS);
             List<OperationRecord> operations = lab.operations().stream()
@@ -117,11 +117,11 @@ class DrainLabTest {
         }
         GetStatusResponse after = lab.status();
         assertThat(after.getCoordinator()).isNotEqualTo(coordinator);
-        assertThat(Lab.on(after, drained)).isEmpty();
+        assertThat(Statuses.on(after, drained)).isEmpty();
         Guests.assertCounting(lab, VMS);
         lab.awaitStatus(
                 "the killed agent's guests are adopted",
-                status -> Lab.node(status, coordinator).getState() == NodeState.NODE_STATE_UP
+                status -> Statuses.node(status, coordinator).getState() == NodeState.NODE_STATE_UP
                         && status.getVmsList().stream().allMatch(vm -> vm.getState() == VmState.VM_STATE_RUNNING));
         assertThat(guestsOn(lab.node(coordinator))).containsAllEntriesOf(guestsOfCoordinator);
         Guests.assertUnharmed(lab, VMS);
@@ -131,7 +131,7 @@ class DrainLabTest {
     void drainCompletesAlthoughTheZooKeeperLeaderIsKilledInTheMiddle() {
         lab.setBandwidth(SLOW_MIB_PER_SECOND);
         String drained = lab.nodesBut(lab.status().getCoordinator()).get(0).name();
-        LabNode leader = lab.zookeeperLeader();
+        LabNode leader = lab.zookeeper().leader();
         ProcessHandle server = leader.zookeeper().orElseThrow();
         try (Command drain = lab.begin("node", "drain", drained, "--wait", "--yes")) {
             awaitInTheMiddle(drained);
@@ -140,17 +140,17 @@ class DrainLabTest {
             Command.Result result = drain.result();
             assertThat(result.code()).as(() -> result.all() + lab.logs()).isZero();
         }
-        assertThat(Lab.on(lab.status(), drained)).isEmpty();
+        assertThat(Statuses.on(lab.status(), drained)).isEmpty();
         Guests.assertCounting(lab, VMS);
         Guests.assertUnharmed(lab, VMS);
         // Its agent starts it again.
-        assertThat(lab.zookeeperLeader().zookeeper()).isNotEqualTo(java.util.Optional.of(server));
+        assertThat(lab.zookeeper().leader().zookeeper()).isNotEqualTo(java.util.Optional.of(server));
     }
 
     @Test
     void statusSaysThatAnAgentIsGoneAndWhatIsUnknownUntilItComesBack() {
         LabNode node = lab.nodesBut(lab.status().getCoordinator()).get(0);
-        List<String> own = Lab.on(lab.status(), node.name());
+        List<String> own = Statuses.on(lab.status(), node.name());
         assertThat(own).isNotEmpty();
         Map<String, ProcessHandle> guests = guestsOn(node);
         // Nothing is to be done about it while the test looks.
@@ -159,9 +159,9 @@ class DrainLabTest {
         node.killAgent();
         GetStatusResponse gone = lab.awaitStatus(
                 "the node is out of contact",
-                status -> Lab.node(status, node.name()).getState() == NodeState.NODE_STATE_ISOLATED);
+                status -> Statuses.node(status, node.name()).getState() == NodeState.NODE_STATE_ISOLATED);
         assertThat(gone.getHealth()).isEqualTo(ClusterHealth.CLUSTER_HEALTH_DEGRADED);
-        assertThat(Lab.on(gone, node.name())).isEqualTo(own);
+        assertThat(Statuses.on(gone, node.name())).isEqualTo(own);
         assertThat(gone.getVmsList())
                 .allSatisfy(vm -> assertThat(vm.getState())
                         .isEqualTo(
@@ -176,7 +176,7 @@ class DrainLabTest {
         lab.setLease(Lab.LONG_LEASE);
         Command.Result healed = lab.drover("status", "-o", "json");
         assertThat(healed.code()).as(healed.all()).isZero();
-        assertThat(Lab.on(lab.status(), node.name())).isEqualTo(own);
+        assertThat(Statuses.on(lab.status(), node.name())).isEqualTo(own);
         assertThat(guestsOn(node)).isEqualTo(guests);
         Guests.assertCounting(lab, VMS);
         Guests.assertUnharmed(lab, VMS);
@@ -186,14 +186,14 @@ class DrainLabTest {
     void drainThatPassesItsDeadlineSaysWhatIsLeftAndHarmsNothing() {
         lab.setBandwidth(1);
         String node = lab.nodesBut(lab.status().getCoordinator()).get(0).name();
-        List<String> own = Lab.on(lab.status(), node);
+        List<String> own = Statuses.on(lab.status(), node);
         assertThat(own).isNotEmpty();
         Command.Result late = lab.drover("node", "drain", node, "--wait", "--deadline", "3s", "--yes");
         assertThat(late.code()).as(late.all()).isEqualTo(5);
         assertThat(late.all()).contains("the deadline passed").contains("left");
         GetStatusResponse after = lab.status();
-        assertThat(Lab.node(after, node).getDrainStatus()).isEqualTo(DrainStatus.DRAIN_STATUS_FAILED);
-        assertThat(Lab.on(after, node)).isNotEmpty();
+        assertThat(Statuses.node(after, node).getDrainStatus()).isEqualTo(DrainStatus.DRAIN_STATUS_FAILED);
+        assertThat(Statuses.on(after, node)).isNotEmpty();
         Guests.assertCounting(lab, VMS);
         Guests.assertUnharmed(lab, VMS);
     }
@@ -212,7 +212,7 @@ class DrainLabTest {
     @Test
     void agentThatIsToldToEndStopsWithinSecondsAndItsGuestsRunOnAndAreAdopted() throws InterruptedException {
         LabNode node = lab.nodesBut(lab.status().getCoordinator()).get(1);
-        List<String> own = Lab.on(lab.status(), node.name());
+        List<String> own = Statuses.on(lab.status(), node.name());
         assertThat(own).isNotEmpty();
         Map<String, ProcessHandle> guests = guestsOn(node);
         long incarnation = incarnation(node);
@@ -230,20 +230,20 @@ class DrainLabTest {
 
         node.startAgent();
         awaitBack(node, incarnation);
-        assertThat(Lab.on(lab.status(), node.name())).isEqualTo(own);
+        assertThat(Statuses.on(lab.status(), node.name())).isEqualTo(own);
         assertThat(guestsOn(node)).isEqualTo(guests);
         Guests.assertUnharmed(lab, VMS);
     }
 
     private static long incarnation(LabNode node) {
-        return Lab.node(lab.status(), node.name()).getIncarnation();
+        return Statuses.node(lab.status(), node.name()).getIncarnation();
     }
 
     /** For a moment after an agent has gone, the status still shows it as it was. */
     private static void awaitBack(LabNode node, long incarnationBefore) {
         lab.awaitStatus(
                 "the agent of " + node.name() + " is back, and all is well",
-                status -> Lab.node(status, node.name()).getIncarnation() > incarnationBefore
+                status -> Statuses.node(status, node.name()).getIncarnation() > incarnationBefore
                         && status.getHealth() == ClusterHealth.CLUSTER_HEALTH_HEALTHY);
     }
 

@@ -54,18 +54,18 @@ class EvacuationLabTest {
 
     @Test
     void criticalProbeEmptiesItsNodeLiveAndAHealthyOneOpensItAgainAfterTheHoldOff() {
-        List<String> ill = Lab.on(lab.status(), "node2");
+        List<String> ill = Statuses.on(lab.status(), "node2");
         assertThat(ill).isNotEmpty();
         try (GuestWatch watch = lab.watchGuests()) {
             lab.node("node2").setProbe("2", "fan 3 has stopped");
             GetStatusResponse empty = lab.awaitStatus(
                     "node2 is empty",
-                    status -> Lab.on(status, "node2").isEmpty()
+                    status -> Statuses.on(status, "node2").isEmpty()
                             && status.getVmsList().stream().allMatch(vm -> vm.getState() == VmState.VM_STATE_RUNNING)
                             && evacuations(status.getOperationsList()).stream()
                                     .allMatch(OperationRecord::hasFinishedAt));
-            assertThat(Lab.node(empty, "node2").getHealth()).isEqualTo(HealthLevel.HEALTH_LEVEL_CRITICAL);
-            assertThat(Lab.node(empty, "node2").getMessage()).contains("fan 3 has stopped");
+            assertThat(Statuses.node(empty, "node2").getHealth()).isEqualTo(HealthLevel.HEALTH_LEVEL_CRITICAL);
+            assertThat(Statuses.node(empty, "node2").getMessage()).contains("fan 3 has stopped");
             assertThat(lab.events().stream().map(Event::getText))
                     .anySatisfy(text -> assertThat(text)
                             .contains("evacuating its " + ill.size() + " VMs")
@@ -86,11 +86,11 @@ class EvacuationLabTest {
         lab.node("node2").setProbe("0", "all fans turn");
         lab.awaitStatus(
                 "node2 is healthy",
-                status -> Lab.node(status, "node2").getHealth() == HealthLevel.HEALTH_LEVEL_HEALTHY);
+                status -> Statuses.node(status, "node2").getHealth() == HealthLevel.HEALTH_LEVEL_HEALTHY);
         assertThat(healthyAgain(repaired)).isAfterOrEqualTo(repaired.plus(HOLD_OFF));
         Command.Result taken = lab.drover("vm", "migrate", "vm1", "--to", "node2", "--wait", "--yes");
         assertThat(taken.code()).as(taken.all()).isZero();
-        assertThat(Lab.on(lab.status(), "node2")).containsExactly("vm1");
+        assertThat(Statuses.on(lab.status(), "node2")).containsExactly("vm1");
         Guests.assertUnharmed(lab, VMS);
     }
 
@@ -109,7 +109,7 @@ class EvacuationLabTest {
         await("ten checks").atMost(Lab.LIMIT).until(() -> node.probeRuns() >= runs + 10);
         assertThat(lab.operations()).hasSize(operations);
         assertThat(generations()).isEqualTo(generations);
-        assertThat(Lab.node(lab.status(), "node1").getHealth()).isEqualTo(HealthLevel.HEALTH_LEVEL_HEALTHY);
+        assertThat(Statuses.node(lab.status(), "node1").getHealth()).isEqualTo(HealthLevel.HEALTH_LEVEL_HEALTHY);
         Guests.assertUnharmed(lab, VMS);
     }
 

@@ -65,12 +65,12 @@ class FailedMigrationLabTest {
         lab.nodes().stream().filter(node -> !node.agentRuns()).forEach(LabNode::startAgent);
         lab.setBandwidth(0);
         for (LabNode node : lab.nodes()) {
-            if (Lab.node(lab.status(), node.name()).getState() == NodeState.NODE_STATE_PAUSED) {
+            if (Statuses.node(lab.status(), node.name()).getState() == NodeState.NODE_STATE_PAUSED) {
                 lab.drover("node", "resume", node.name(), "--failback", "none", "--yes");
             }
         }
         lab.awaitAllUp();
-        if (!Lab.vm(lab.status(), VM).getNode().equals("node1")) {
+        if (!Statuses.vm(lab.status(), VM).getNode().equals("node1")) {
             Command.Result back = lab.drover("vm", "migrate", VM, "--to", "node1", "--wait", "--yes");
             assertThat(back.code()).as(back.all()).isZero();
         }
@@ -92,7 +92,7 @@ class FailedMigrationLabTest {
                 stranger.forget(strangersGuest().id());
             }
             assertThat(drain.end().getState()).isEqualTo(OperationState.OPERATION_STATE_COMPLETED);
-            assertThat(Lab.vm(lab.status(), VM).getNode()).isEqualTo("node3");
+            assertThat(Statuses.vm(lab.status(), VM).getNode()).isEqualTo("node3");
             refused = step(drain.end()).getAttempts() > 1;
             if (refused) {
                 assertThat(drain.messages())
@@ -123,7 +123,7 @@ class FailedMigrationLabTest {
                     .isEqualTo(OperationState.OPERATION_STATE_COMPLETED);
             assertThat(drain.messages())
                     .anySatisfy(message -> assertThat(message).contains("node2"));
-            assertThat(Lab.vm(lab.status(), VM).getNode()).isEqualTo("node3");
+            assertThat(Statuses.vm(lab.status(), VM).getNode()).isEqualTo("node3");
             Guests.assertCounting(lab, List.of(VM));
             TickObservation.Guest seen = watch.finish().guest(VM).orElseThrow();
             assertThat(seen.moves()).as("moves that the guest itself shows").hasSize(1);
@@ -134,8 +134,8 @@ class FailedMigrationLabTest {
         lab.node("node2").startAgent();
         lab.awaitStatus(
                 "node2 is back",
-                status -> Lab.node(status, "node2").getState() == NodeState.NODE_STATE_UP
-                        && Lab.vm(status, LARGE).getState() == VmState.VM_STATE_RUNNING);
+                status -> Statuses.node(status, "node2").getState() == NodeState.NODE_STATE_UP
+                        && Statuses.vm(status, LARGE).getState() == VmState.VM_STATE_RUNNING);
         Guests.assertUnharmed(lab, List.of(VM));
     }
 
@@ -152,7 +152,7 @@ class FailedMigrationLabTest {
         assertThat(newest.getState()).as(newest::toString).isEqualTo(OperationState.OPERATION_STATE_CANCELLED);
         Command.Result shown = lab.drover("op", "show", newest.getId());
         assertThat(shown.out()).contains("Cancelled").contains("cancel");
-        assertThat(Lab.vm(lab.awaitAllUp(), VM).getNode()).isEqualTo("node1");
+        assertThat(Statuses.vm(lab.awaitAllUp(), VM).getNode()).isEqualTo("node1");
         assertThat(lab.node("node1").guest(VM)).contains(guest);
         await("the half-arrived copy is gone")
                 .atMost(Lab.LIMIT)
@@ -173,7 +173,7 @@ class FailedMigrationLabTest {
                 .as(() -> drain.end() + lab.logs())
                 .isEqualTo(OperationState.OPERATION_STATE_COMPLETED);
         assertThat(drain.messages()).anySatisfy(message -> assertThat(message).contains("cancel"));
-        assertThat(Lab.vm(lab.status(), VM).getNode()).isEqualTo("node3");
+        assertThat(Statuses.vm(lab.status(), VM).getNode()).isEqualTo("node3");
         Guests.assertCounting(lab, VMS);
         Guests.assertUnharmed(lab, List.of(VM));
     }
@@ -234,7 +234,7 @@ class FailedMigrationLabTest {
                                 .flatMap(operation -> operation.getStepsList().stream())
                                 .anyMatch(step -> step.getState() == StepState.STEP_STATE_RUNNING
                                         && step.getTarget().equals(target))
-                        && Lab.vm(status, VM).getMove().getBytesSent() > 4 << 20);
+                        && Statuses.vm(status, VM).getMove().getBytesSent() > 4 << 20);
     }
 
     /** Somebody who uses node2's hypervisor without telling Drover. */

@@ -60,7 +60,7 @@ class HostShutdownLabTest {
         assertThat(leave.err()).contains("node2: nothing is left here");
         VMS.forEach(vm ->
                 assertThat(lab.node("node2").guest(vm)).as(vm + " on node2").isEmpty());
-        assertThat(Lab.node(lab.status(), "node2").getState()).isEqualTo(NodeState.NODE_STATE_PAUSED);
+        assertThat(Statuses.node(lab.status(), "node2").getState()).isEqualTo(NodeState.NODE_STATE_PAUSED);
         lab.node("node2").crash();
         lab.node("node2").startAgent();
 

@@ -5,49 +5,33 @@ import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import io.drover.config.ZooKeeperConfig.ServerAddress;
-import io.drover.coordination.RecordStore;
-import io.drover.coordination.ensemble.TestPorts;
-import io.drover.coordination.zookeeper.ZooKeeperCoordination;
-import io.drover.model.NodeId;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.Event;
-import io.drover.proto.v1.FailbackMode;
 import io.drover.proto.v1.GetOperationRequest;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.ListEventsRequest;
 import io.drover.proto.v1.ListOperationsRequest;
-import io.drover.proto.v1.NodeState;
-import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.RequestContext;
 import io.drover.proto.v1.SetConfigRequest;
-import io.drover.proto.v1.VmPriority;
 import io.drover.proto.v1.VmSpec;
 import io.drover.proto.v1.VmState;
-import io.drover.proto.v1.VmStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -73,7 +57,6 @@ final class Lab implements AutoCloseable {
     static final Duration SHORT_LEASE = Duration.ofSeconds(7);
 
     private static final Duration STATUS_LIMIT = Duration.ofSeconds(10);
-    private static final int PORTS_OF_NODE = 5;
     private static final int LINES = 40;
 
     static {
@@ -119,7 +102,7 @@ final class Lab implements AutoCloseable {
         Lab lab = null;
         try {
             lab = new Lab(Files.createTempDirectory("drover-lab"));
-            lab.configure(probed, proxied, memoryMiB);
+            LabConfiguration.write(lab.root, lab.agents, probed, proxied, memoryMiB);
             lab.nodes().forEach(LabNode::startAgent);
             lab.awaitAllUp();
             return lab;
@@ -146,35 +129,9 @@ final class Lab implements AutoCloseable {
         }
     }
 
-    private void configure(boolean probed, boolean proxied, long... memoryMiB) throws IOException {
-        int[] ports = TestPorts.of(PORTS_OF_NODE * memoryMiB.length);
-        Map<Integer, ServerAddress> servers = new TreeMap<>();
-        for (int i = 0; i < memoryMiB.length; i++) {
-            int first = i * PORTS_OF_NODE;
-            servers.put(i + 1, new ServerAddress("127.0.0.1", ports[first + 2], ports[first + 3], ports[first + 4]));
-        }
-        for (int i = 0; i < memoryMiB.length; i++) {
-            int first = i * PORTS_OF_NODE;
-            LabNode node = new LabNode(
-                    root, LabSite.LOOPBACK, i + 1, ports[first], ports[first + 1], servers, memoryMiB[i], probed);
-            if (proxied) {
-                node.setProxied();
-            }
-            node.writeConfig();
-            agents.add(node);
-        }
-        Files.writeString(
-                clientConfig(),
-                "agents: [" + nodes().stream().map(LabNode::address).collect(Collectors.joining(", ")) + "]\n");
-    }
-
     /** The lab's folder. */
     Path root() {
         return root;
-    }
-
-    private Path clientConfig() {
-        return root.resolve("client.yaml");
     }
 
     /** A node by its name. */
@@ -214,7 +171,7 @@ final class Lab implements AutoCloseable {
     }
 
     private Map<String, String> environment() {
-        return Map.of("DROVER_CLIENT_CONFIG", clientConfig().toString(), "NO_COLOR", "1");
+        return Map.of("DROVER_CLIENT_CONFIG", LabConfiguration.clientFile(root).toString(), "NO_COLOR", "1");
     }
 
     // What the cluster says.
@@ -244,56 +201,15 @@ final class Lab implements AutoCloseable {
                 return wanted.test(last[0]);
             });
         } catch (org.awaitility.core.ConditionTimeoutException e) {
-            throw new AssertionError("not within " + LIMIT + ": " + what + "\n" + summary(last[0]) + logs(), e);
+            throw new AssertionError(
+                    "not within " + LIMIT + ": " + what + "\n" + Statuses.summary(last[0]) + logs(), e);
         }
         return last[0];
-    }
-
-    private static String summary(GetStatusResponse status) {
-        StringBuilder text = new StringBuilder("coordinator " + status.getCoordinator() + "\n");
-        status.getNodesList()
-                .forEach(node -> text.append(node.getName() + " " + node.getState() + " " + node.getHealth() + " "
-                        + node.getMessage() + "\n"));
-        status.getVmsList()
-                .forEach(vm -> text.append(
-                        vm.getName() + " " + vm.getState() + " " + vm.getNode() + " " + vm.getMessage() + "\n"));
-        return text.toString();
     }
 
     /** The last lines of all agents' logs. */
     String logs() {
         return agents.logs(LINES);
-    }
-
-    /** A node's status. */
-    static NodeStatus node(GetStatusResponse status, String name) {
-        return status.getNodesList().stream()
-                .filter(node -> node.getName().equals(name))
-                .findFirst()
-                .orElse(NodeStatus.getDefaultInstance());
-    }
-
-    /** A VM's status. */
-    static VmStatus vm(GetStatusResponse status, String name) {
-        return status.getVmsList().stream()
-                .filter(vm -> vm.getName().equals(name))
-                .findFirst()
-                .orElse(VmStatus.getDefaultInstance());
-    }
-
-    /** Names of the VMs on a node. */
-    static List<String> on(GetStatusResponse status, String node) {
-        return status.getVmsList().stream()
-                .filter(vm -> vm.getNode().equals(node))
-                .map(VmStatus::getName)
-                .toList();
-    }
-
-    private static boolean isAllUp(GetStatusResponse status, int nodes) {
-        return status.getQuorate()
-                && !status.getCoordinator().isEmpty()
-                && status.getNodesCount() == nodes
-                && status.getNodesList().stream().allMatch(node -> node.getState() == NodeState.NODE_STATE_UP);
     }
 
     /** Waits until every node votes. */
@@ -314,7 +230,7 @@ final class Lab implements AutoCloseable {
     GetStatusResponse awaitAllUp() {
         return awaitStatus(
                 "all nodes up, all VMs running",
-                status -> isAllUp(status, nodes().size())
+                status -> Statuses.isAllUp(status, nodes().size())
                         && status.getVmsList().stream().allMatch(vm -> vm.getState() == VmState.VM_STATE_RUNNING));
     }
 
@@ -365,15 +281,7 @@ final class Lab implements AutoCloseable {
     /** Adds a guest that runs and counts, and waits for nothing. All of its working set has to be sent when it moves. */
     void addGuest(String name, String node, int memoryMiB, int workingSetMiB) {
         try {
-            VmSpec spec = VmSpec.newBuilder()
-                    .setName(name)
-                    .setMemory((long) memoryMiB << 20)
-                    .setCpus(1)
-                    .setPriority(VmPriority.VM_PRIORITY_MEDIUM)
-                    .setLiveMigratable(true)
-                    .setFailback(FailbackMode.FAILBACK_MODE_POLICY)
-                    .setMaxRestarts(3)
-                    .build();
+            VmSpec spec = LabConfiguration.guest(name, memoryMiB);
             AddVmRequest request = AddVmRequest.newBuilder()
                     .setContext(context())
                     .setSpec(guests.make(spec, (long) workingSetMiB << 20))
@@ -405,18 +313,6 @@ final class Lab implements AutoCloseable {
         var unused = ask(stub -> stub.setConfig(request));
     }
 
-    /** Asks the records, and changes them behind everybody's back. */
-    <T> T withRecords(Function<RecordStore, T> question) {
-        String connect = nodes().stream()
-                .map(node -> "127.0.0.1:" + node.zookeeperPort())
-                .collect(Collectors.joining(","));
-        try (ZooKeeperCoordination coordination = new ZooKeeperCoordination(
-                connect, "lab", new NodeId("lab"), Duration.ofSeconds(5), InstantSource.system())) {
-            coordination.start();
-            return question.apply(coordination.records());
-        }
-    }
-
     /** Makes leases longer, and waits until every node has got such a one. */
     void setLease(Duration duration) {
         setSetting("lease.duration", duration.toSeconds() + "s");
@@ -428,26 +324,9 @@ final class Lab implements AutoCloseable {
                                 > 0));
     }
 
-    /** The node whose ZooKeeper server leads the ensemble. */
-    LabNode zookeeperLeader() {
-        return await("a ZooKeeper leader")
-                .atMost(LIMIT)
-                .until(
-                        () -> nodes().stream()
-                                .filter(node -> srvr(node.zookeeperPort()).contains("Mode: leader"))
-                                .findFirst(),
-                        Optional::isPresent)
-                .orElseThrow();
-    }
-
-    private static String srvr(int port) {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.setSoTimeout(2000);
-            socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
-            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-        } catch (IOException e) {
-            return "";
-        }
+    /** The ZooKeeper ensemble of the nodes. */
+    LabZooKeeper zookeeper() {
+        return new LabZooKeeper(nodes());
     }
 
     /** Begins to watch all guests. */

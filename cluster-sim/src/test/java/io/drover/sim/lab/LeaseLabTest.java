@@ -30,7 +30,7 @@ class LeaseLabTest extends LeaseLab {
     void vmsOfAHostThatCrashedRunElsewhereOnceAndTheOthersDoNotNotice() {
         GetStatusResponse before = lab.status();
         String victim = before.getCoordinator();
-        List<String> lost = Lab.on(before, victim);
+        List<String> lost = Statuses.on(before, victim);
         List<Integer> boots = boots();
         try (CopyWatch watch = new CopyWatch(lab, VMS)) {
             lab.node(victim).crash();
@@ -46,14 +46,15 @@ class LeaseLabTest extends LeaseLab {
             }
         }
         lab.node(victim).startAgent();
-        lab.awaitStatus("the host is back", status -> Lab.node(status, victim).getState() == NodeState.NODE_STATE_UP);
+        lab.awaitStatus(
+                "the host is back", status -> Statuses.node(status, victim).getState() == NodeState.NODE_STATE_UP);
         Guests.assertCounting(lab, VMS);
     }
 
     @Test
     void guestsOfAnAgentThatHangsAreHeldByTheGuardAndRunElsewhere() throws InterruptedException {
         String victim = victim();
-        List<String> lost = Lab.on(lab.status(), victim);
+        List<String> lost = Statuses.on(lab.status(), victim);
         try (CopyWatch watch = new CopyWatch(lab, VMS)) {
             lab.node(victim).freezeAgent();
 
@@ -62,7 +63,7 @@ class LeaseLabTest extends LeaseLab {
             Guests.assertCounting(lab, VMS);
             lab.node(victim).thawAgent();
             lab.awaitStatus(
-                    "the agent is back", status -> Lab.node(status, victim).getState() == NodeState.NODE_STATE_UP);
+                    "the agent is back", status -> Statuses.node(status, victim).getState() == NodeState.NODE_STATE_UP);
             // Whatever the agent still had in hand when it was stopped, it has done by now.
             TimeUnit.SECONDS.sleep(3);
             Guests.assertCounting(lab, VMS);
@@ -75,7 +76,7 @@ class LeaseLabTest extends LeaseLab {
     @Test
     void guestsThatTheGuardHeldGoOnWhenTheirAgentComesBackInTime() {
         String victim = victim();
-        List<String> held = Lab.on(lab.status(), victim);
+        List<String> held = Statuses.on(lab.status(), victim);
         List<Integer> boots = boots();
         var unused = lab.ask(stub ->
                 stub.disarm(DisarmRequest.newBuilder().setContext(Lab.context()).build()));

@@ -47,8 +47,9 @@ class LostRecordsLabTest {
 
     @Test
     void theClusterDoesNothingByItselfUntilItsVmsAreBackOnRecordAndItIsArmed() throws IOException {
-        List<VmSpec> specs = lab.withRecords(
-                records -> VMS.stream().map(vm -> specOf(records, vm)).toList());
+        List<VmSpec> specs = lab.zookeeper()
+                .withRecords(
+                        records -> VMS.stream().map(vm -> specOf(records, vm)).toList());
         lab.nodes().parallelStream().forEach(LabNode::stopAgent);
         for (LabNode node : lab.nodes()) {
             delete(lab.root().resolve(node.name()).resolve("zookeeper"));

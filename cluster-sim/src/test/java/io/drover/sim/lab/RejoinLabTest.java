@@ -92,7 +92,7 @@ class RejoinLabTest {
 
     /** Writes what a coordinator would write; the incarnation that it names. */
     private static long fence(String name) {
-        return lab.withRecords(records -> {
+        return lab.zookeeper().withRecords(records -> {
             Versioned<NodeRecord> node = read(records, RecordKey.of(new NodeId(name)));
             NodeRecord fencing = node.value().withFencing(FencingState.FENCING, "a test");
             CommitOutcome outcome = get(records.commit(Transaction.ofAgent(new Change.Update<>(node, fencing))));
@@ -104,7 +104,7 @@ class RejoinLabTest {
     /** Waits until the node has joined as an incarnation, and what it had is its own again. */
     private static void awaitJoined(String name, long incarnation) {
         NodeId node = new NodeId(name);
-        lab.withRecords(records -> {
+        lab.zookeeper().withRecords(records -> {
             await("node " + name + " joins as incarnation " + incarnation)
                     .atMost(LIMIT)
                     .until(() -> {

@@ -63,7 +63,7 @@ class WitnessLabTest {
 
     private static void hostDies(String victim) {
         GetStatusResponse before = lab.status();
-        List<String> lost = Lab.on(before, victim);
+        List<String> lost = Statuses.on(before, victim);
         List<Integer> boots = boots();
         try (CopyWatch watch = new CopyWatch(lab, VMS)) {
             lab.node(victim).crash();
@@ -93,7 +93,7 @@ class WitnessLabTest {
 
             lab.awaitStatus(
                     "the witness is known to be down",
-                    status -> Lab.node(status, WITNESS).getState() == NodeState.NODE_STATE_DOWN);
+                    status -> Statuses.node(status, WITNESS).getState() == NodeState.NODE_STATE_DOWN);
             Guests.assertCounting(lab, VMS);
             assertThat(boots()).isEqualTo(boots);
             assertThat(watch.faults()).isEmpty();
@@ -102,7 +102,7 @@ class WitnessLabTest {
 
     @Test
     void witnessIsShownAsOneAndIsGivenNothing() {
-        NodeStatus witness = Lab.node(lab.status(), WITNESS);
+        NodeStatus witness = Statuses.node(lab.status(), WITNESS);
         assertThat(witness.getWitness()).isTrue();
         assertThat(witness.getVoter()).isTrue();
         assertThat(lab.node(WITNESS).guard()).as("a guard of the witness").isEmpty();

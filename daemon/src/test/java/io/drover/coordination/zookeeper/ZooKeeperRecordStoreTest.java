@@ -6,75 +6,42 @@ import static io.drover.coordination.zookeeper.ClusterFixture.take;
 import static io.drover.coordination.zookeeper.ClusterFixture.written;
 import static io.drover.coordination.zookeeper.Records.HV1;
 import static io.drover.coordination.zookeeper.Records.HV2;
-import static io.drover.coordination.zookeeper.Records.HV3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.protobuf.UnknownFieldSet;
 import io.drover.coordination.Change;
 import io.drover.coordination.CommitOutcome;
 import io.drover.coordination.Epoch;
-import io.drover.coordination.Listing;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.coordination.RecordStore;
 import io.drover.coordination.Transaction;
-import io.drover.coordination.UnreadableRecordException;
 import io.drover.coordination.Versioned;
 import io.drover.coordination.codec.RecordCodec;
-import io.drover.coordination.ensemble.TestEnsemble;
-import io.drover.model.Assignment;
-import io.drover.model.AssignmentRole;
-import io.drover.model.Assignments;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DiskSpec;
-import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.OperationId;
 import io.drover.model.Phase;
 import io.drover.model.StepPage;
-import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
 import io.drover.model.VmSpecBuilder;
 import io.drover.proto.v1.Provenance;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.curator.framework.CuratorFramework;
-import org.apache.curator.framework.CuratorFrameworkFactory;
-import org.apache.curator.retry.RetryOneTime;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @Tag("integration")
 @ExtendWith(SharedEnsemble.class)
-class ZooKeeperRecordStoreTest {
-    private ClusterFixture fixture;
-    private RecordStore records;
-
-    @BeforeEach
-    void connect(TestEnsemble ensemble) {
-        fixture = new ClusterFixture(ensemble);
-        records = fixture.connect("hv1").records();
-    }
-
-    @AfterEach
-    void close() {
-        fixture.close();
-    }
+class ZooKeeperRecordStoreTest extends RecordStoreFixture {
 
     @Test
     void whatIsNotThereIsEmpty() {
@@ -92,20 +59,6 @@ class ZooKeeperRecordStoreTest {
         assertThat(get(records.list(RecordKind.VMS)))
                 .extracting(vm -> vm.value().id().value())
                 .containsExactly("a", "b", "c");
-    }
-
-    @Test
-    void aRecordOfALaterVersionIsNamedAndTheOthersAreRead() throws Exception {
-        get(records.commit(Records.create(Records.vm("sql1"))));
-        get(records.commit(Records.create(Records.vm("sql2"))));
-        storeRaw(Records.key("sql1"), laterSchema());
-
-        Listing<VmRecord> found = get(records.survey(RecordKind.VMS));
-
-        assertThat(found.records()).extracting(vm -> vm.value().id().value()).containsExactly("sql2");
-        assertThat(found.unreadable()).containsOnlyKeys("sql1");
-        assertThat(found.unreadable().get("sql1")).contains("schema 2", "too old to read it");
-        assertThat(get(records.list(RecordKind.VMS))).hasSize(1);
     }
 
     @Test
@@ -216,115 +169,6 @@ class ZooKeeperRecordStoreTest {
     }
 
     @Test
-    void assignmentsFollowTheVmThroughEveryPhase() {
-        VmId id = new VmId("sql1");
-        VmRecord vm = Records.vm("sql1");
-        Versioned<VmRecord> seen = written(get(records.commit(Records.create(vm))), Records.key("sql1"));
-        assertThat(read(records, RecordKey.assignmentsOf(HV1))).isEmpty();
-
-        seen = step(seen, seen.value().assignedTo(HV1));
-        assertThat(assigned(HV1)).containsEntry(id, AssignmentRole.OWNER);
-
-        seen = step(seen, seen.value().claimedBy(HV1, 4));
-        assertThat(assigned(HV1)).containsEntry(id, AssignmentRole.OWNER);
-        assertThat(assignment(HV1, id).revision()).isEqualTo(seen.value().revision());
-
-        seen = step(seen, seen.value().migrating(Records.migration(HV1, HV2)));
-        assertThat(assigned(HV1)).containsEntry(id, AssignmentRole.SOURCE);
-        assertThat(assigned(HV2)).containsEntry(id, AssignmentRole.TARGET);
-
-        seen = step(seen, seen.value().claimedBy(HV2, 1));
-        assertThat(assigned(HV1)).isEmpty();
-        assertThat(assigned(HV2)).containsEntry(id, AssignmentRole.OWNER);
-
-        step(seen, seen.value().stopped(HV2));
-        assertThat(assigned(HV2)).isEmpty();
-    }
-
-    @Test
-    void assignmentsAreInTheSameTransactionAsTheirVm() {
-        VmRecord vm = Records.vm("sql1").assignedTo(HV1);
-        get(records.commit(Records.create(vm)));
-
-        String ofVm = RecordCodec.provenance(
-                        Records.key("sql1"),
-                        read(records, Records.key("sql1")).orElseThrow().stored())
-                .getWriteId();
-        String ofAssignments = RecordCodec.provenance(
-                        RecordKey.assignmentsOf(HV1),
-                        read(records, RecordKey.assignmentsOf(HV1))
-                                .orElseThrow()
-                                .stored())
-                .getWriteId();
-
-        assertThat(ofVm).isEqualTo(ofAssignments);
-    }
-
-    @Test
-    void manyWritersOfOneNodesAssignmentsLoseNothing() {
-        List<RecordStore> stores = new ArrayList<>(List.of(records));
-        stores.add(fixture.connect("hv2").records());
-        stores.add(fixture.connect("hv3").records());
-        List<CompletionStage<CommitOutcome>> commits = new ArrayList<>();
-        for (int i = 0; i < 60; i++) {
-            VmRecord vm = Records.vm("vm" + i).assignedTo(HV1);
-            commits.add(stores.get(i % stores.size()).commit(Records.create(vm)));
-        }
-
-        commits.forEach(commit -> assertThat(get(commit)).isInstanceOf(CommitOutcome.Committed.class));
-
-        assertThat(assigned(HV1)).hasSize(60);
-        assertThat(read(records, RecordKey.assignmentsOf(HV1)).orElseThrow().version())
-                .isEqualTo(59);
-    }
-
-    @Test
-    void theVmsOfAHostThatHasDiedAreStoredTogetherAndOneThatHasChangedHoldsUpNoOther() {
-        ClusterFixture.Told told = new ClusterFixture.Told();
-        fixture.connect("hv2").election().campaign(told);
-        long epoch = take(told.elected).number();
-        List<Versioned<VmRecord>> seen = new ArrayList<>();
-        for (int i = 0; i < 200; i++) {
-            VmRecord vm = Records.vm("vm" + i).assignedTo(HV3);
-            seen.add(written(get(records.commit(Records.create(vm))), Records.key("vm" + i)));
-        }
-        int before = read(records, RecordKey.assignmentsOf(HV3)).orElseThrow().version();
-        VmRecord changed = seen.get(42).value();
-        get(records.commit(Records.update(seen.get(42), changed.withFailed(true))));
-
-        List<CompletionStage<CommitOutcome>> commits = new ArrayList<>();
-        for (int i = 0; i < 200; i++) {
-            VmRecord next = seen.get(i).value().assignedTo(i % 2 == 0 ? HV1 : HV2);
-            commits.add(records.commit(Records.ofCoordinator(epoch, new Change.Update<>(seen.get(i), next))));
-        }
-
-        for (int i = 0; i < 200; i++) {
-            CommitOutcome outcome = get(commits.get(i));
-            if (i == 42) {
-                assertThat(outcome).isInstanceOf(CommitOutcome.Conflict.class);
-            } else {
-                assertThat(written(outcome, Records.key("vm" + i)).value().phase())
-                        .isEqualTo(new Phase.Assigned(i % 2 == 0 ? HV1 : HV2));
-            }
-        }
-        assertThat(assigned(HV1)).hasSize(99);
-        assertThat(assigned(HV2)).hasSize(100);
-        assertThat(assigned(HV3)).containsOnlyKeys(new VmId("vm42"));
-        assertThat(read(records, RecordKey.assignmentsOf(HV3)).orElseThrow().version() - before)
-                .as("writes")
-                .isLessThan(30);
-    }
-
-    @Test
-    void aRecordThatFollowsFromOthersIsNotWrittenDirectly() {
-        Change change = new Change.Create<>(RecordKey.assignmentsOf(HV1), Assignments.none(HV1));
-
-        assertThatThrownBy(() -> records.commit(Transaction.ofAgent(change)))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("assignments/hv1");
-    }
-
-    @Test
     void aWatchTellsAtFirstAndOfEachChangeEvenBeforeTheRecordExists() {
         BlockingQueue<String> hints = new LinkedBlockingQueue<>();
         RecordStore others = fixture.connect("hv2").records();
@@ -395,77 +239,6 @@ class ZooKeeperRecordStoreTest {
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessage("epoch: " + epoch + " (expected: >= 1)");
         }
-    }
-
-    @Test
-    void aRewriteKeepsWhatALaterVersionOfDroverStored() throws Exception {
-        get(records.commit(Records.create(NodeRecord.unseen(HV2, true))));
-        UnknownFieldSet later = UnknownFieldSet.newBuilder()
-                .addField(900, UnknownFieldSet.Field.newBuilder().addVarint(42).build())
-                .build();
-        storeRaw(RecordKey.of(HV2), later);
-        Versioned<NodeRecord> seen = read(records, RecordKey.of(HV2)).orElseThrow();
-
-        get(records.commit(Records.update(seen, seen.value().joined())));
-
-        byte[] stored = read(records, RecordKey.of(HV2)).orElseThrow().stored();
-        assertThat(io.drover.proto.v1.NodeRecord.parseFrom(stored).getUnknownFields())
-                .isEqualTo(later);
-    }
-
-    @Test
-    void aRecordOfALaterSchemaIsRefusedWithItsName() throws Exception {
-        get(records.commit(Records.create(NodeRecord.unseen(HV2, true))));
-        storeRaw(RecordKey.of(HV2), laterSchema());
-
-        assertThat(records.read(RecordKey.of(HV2)).toCompletableFuture())
-                .failsWithin(ClusterFixture.LIMIT)
-                .withThrowableThat()
-                .withCauseInstanceOf(UnreadableRecordException.class)
-                .withMessageContaining("nodes/hv2: schema 2");
-    }
-
-    private static UnknownFieldSet laterSchema() {
-        return UnknownFieldSet.newBuilder()
-                .addField(
-                        1,
-                        UnknownFieldSet.Field.newBuilder()
-                                .addLengthDelimited(Provenance.newBuilder()
-                                        .setSchema(2)
-                                        .build()
-                                        .toByteString())
-                                .build())
-                .build();
-    }
-
-    /** Stores a record as a later version of Drover would: with more in it than this one knows. */
-    private void storeRaw(RecordKey<?> key, UnknownFieldSet more) throws Exception {
-        String path = "/drover/" + fixture.cluster + "/" + key.path();
-        try (CuratorFramework admin =
-                CuratorFrameworkFactory.newClient(fixture.ensemble.connect(), new RetryOneTime(1000))) {
-            admin.start();
-            byte[] stored = admin.getData().forPath(path);
-            byte[] tail = more.toByteArray();
-            byte[] both = Arrays.copyOf(stored, stored.length + tail.length);
-            System.arraycopy(tail, 0, both, stored.length, tail.length);
-            admin.setData().forPath(path, both);
-        }
-    }
-
-    private Versioned<VmRecord> step(Versioned<VmRecord> seen, VmRecord next) {
-        return written(get(records.commit(Records.update(seen, next))), seen.key());
-    }
-
-    private Map<VmId, AssignmentRole> assigned(NodeId node) {
-        return read(records, RecordKey.assignmentsOf(node)).orElseThrow().value().byVm().values().stream()
-                .collect(Collectors.toMap(Assignment::vm, Assignment::role));
-    }
-
-    private Assignment assignment(NodeId node, VmId vm) {
-        Function<Assignments, Assignment> find =
-                assignments -> assignments.byVm().get(vm);
-        return find.apply(
-                read(records, RecordKey.assignmentsOf(node)).orElseThrow().value());
     }
 
     @Test

@@ -4,22 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
-import io.drover.model.FailoverPolicy;
-import io.drover.model.FailoverPolicyBuilder;
 import io.drover.model.GuestState;
-import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.Phase;
 import io.drover.model.StopRequest;
 import io.drover.model.StorageMove;
 import io.drover.model.StoragePlan;
 import io.drover.model.VmFailure;
-import io.drover.model.VmId;
 import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
-import io.drover.model.VmSpecBuilder;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,59 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What an agent does next about a VM. */
-class DutiesTest {
-    private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
-    private static final NodeId SELF = new NodeId("hv1");
-    private static final NodeId OTHER = new NodeId("hv2");
-    private static final NodeId THIRD = new NodeId("hv3");
-    private static final long INCARNATION = 5;
-    private static final OperationId OPERATION = new OperationId("1-1");
-    private static final Duties DUTIES = new Duties(SELF, INCARNATION, false);
-    private static final VmRecord ADDED = VmRecord.added(VmSpec.of(new VmId("vm1"), 1L << 30), DesiredState.RUNNING);
-
-    private static Phase phase(String name) {
-        return switch (name) {
-            case "assigned" -> new Phase.Assigned(SELF);
-            case "assigned elsewhere" -> new Phase.Assigned(OTHER);
-            case "placed" -> new Phase.Placed(SELF, INCARNATION);
-            case "placed before" -> new Phase.Placed(SELF, INCARNATION - 1);
-            case "placed later" -> new Phase.Placed(SELF, INCARNATION + 1);
-            case "placed elsewhere" -> new Phase.Placed(OTHER, 1);
-            case "leaving" -> new Phase.Migrating(SELF, INCARNATION, OTHER, OPERATION, 1);
-            case "leaving before" -> new Phase.Migrating(SELF, INCARNATION - 1, OTHER, OPERATION, 1);
-            case "coming" -> new Phase.Migrating(OTHER, 1, SELF, OPERATION, 1);
-            case "moving elsewhere" -> new Phase.Migrating(OTHER, 1, THIRD, OPERATION, 1);
-            case "stopped" -> new Phase.Stopped(Optional.of(SELF));
-            case "stopped elsewhere" -> new Phase.Stopped(Optional.of(OTHER));
-            default -> throw new AssertionError(name);
-        };
-    }
-
-    private static VmRecord record(Phase phase) {
-        return record(ADDED, phase);
-    }
-
-    private static VmRecord record(VmRecord vm, Phase phase) {
-        return new VmRecord(
-                vm.spec(),
-                vm.desired(),
-                3,
-                9,
-                phase,
-                vm.stopRequest(),
-                vm.lastMigration(),
-                vm.failures(),
-                vm.failed(),
-                vm.drainedFrom());
-    }
-
-    private static LocalGuest guest(GuestState state) {
-        return LocalGuest.UNKNOWN.seenAs(Optional.of(state));
-    }
-
-    private static Optional<Duty> next(VmRecord record, LocalGuest guest) {
-        return DUTIES.next(record, guest, ClusterSettings.DEFAULTS, NOW);
-    }
+class DutiesTest extends DutiesFixture {
 
     private static String name(Optional<Duty> duty) {
         return duty.map(found -> found.getClass().getSimpleName()).orElse("-");
@@ -283,140 +223,6 @@ class DutiesTest {
     }
 
     @Test
-    void aGuestThatIsFoundNotRunningIsCountedAsAFailureBeforeItIsStartedAgain() {
-        VmRecord record = record(phase("placed"));
-        Duty.Store failure = (Duty.Store) next(record, guest(GuestState.OFF)).orElseThrow();
-
-        assertThat(failure.next().failures()).containsExactly(new VmFailure(NOW, SELF, "was found not running", 3));
-        assertThat(failure.next().phase()).isEqualTo(record.phase());
-        assertThat(failure.next().failed()).isFalse();
-        assertThat(next(failure.next(), guest(GuestState.OFF).withStartable(true)))
-                .contains(new Duty.Start());
-    }
-
-    @Test
-    void afterTooManyFailuresWithinAnHourItIsGivenBackForAnotherNode() {
-        VmRecord record = record(phase("placed"));
-        for (int i = 1; i <= 3; i++) {
-            record = DUTIES.failed(record, "no disk", NOW.plus(Duration.ofMinutes(15L * i)))
-                    .next();
-            assertThat(record.failed()).isFalse();
-            assertThat(record.phase()).isInstanceOf(Phase.Placed.class);
-        }
-        Duty.Store last = DUTIES.failed(record, "no disk", NOW.plus(Duration.ofMinutes(60)));
-
-        assertThat(last.next().failed()).isFalse();
-        assertThat(last.next().phase()).isEqualTo(new Phase.Stopped(Optional.of(SELF)));
-        assertThat(last.next().failures()).hasSize(4);
-        assertThat(last.why()).isEqualTo("is given back: no disk; failed 4 times on hv1");
-        assertThat(next(last.next(), guest(GuestState.OFF))).isEmpty();
-    }
-
-    @Test
-    void failuresOfAnEarlierStayDoNotCountAgainstTheNextTry() {
-        VmRecord record = record(phase("placed"));
-        for (int i = 0; i < 4; i++) {
-            record = DUTIES.failed(record, "no disk", NOW.plusSeconds(i)).next();
-        }
-        VmRecord again = record.assignedTo(SELF).claimedBy(SELF, INCARNATION);
-
-        assertThat(DUTIES.failed(again, "no disk", NOW.plusSeconds(9)).next().phase())
-                .isInstanceOf(Phase.Placed.class);
-    }
-
-    @Test
-    void theWindowInWhichFailuresCountIsTheClusters() {
-        FailoverPolicy policy = ClusterSettings.DEFAULTS.failover();
-        ClusterSettings minute = ClusterSettings.DEFAULTS.withFailover(FailoverPolicyBuilder.builder(policy)
-                .restartWindow(Duration.ofMinutes(1))
-                .build());
-        VmRecord record = record(phase("placed"));
-        for (int i = 0; i < 12; i++) {
-            record = DUTIES.failed(record, "no disk", minute, NOW.plusSeconds(20L * i))
-                    .next();
-            assertThat(record.phase()).isInstanceOf(Phase.Placed.class);
-        }
-    }
-
-    @Test
-    void nothingIsStartedAgainUnaskedInADisarmedCluster() {
-        ClusterSettings disarmed = ClusterSettings.DEFAULTS.withFailover(
-                ClusterSettings.DEFAULTS.failover().disarmed(Optional.empty(), "network work"));
-        VmRecord record = record(phase("placed"));
-
-        assertThat(DUTIES.next(record, guest(GuestState.OFF), disarmed, NOW)).isEmpty();
-        assertThat(DUTIES.next(record, guest(GuestState.OFF).withStartable(true), disarmed, NOW))
-                .contains(new Duty.Start());
-    }
-
-    @Test
-    void aVmThatGoesOffAtLastAfterItCouldNotBeStoppedIsNotFailedAnyMore() {
-        VmRecord record = record(ADDED.withDesired(DesiredState.OFF).withFailed(true), phase("placed"));
-        Duty.Store end = (Duty.Store) next(record, guest(GuestState.OFF)).orElseThrow();
-
-        assertThat(end.next().failed()).isFalse();
-        assertThat(end.next().phase()).isInstanceOf(Phase.Stopped.class);
-    }
-
-    @Test
-    void failuresOfMoreThanAnHourAgoDoNotCount() {
-        VmRecord record = record(phase("placed"));
-        for (int i = 0; i < 12; i++) {
-            record = DUTIES.failed(record, "no disk", NOW.plus(Duration.ofMinutes(20L * i)))
-                    .next();
-            assertThat(record.phase()).isInstanceOf(Phase.Placed.class);
-        }
-        assertThat(record.failures()).hasSize(12);
-    }
-
-    @Test
-    void aVmThatMayNotBeRestartedIsGivenBackAtItsFirstFailure() {
-        VmRecord record = withRestarts(0);
-
-        assertThat(DUTIES.failed(record, "no disk", NOW).next().phase()).isInstanceOf(Phase.Stopped.class);
-    }
-
-    @Test
-    void evenAnEndlessLimitEndsAFailureLoop() {
-        VmRecord record = withRestarts(1000);
-        for (int i = 0; i < VmRecord.FAILURES_KEPT; i++) {
-            assertThat(record.phase()).isInstanceOf(Phase.Placed.class);
-            record = DUTIES.failed(record, "no disk", NOW.plusSeconds(i)).next();
-        }
-        assertThat(record.phase()).isInstanceOf(Phase.Stopped.class);
-    }
-
-    private static VmRecord withRestarts(int most) {
-        VmSpec spec = ADDED.spec();
-        VmSpec limited = new VmSpec(
-                spec.id(),
-                spec.memory(),
-                1,
-                List.of(),
-                List.of(),
-                spec.priority(),
-                List.of(),
-                List.of(),
-                true,
-                spec.failback(),
-                most,
-                spec.maxRelocates(),
-                "",
-                "");
-        return record(VmRecord.added(limited, DesiredState.RUNNING), phase("placed"));
-    }
-
-    @Test
-    void aStartThatMustWaitIsNotTriedBefore() {
-        LocalGuest guest = guest(GuestState.OFF).withStartable(true).withNotBefore(NOW.plusSeconds(2));
-        VmRecord record = record(phase("placed"));
-
-        assertThat(next(record, guest)).isEmpty();
-        assertThat(DUTIES.next(record, guest, ClusterSettings.DEFAULTS, NOW.plusSeconds(2)))
-                .contains(new Duty.Start());
-    }
-
-    @Test
     void anAttemptIsSentOnce() {
         VmRecord record = record(phase("leaving"));
         LocalGuest fresh = guest(GuestState.RUNNING);
@@ -487,16 +293,5 @@ class DutiesTest {
     void savedMemoryGoesOnlyToTheVeryNextOwnerOnceThatHasClaimedTheVm(String phase, boolean isLastHere, String duty) {
         assertThat(name(DUTIES.handOver(record(phase(phase)), guest(GuestState.SAVED), isLastHere)))
                 .isEqualTo(duty);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"false, OFF", "true, RUNNING"})
-    void aGuestThatItsUserShutDownStaysOffUnlessItsSettingSaysOtherwise(boolean restarts, DesiredState desired) {
-        VmRecord vm = ADDED.withSpec(VmSpecBuilder.builder(ADDED.spec())
-                .restartAfterShutdown(restarts)
-                .build());
-        Duty duty = next(record(vm, phase("placed")), guest(GuestState.OFF).shutDown(true))
-                .orElseThrow();
-        assertThat(((Duty.Store) duty).next().desired()).isEqualTo(desired);
     }
 }

@@ -70,6 +70,7 @@ class NodeWorld {
 
     final List<NodeDecision> told = new ArrayList<>();
     final Map<GuestControl, Integer> failing = new HashMap<>();
+    private final NodeWorldHypervisor hypervisor = new NodeWorldHypervisor(this);
     private int lives;
     /** Guests here whose VMs have executed elsewhere since: their memory does not fit their disks any more. */
     final Set<VmId> outdated = new HashSet<>();
@@ -84,7 +85,7 @@ class NodeWorld {
     /** Id of the last decision that lets a guest execute, and the same when the lease was last lost. */
     private long lastId;
 
-    private long lostAt;
+    long lostAt;
     boolean isRejoining;
     boolean isStoreAway;
     Instant now = Instant.parse("2030-01-01T00:00:00Z");
@@ -285,27 +286,13 @@ class NodeWorld {
                     ? new NodeEvent.RecordNotRead(read.vm(), read.id(), "away")
                     : new NodeEvent.RecordRead(read.vm(), read.id(), Optional.ofNullable(store.get(read.vm())));
         } else if (decision instanceof NodeDecision.Look look) {
-            List<GuestStatus> seen = new ArrayList<>();
-            seen.addAll(namesakes);
-            guests.forEach((vm, state) -> seen.add(new GuestStatus(
-                    vm,
-                    state,
-                    1,
-                    sending.contains(vm),
-                    "",
-                    Optional.ofNullable(store.get(vm))
-                            .map(found -> found.record().spec().hypervisorId())
-                            .filter(id -> !id.isEmpty())
-                            .orElse(hypervisorId),
-                    definition,
-                    false)));
-            return new NodeEvent.Looked(look.id(), seen);
+            return hypervisor.look(look);
         } else if (decision instanceof NodeDecision.Commit commit) {
             return isStoreAway || !isStored(commit)
                     ? new NodeEvent.NotCommitted(commit.vm(), commit.id(), "conflict")
                     : new NodeEvent.Committed(commit.vm(), commit.id(), store.get(commit.vm()));
         }
-        return call(decision);
+        return hypervisor.call(decision);
     }
 
     private NodeEvent read(NodeDecision.Read read) {
@@ -363,87 +350,6 @@ class NodeWorld {
     void removed(VmId vm) {
         store.remove(vm);
         give(new NodeEvent.Hinted(WatchedRecord.ASSIGNMENTS));
-    }
-
-    private NodeEvent call(NodeDecision decision) {
-        if (decision instanceof NodeDecision.Start start) {
-            return begin(start.vm(), start.id());
-        } else if (decision instanceof NodeDecision.Control control) {
-            return control(control);
-        } else if (decision instanceof NodeDecision.Stop stop) {
-            guests.computeIfPresent(stop.vm(), (vm, state) -> GuestState.OFF);
-            tell("stopped " + stop.vm());
-            return new NodeEvent.Done(stop.vm(), stop.id());
-        } else if (decision instanceof NodeDecision.Forget forget) {
-            guests.remove(forget.vm());
-            return new NodeEvent.Done(forget.vm(), forget.id());
-        } else if (decision instanceof NodeDecision.HandOver over) {
-            return handOver(over);
-        } else if (decision instanceof NodeDecision.AbandonSending abandon) {
-            sending.remove(abandon.vm());
-            return new NodeEvent.Done(abandon.vm(), abandon.id());
-        }
-        throw new AssertionError("not a call: " + decision);
-    }
-
-    private NodeEvent handOver(NodeDecision.HandOver over) {
-        handOvers++;
-        if (handOverFails.isPresent()) {
-            return new NodeEvent.Failed(over.vm(), over.id(), FailureKind.OTHER, handOverFails.get(), "");
-        }
-        if (!isStale) {
-            guests.remove(over.vm());
-            tell("handed " + over.vm() + " over to " + over.owner());
-        }
-        return new NodeEvent.Done(over.vm(), over.id());
-    }
-
-    private NodeEvent begin(VmId vm, long id) {
-        if (lease != LeaseState.HELD || isRejoining || id <= lostAt) {
-            return new NodeEvent.Failed(vm, id, FailureKind.NO_LEASE, "the lease has ended", "");
-        } else if (locked.contains(vm)) {
-            return new NodeEvent.Failed(vm, id, FailureKind.STORAGE_LOCKED, "its disk is open on hv2", "");
-        } else if (failing.containsKey(GuestControl.RESTORE)) {
-            return new NodeEvent.Failed(vm, id, FailureKind.OTHER, "no disk", "");
-        }
-        if (!phase(vm).nodes().contains(SELF)) {
-            throw new Broken(vm + " begins to execute, and the record says " + phase(vm));
-        }
-        boolean isFromMemory =
-                guest(vm).filter(state -> state != GuestState.OFF).isPresent();
-        if (isFromMemory && outdated.contains(vm)) {
-            throw new Broken(vm + " goes on from a memory that is older than its disks");
-        }
-        outdated.remove(vm);
-        guests.put(vm, GuestState.RUNNING);
-        tell("executes " + vm);
-        return new NodeEvent.Done(vm, id);
-    }
-
-    private NodeEvent control(NodeDecision.Control control) {
-        if (control.action() == GuestControl.SAVE) {
-            return save(control.vm(), control.id());
-        }
-        if (control.action() != GuestControl.PAUSE) {
-            return begin(control.vm(), control.id());
-        }
-        boolean isFailing =
-                failing.computeIfPresent(GuestControl.PAUSE, (action, left) -> left > 1 ? left - 1 : null) != null;
-        if (isFailing) {
-            return new NodeEvent.Failed(control.vm(), control.id(), FailureKind.OTHER, "it does not answer", "");
-        }
-        guests.computeIfPresent(control.vm(), (vm, state) -> state == GuestState.RUNNING ? GuestState.PAUSED : state);
-        tell("paused " + control.vm());
-        return new NodeEvent.Done(control.vm(), control.id());
-    }
-
-    private NodeEvent save(VmId vm, long id) {
-        if (failing.containsKey(GuestControl.SAVE)) {
-            return new NodeEvent.Failed(vm, id, FailureKind.OTHER, "no room for its memory", "");
-        }
-        guests.put(vm, GuestState.SAVED);
-        tell("saved " + vm);
-        return new NodeEvent.Done(vm, id);
     }
 
     void fence(FencingState state) {

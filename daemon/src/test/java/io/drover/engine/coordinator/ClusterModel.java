@@ -2,48 +2,30 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.engine.coordinator.failover.EvidenceCollector;
-import io.drover.engine.coordinator.failover.FencingDuties;
-import io.drover.engine.coordinator.failover.FencingDuty;
 import io.drover.engine.coordinator.failover.VoterChoice;
 import io.drover.engine.coordinator.requests.Intake;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
 import io.drover.model.FailbackMode;
 import io.drover.model.FailoverPolicyBuilder;
-import io.drover.model.FencingState;
 import io.drover.model.GuestState;
-import io.drover.model.LiveNode;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
-import io.drover.model.OperationStep;
-import io.drover.model.Phase;
-import io.drover.model.PowerState;
 import io.drover.model.Problem;
-import io.drover.model.Reason;
 import io.drover.model.ShutdownPolicy;
 import io.drover.model.UnmanagedGuests;
-import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
 import io.drover.model.VoterSet;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -53,31 +35,15 @@ import java.util.function.Predicate;
  * Applies proposals as the store would (all of one or nothing of it, only if the records are as the view had them), and
  * checks {@link Invariants} after each of them.
  */
-final class ClusterModel {
-    static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
-    private static final NodeId COORDINATOR = new NodeId("coordinator");
-
-    private final TreeMap<NodeId, FakeHost> hosts = new TreeMap<>();
-    private final Records records = new Records();
-    private final TreeMap<NodeId, NodeView.Heard> heard = new TreeMap<>();
-    private final List<Reason> told = new ArrayList<>();
-    private final Set<VmId> deaf = new HashSet<>();
-    private final Set<VmId> unstartable = new HashSet<>();
-    private final Set<VmId> unstoppable = new HashSet<>();
-    private final TreeMap<String, Integer> startFailures = new TreeMap<>();
-    private final List<VmId> copiesTurnedOff = new ArrayList<>();
+final class ClusterModel extends ClusterModelState {
+    final GuestFaultScript guestFaults = new GuestFaultScript();
+    private final FakeCoordinatorShell shell = new FakeCoordinatorShell(this);
     private final Invariants invariants = new Invariants(this);
-    private final TreeSet<NodeId> switchedOff = new TreeSet<>();
-    private final TreeMap<String, String> unreadable = new TreeMap<>();
-    private EvidenceCollector takeovers = new EvidenceCollector(COORDINATOR, List.of());
     private MoveScript moves = (vm, source, target, attempt) -> MoveScript.End.ARRIVES;
     private Predicate<Proposal> lost = proposal -> false;
     private Runnable meanwhile = () -> {};
     private boolean isFounded = true;
     private int roundsOfMove = 2;
-    private long epoch = 1;
-    private Instant since = START.minusSeconds(3600);
-    private Instant now = START;
 
     /** Hosts of 64 GiB named hv1, hv2 and so on, all in contact, and a coordinator that has settled. */
     static ClusterModel of(int hosts) {
@@ -112,7 +78,7 @@ final class ClusterModel {
         if (!isFounder) {
             host(id).lease().renew();
         }
-        hear(host(id));
+        shell.hear(host(id));
         return this;
     }
 
@@ -131,7 +97,7 @@ final class ClusterModel {
                         VmRecord.added(spec, DesiredState.RUNNING)
                                 .assignedTo(host.id())
                                 .claimedBy(host.id(), host.incarnation()));
-        hear(host);
+        shell.hear(host);
         return this;
     }
 
@@ -189,17 +155,13 @@ final class ClusterModel {
 
     /** The guest does not listen when it is asked to shut down. */
     ClusterModel deaf(String vm) {
-        deaf.add(new VmId(vm));
+        guestFaults.deaf(vm);
         return this;
     }
 
     /** The guest's starts fail, or succeed again. */
     ClusterModel unstartable(String vm, boolean fails) {
-        if (fails) {
-            unstartable.add(new VmId(vm));
-        } else {
-            unstartable.remove(new VmId(vm));
-        }
+        guestFaults.unstartable(vm, fails);
         return this;
     }
 
@@ -227,84 +189,16 @@ final class ClusterModel {
         return this;
     }
 
-    /** How many live moves have begun. */
-    long movesBegun() {
-        return told().stream()
-                .filter(text -> text.contains(" moves live from "))
-                .count();
-    }
-
     /** The next so many starts of a guest on one host fail. */
     ClusterModel startFails(String vm, String host, int times) {
-        startFailures.put(vm + "@" + host, times);
+        guestFaults.startFails(vm, host, times);
         return this;
     }
 
     /** The guest cannot be stopped, or can be again. */
     ClusterModel unstoppable(String vm, boolean fails) {
-        if (fails) {
-            unstoppable.add(new VmId(vm));
-        } else {
-            unstoppable.remove(new VmId(vm));
-        }
+        guestFaults.unstoppable(vm, fails);
         return this;
-    }
-
-    FakeHost host(String name) {
-        return host(new NodeId(name));
-    }
-
-    FakeHost host(NodeId id) {
-        return hosts.get(id);
-    }
-
-    SortedMap<NodeId, FakeHost> hosts() {
-        return Collections.unmodifiableSortedMap(hosts);
-    }
-
-    NodeRecord node(String name) {
-        return records.nodes().get(new NodeId(name));
-    }
-
-    SortedMap<NodeId, NodeRecord> nodes() {
-        return Collections.unmodifiableSortedMap(records.nodes());
-    }
-
-    SortedMap<VmId, VmRecord> vms() {
-        return Collections.unmodifiableSortedMap(records.vms());
-    }
-
-    SortedMap<OperationId, Operation> operations() {
-        return Collections.unmodifiableSortedMap(records.operations());
-    }
-
-    Optional<VmRecord> vm(VmId vm) {
-        return Optional.ofNullable(records.vms().get(vm));
-    }
-
-    VmRecord vm(String vm) {
-        return records.vms().get(new VmId(vm));
-    }
-
-    /** The node that a VM's record names as its own. */
-    String nodeOf(String vm) {
-        return vm(vm).phase().node().map(NodeId::value).orElse("nowhere");
-    }
-
-    Operation operation(OperationId id) {
-        return records.operations().get(id);
-    }
-
-    OperationStep step(OperationId id, String vm) {
-        return records.operations().get(id).step(new VmId(vm)).orElseThrow();
-    }
-
-    ClusterSettings settings() {
-        return records.settings();
-    }
-
-    Instant now() {
-        return now;
     }
 
     MoveScript moves() {
@@ -313,55 +207,6 @@ final class ClusterModel {
 
     int roundsOfMove() {
         return roundsOfMove;
-    }
-
-    boolean isDeaf(VmId vm) {
-        return deaf.contains(vm);
-    }
-
-    boolean failsToStart(VmId vm, NodeId host) {
-        String key = vm + "@" + host;
-        int left = startFailures.getOrDefault(key, 0);
-        startFailures.put(key, Math.max(0, left - 1));
-        return left > 0 || unstartable.contains(vm);
-    }
-
-    boolean isUnstoppable(VmId vm) {
-        return unstoppable.contains(vm);
-    }
-
-    /** Reasons of everything that was stored, in order. */
-    List<String> told() {
-        return told.stream()
-                .map(reason -> reason.subject() + " " + reason.text())
-                .toList();
-    }
-
-    List<Reason> reasons() {
-        return List.copyOf(told);
-    }
-
-    /** Guests that an agent found executing against the records. */
-    List<VmId> copiesTurnedOff() {
-        return List.copyOf(copiesTurnedOff);
-    }
-
-    void copyTurnedOff(VmId vm) {
-        copiesTurnedOff.add(vm);
-    }
-
-    void joinAgain(NodeId id) {
-        records.nodes().compute(id, (key, record) -> record.joined());
-    }
-
-    boolean isToBeCancelled(Phase.Migrating migration, VmId vm) {
-        return Optional.ofNullable(records.operations().get(migration.operation()))
-                .filter(operation -> operation.cancelRequested()
-                        || operation
-                                .step(vm)
-                                .filter(OperationStep::cancelRequested)
-                                .isPresent())
-                .isPresent();
     }
 
     /** An agent's write. */
@@ -383,125 +228,40 @@ final class ClusterModel {
         hear();
     }
 
-    VoterSet voters() {
-        return records.voters();
-    }
-
-    /** Monotonic time, the same for all. */
-    long nanos() {
-        return Duration.between(START, now).toNanos();
-    }
-
-    /** Whether two hosts reach each other. */
-    boolean isLinked(FakeHost one, FakeHost other) {
-        return one == other ? one.isUp() : one.isUp() && other.isUp() && !one.isCut() && !other.isCut();
-    }
-
     /** What this coordinator has found out so far, laid over what is stored and reported. */
     ClusterView view() {
         found();
-        return takeovers.seen(stored());
-    }
-
-    private ClusterView stored() {
-        TreeMap<NodeId, NodeView> views = new TreeMap<>();
-        records.nodes()
-                .forEach((id, record) -> views.put(
-                        id,
-                        new NodeView(
-                                record,
-                                hosts.get(id).inContact()
-                                        ? Optional.of(new LiveNode(
-                                                id, record.incarnation(), id + ":7000", id + ":8000", "test"))
-                                        : Optional.empty(),
-                                Optional.ofNullable(heard.get(id)))));
-        TreeMap<VmId, VmRecord> vms = new TreeMap<>(records.vms());
-        vms.keySet().removeIf(vm -> unreadable.containsKey("vms/" + vm));
-        views.keySet().removeIf(node -> unreadable.containsKey("nodes/" + node));
-        return new ClusterView(
-                        epoch,
-                        since,
-                        now,
-                        records.settings(),
-                        views,
-                        vms,
-                        records.operations(),
-                        records.voters(),
-                        new TreeMap<>())
-                .withUnreadable(unreadable);
+        return shell.view();
     }
 
     /** A record that a later version of Drover has written. */
     ClusterModel unreadable(String path) {
-        unreadable.put(path, "a word of a later version");
+        shell.unreadable(path);
         return this;
     }
 
     /** Another coordinator takes over: it has the records, and has heard nobody yet. */
     ClusterModel newCoordinator() {
         found();
-        epoch++;
-        since = now;
-        heard.clear();
-        takeovers = new EvidenceCollector(COORDINATOR, devices());
+        shell.takeOver();
         return this;
-    }
-
-    private List<NodeId> devices() {
-        return hosts.values().stream()
-                .filter(FakeHost::hasDevice)
-                .map(FakeHost::id)
-                .toList();
     }
 
     /** A host that has a fencing device, for the coordinators that follow. */
     ClusterModel device(String name) {
         host(name).withDevice();
-        takeovers = new EvidenceCollector(COORDINATOR, devices());
+        shell.resetEvidence();
         return this;
-    }
-
-    /** The coordinator's shell does its duties; who cannot be reached does not answer. */
-    private void fulfil(FencingDuty duty) {
-        if (duty instanceof FencingDuty.Revoke revoke) {
-            revoke.voters().stream().map(hosts::get).filter(this::isReached).forEach(voter -> {
-                Duration promised = voter.lease().revoke(revoke.node(), revoke.incarnation());
-                takeovers.revoked(voter.id(), revoke.node(), revoke.incarnation(), now, now, promised);
-            });
-        } else if (duty instanceof FencingDuty.Announce announce) {
-            announce.nodes().stream()
-                    .map(hosts::get)
-                    .filter(this::isReached)
-                    .forEach(voter -> takeovers.announced(
-                            voter.id(), announce.voters(), voter.lease().announce(announce)));
-        } else if (duty instanceof FencingDuty.AskPower ask) {
-            PowerState state = host(ask.node()).isPowered() ? PowerState.ON : PowerState.OFF;
-            takeovers.power(ask.node(), now, now, state);
-        } else if (duty instanceof FencingDuty.SwitchOff off) {
-            // It says yes, and does so a second later.
-            takeovers.offSent(off.node(), now);
-            switchedOff.add(off.node());
-        }
-    }
-
-    private boolean isReached(FakeHost host) {
-        return host != null && host.isUp() && !host.isCut() && host.inContact();
     }
 
     /** Nodes that their fencing devices have switched off. */
     List<NodeId> shot() {
-        return List.copyOf(switchedOff);
+        return shell.shot();
     }
 
     /** The agents report. */
     void hear() {
-        hosts.values().forEach(this::hear);
-    }
-
-    private void hear(FakeHost host) {
-        if (host.inContact()) {
-            heard.put(host.id(), new NodeView.Heard(host.report(), now));
-        }
+        hosts.values().forEach(shell::hear);
     }
 
     /** One decision of the coordinator, and what is stored of it. */
@@ -511,7 +271,7 @@ final class ClusterModel {
         meanwhile.run();
         proposals.forEach(proposal -> commit(view, proposal));
         invariants.hold();
-        FencingDuties.of(takeovers.seen(stored())).forEach(this::fulfil);
+        shell.fence();
         return proposals;
     }
 
@@ -519,11 +279,7 @@ final class ClusterModel {
     List<Proposal> tick() {
         now = now.plusSeconds(1);
         found();
-        switchedOff.stream()
-                .map(hosts::get)
-                .filter(FakeHost::isPowered)
-                .filter(host -> nodes().get(host.id()).fencing() == FencingState.FENCING)
-                .forEach(FakeHost::powerOff);
+        shell.cutPower();
         hosts.values().forEach(FakeHost::act);
         hear();
         return round();

@@ -6,17 +6,13 @@ import io.drover.engine.coordinator.failover.FencingDuty;
 import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.engine.lease.LeaseHolder;
-import io.drover.engine.lease.LeaseVoter;
 import io.drover.engine.lease.VoterMemory;
 import io.drover.model.ClusterSettings;
 import io.drover.model.FencingState;
-import io.drover.model.LeaseState;
 import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.NodeReport;
-import io.drover.model.UsualReport;
 import io.drover.model.VoterSet;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,118 +44,28 @@ final class TakeoverRace {
     private record Event(long at, long order, Runnable act) {}
 
     /** A clock: what it says when real time, in nanoseconds, is so much. */
-    private record Clock(double rate, long offset) {
+    record Clock(double rate, long offset) {
         long read(long real) {
             return offset + (long) (real * rate);
         }
     }
 
-    /** One node: its agent, which holds and votes. */
-    private final class Node {
-        final NodeId id;
-        final Clock clock;
-        NodeRecord record;
-        VoterMemory disk = VoterMemory.EMPTY;
-        LeaseVoter voter;
-        LeaseHolder holder;
-        boolean isCut;
-        boolean isStoreless;
-        boolean isDead;
-        long sequence;
-
-        Node(NodeId id) {
-            this.id = id;
-            this.clock = clock();
-            this.record = NodeRecord.unseen(id, random.nextInt(6) > 0).joined();
-            this.voter = new LeaseVoter(id, agents, disk, now());
-            this.holder = new LeaseHolder(1, agents, VoterSet.NONE);
-        }
-
-        long now() {
-            return clock.read(real);
-        }
-
-        /** Whether something may still execute here in an incarnation, were it killed as late as it may be. */
-        boolean executes(long incarnation) {
-            return !isDead
-                    && holder.incarnation() == incarnation
-                    && holder.hasDeadline()
-                    && now() - holder.endsAt() - agents.killTime().toNanos() < 0;
-        }
-
-        void restart() {
-            voter = new LeaseVoter(id, agents, disk, now());
-            join();
-        }
-
-        /** Guests of the incarnation before are held until the lease of this one. */
-        void join() {
-            if (!isStoreless && !isCut) {
-                record = record.joined();
-                holder = new LeaseHolder(record.incarnation(), agents, holder.voters());
-            }
-        }
-
-        void act() {
-            if (isDead) {
-                return;
-            }
-            boolean readsStore = !isStoreless && !isCut;
-            if (readsStore) {
-                holder.learned(voters);
-                boolean isFenced = record.fencing() != FencingState.CLEAR;
-                if ((isFenced || holder.isRevoked()) && holder.state(now()) != LeaseState.HELD) {
-                    join();
-                }
-            }
-            for (NodeId member : holder.voters().members()) {
-                Node other = nodes.get(member);
-                long sent = now();
-                LeaseHolder asking = holder;
-                send(this, other, () -> other.renewed(this, asking, sent));
-            }
-        }
-
-        void renewed(Node from, LeaseHolder asking, long sent) {
-            LeaseVoter.Answer answer =
-                    voter.renew(from.id, asking.incarnation(), asking.voters().version(), asking.wanted(), now());
-            send(this, from, () -> {
-                if (answer instanceof LeaseVoter.Answer.Granted) {
-                    asking.granted(id, sent);
-                } else if (answer instanceof LeaseVoter.Answer.Revoked) {
-                    asking.revoked();
-                } else if (answer instanceof LeaseVoter.Answer.OtherVoters others) {
-                    asking.learned(others.known());
-                }
-            });
-        }
-
-        NodeReport report() {
-            return UsualReport.of(id, record.incarnation())
-                    .sequence(++sequence)
-                    .lease(holder.state(now()))
-                    .votersVersion(voter.memory().voters().version())
-                    .renewals(voter.renewals(now()))
-                    .build();
-        }
-    }
-
-    private final SplittableRandom random;
-    private final LeaseTerms agents;
+    final SplittableRandom random;
+    final LeaseTerms agents;
     private final LeaseTerms coordinators;
-    private final TreeMap<NodeId, Node> nodes = new TreeMap<>();
+    final TreeMap<NodeId, TakeoverNode> nodes = new TreeMap<>();
     private final PriorityQueue<Event> events =
             new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::order));
     private final List<String> story = new ArrayList<>();
     private final TreeSet<String> fenced = new TreeSet<>();
     private final TreeMap<NodeId, NodeView.Heard> heard = new TreeMap<>();
-    private VoterSet voters = VoterSet.NONE;
+    VoterSet voters = VoterSet.NONE;
     private EvidenceCollector takeovers = new EvidenceCollector(new NodeId("c"), List.of());
     private Clock coordinator = new Clock(1, 0);
     private Instant since = Instant.EPOCH;
     private long epoch = 1;
     private long order;
-    private long real;
+    long real;
     private int proofs;
     private int changes;
 
@@ -178,7 +84,7 @@ final class TakeoverRace {
         int count = 3 + random.nextInt(4);
         for (int i = 1; i <= count; i++) {
             NodeId id = new NodeId("n" + i);
-            nodes.put(id, new Node(id));
+            nodes.put(id, new TakeoverNode(this, id));
         }
     }
 
@@ -194,7 +100,7 @@ final class TakeoverRace {
         return String.join("\n", story);
     }
 
-    private Clock clock() {
+    Clock clock() {
         double bound = agents.driftPpm() / 1e6;
         // Mostly at the very bounds: that is where margins are too small.
         double rate = switch (random.nextInt(3)) {
@@ -213,7 +119,7 @@ final class TakeoverRace {
         events.add(new Event(real + delayMillis * 1_000_000 + random.nextInt(1_000_000), order++, act));
     }
 
-    private void send(Node from, Node to, Runnable receipt) {
+    void send(TakeoverNode from, TakeoverNode to, Runnable receipt) {
         if (!from.isDead && !isSplit(from, to) && random.nextInt(20) > 0) {
             at(delay(), () -> {
                 if (!to.isDead && !isSplit(from, to)) {
@@ -223,7 +129,7 @@ final class TakeoverRace {
         }
     }
 
-    private static boolean isSplit(Node from, Node to) {
+    private static boolean isSplit(TakeoverNode from, TakeoverNode to) {
         return from != to && (from.isCut || to.isCut);
     }
 
@@ -253,7 +159,7 @@ final class TakeoverRace {
         });
     }
 
-    private void report(Node node) {
+    private void report(TakeoverNode node) {
         if (!node.isDead && !node.isCut && random.nextInt(10) > 0) {
             NodeReport report = node.report();
             at(random.nextInt(200), () -> heard.put(node.id, new NodeView.Heard(report, now())));
@@ -331,8 +237,8 @@ final class TakeoverRace {
         }
     }
 
-    private void ask(NodeId id, java.util.function.Function<Node, Runnable> question) {
-        Node voter = nodes.get(id);
+    private void ask(NodeId id, java.util.function.Function<TakeoverNode, Runnable> question) {
+        TakeoverNode voter = nodes.get(id);
         if (voter == null || random.nextInt(10) == 0) {
             return;
         }
@@ -349,7 +255,7 @@ final class TakeoverRace {
     // ---- faults
 
     private void fault() {
-        Node node = List.copyOf(nodes.values()).get(random.nextInt(nodes.size()));
+        TakeoverNode node = List.copyOf(nodes.values()).get(random.nextInt(nodes.size()));
         switch (random.nextInt(20)) {
             case 0, 1 -> set(node, "is cut off", () -> node.isCut = true);
             case 2 -> set(node, "reaches the store no more", () -> node.isStoreless = true);
@@ -391,13 +297,13 @@ final class TakeoverRace {
         }
     }
 
-    private void set(Node node, String what, Runnable change) {
+    private void set(TakeoverNode node, String what, Runnable change) {
         tell(node.id + " " + what);
         change.run();
     }
 
     private void check() {
-        for (Node node : nodes.values()) {
+        for (TakeoverNode node : nodes.values()) {
             long incarnation = node.holder.incarnation();
             if (fenced.contains(node.id + "/" + incarnation) && node.executes(incarnation)) {
                 throw new Broken(node.id + " executes in incarnation " + incarnation + ", which is fenced");

@@ -97,8 +97,8 @@ final class MigrationWorld {
         history.add(placed.migrating(new Phase.Migrating(A, 1, B, new OperationId("1-1"), 1)));
         hosts = new WorldHosts(this);
         stream = new WorldStream(this);
-        source = new WorldSide.Source(this);
-        target = new WorldSide.Target(this);
+        source = new WorldSource(this);
+        target = new WorldTarget(this);
     }
 
     MigrationTerms terms() {

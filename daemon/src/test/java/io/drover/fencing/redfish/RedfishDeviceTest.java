@@ -1,9 +1,9 @@
 package io.drover.fencing.redfish;
 
+import static io.drover.fencing.redfish.RedfishClients.ENROLLED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.drover.config.FencingConfig;
 import io.drover.config.FencingConfig.Identity;
 import io.drover.config.FencingConfig.Trust;
 import io.drover.fencing.FencingDeadline;
@@ -16,7 +16,6 @@ import io.drover.fencing.redfish.FakeRedfish.Computer;
 import io.drover.fencing.redfish.FakeRedfish.Strange;
 import io.drover.model.PowerState;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -38,7 +37,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Order(3)
 @Tag("integration")
 class RedfishDeviceTest extends FencingDeviceContract {
-    private static final UUID ENROLLED = UUID.fromString("4c4c4544-0042-3510-8056-b7c04f4d4a32");
     private static final UUID ANOTHER = UUID.fromString("4c4c4544-0042-3510-8056-b7c04f4d4a33");
     private static final String RESET = "POST /redfish/v1/Systems/2/Actions/ComputerSystem.Reset";
 
@@ -49,6 +47,7 @@ class RedfishDeviceTest extends FencingDeviceContract {
 
     private FakeRedfish service;
     private Computer system;
+    private RedfishClients clients;
 
     @BeforeAll
     static void makeCertificate() throws IOException, GeneralSecurityException {
@@ -58,6 +57,7 @@ class RedfishDeviceTest extends FencingDeviceContract {
     @BeforeEach
     void start() throws IOException, GeneralSecurityException {
         service = new FakeRedfish(certificate.server());
+        clients = new RedfishClients(service, certificate, this::password);
         service.add("1", ANOTHER);
         system = service.add("2", ENROLLED);
         service.add("3", UUID.randomUUID());
@@ -115,7 +115,8 @@ class RedfishDeviceTest extends FencingDeviceContract {
     @Test
     void systemOfAnotherIdentityIsNeitherBelievedNorSwitched() {
         system.reset("ForceOff");
-        FencingDevice device = at("/redfish/v1/Systems/1", new Identity(Optional.of(ENROLLED), Optional.empty()));
+        FencingDevice device =
+                clients.at("/redfish/v1/Systems/1", new Identity(Optional.of(ENROLLED), Optional.empty()));
 
         PowerReading reading = device.read(limit());
 
@@ -129,11 +130,11 @@ class RedfishDeviceTest extends FencingDeviceContract {
 
     @Test
     void allThatWasEnrolledMustMatch() {
-        assertThat(at("/redfish/v1/Systems/2", new Identity(Optional.of(ENROLLED), Optional.of("S1")))
+        assertThat(clients.at("/redfish/v1/Systems/2", new Identity(Optional.of(ENROLLED), Optional.of("S1")))
                         .read(limit())
                         .power())
                 .isEqualTo(PowerState.ON);
-        assertThat(at("/redfish/v1/Systems/2", new Identity(Optional.of(ENROLLED), Optional.of("S2")))
+        assertThat(clients.at("/redfish/v1/Systems/2", new Identity(Optional.of(ENROLLED), Optional.of("S2")))
                         .read(limit())
                         .power())
                 .isEqualTo(PowerState.UNKNOWN);
@@ -143,7 +144,7 @@ class RedfishDeviceTest extends FencingDeviceContract {
     @ValueSource(ints = {1, 2, 100})
     void systemIsFoundByItsIdentityOnWhateverPage(int pageSize) {
         service.pageSize = pageSize;
-        FencingDevice device = searching(new Identity(Optional.of(ENROLLED), Optional.empty()));
+        FencingDevice device = clients.searching(new Identity(Optional.of(ENROLLED), Optional.empty()));
 
         device.requestOff(limit());
 
@@ -155,11 +156,11 @@ class RedfishDeviceTest extends FencingDeviceContract {
 
     @Test
     void identityThatNobodyOrSeveralHaveIsNobody() {
-        assertThat(searching(new Identity(Optional.of(UUID.randomUUID()), Optional.empty()))
+        assertThat(clients.searching(new Identity(Optional.of(UUID.randomUUID()), Optional.empty()))
                         .read(limit())
                         .words())
                 .startsWith("0 of its 3 systems say that they are the enrolled one (expected: one that has UUID ");
-        assertThat(searching(new Identity(Optional.empty(), Optional.of("S1")))
+        assertThat(clients.searching(new Identity(Optional.empty(), Optional.of("S1")))
                         .read(limit())
                         .words())
                 .isEqualTo("3 of its 3 systems say that they are the enrolled one"
@@ -301,7 +302,7 @@ class RedfishDeviceTest extends FencingDeviceContract {
         // It has the same name: only the signature tells the two apart.
         Certificates other = Certificates.of(folder, "ip:127.0.0.1");
 
-        PowerReading reading = trusting(new Trust.CaFile(other.pem())).read(limit());
+        PowerReading reading = clients.trusting(new Trust.CaFile(other.pem())).read(limit());
 
         assertThat(reading.power()).isEqualTo(PowerState.UNKNOWN);
         assertThat(reading.words()).contains("the service is not trusted: PKIX path validation failed");
@@ -312,7 +313,7 @@ class RedfishDeviceTest extends FencingDeviceContract {
     void certificateForAnotherHostIsRefusedBeforeAnythingIsSent() throws Exception {
         Certificates elsewhere = Certificates.of(folder, "dns:bmc7.example,ip:127.0.0.7");
         try (FakeRedfish impostor = new FakeRedfish(elsewhere.server())) {
-            FencingDevice device = device(impostor.url(), new Trust.CaFile(elsewhere.pem()));
+            FencingDevice device = clients.device(impostor.url(), new Trust.CaFile(elsewhere.pem()));
 
             assertThat(device.read(limit()).words()).contains("No subject alternative names matching IP address");
             assertThat(impostor.requests).isEmpty();
@@ -325,12 +326,12 @@ class RedfishDeviceTest extends FencingDeviceContract {
         try (FakeRedfish pinned = new FakeRedfish(elsewhere.server())) {
             pinned.add("2", ENROLLED);
 
-            assertThat(device(pinned.url(), new Trust.Fingerprint(elsewhere.fingerprint()))
+            assertThat(clients.device(pinned.url(), new Trust.Fingerprint(elsewhere.fingerprint()))
                             .read(limit())
                             .power())
                     .isEqualTo(PowerState.ON);
             pinned.requests.clear();
-            assertThat(device(pinned.url(), new Trust.Fingerprint(certificate.fingerprint()))
+            assertThat(clients.device(pinned.url(), new Trust.Fingerprint(certificate.fingerprint()))
                             .read(limit())
                             .words())
                     .contains("fingerprint " + elsewhere.fingerprint())
@@ -343,9 +344,9 @@ class RedfishDeviceTest extends FencingDeviceContract {
     void fileWithoutCertificatesIsAMistakeAndNoTrust() throws IOException {
         Path empty = Files.writeString(folder.resolve("empty.pem"), "\n");
 
-        assertThat(trusting(new Trust.CaFile(empty)).read(limit()).words())
+        assertThat(clients.trusting(new Trust.CaFile(empty)).read(limit()).words())
                 .startsWith("CA file " + empty + ": has no certificates that can be read (expected: PEM)");
-        assertThat(trusting(new Trust.CaFile(folder.resolve("none")))
+        assertThat(clients.trusting(new Trust.CaFile(folder.resolve("none")))
                         .read(limit())
                         .words())
                 .contains("none: cannot be read");
@@ -366,7 +367,8 @@ class RedfishDeviceTest extends FencingDeviceContract {
 
     @Override
     protected FencingDevice device(Path passwordFile) {
-        return device(service.url(), passwordFile, trust(), Optional.of("/redfish/v1/Systems/2"), identity());
+        return clients.device(
+                service.url(), passwordFile, clients.trust(), Optional.of("/redfish/v1/Systems/2"), clients.identity());
     }
 
     @Override
@@ -378,39 +380,5 @@ class RedfishDeviceTest extends FencingDeviceContract {
     @Override
     protected boolean hasPower() {
         return system.powered;
-    }
-
-    private FencingDevice at(String path, Identity identity) {
-        return device(service.url(), password(), trust(), Optional.of(path), identity);
-    }
-
-    private FencingDevice searching(Identity identity) {
-        return device(service.url(), password(), trust(), Optional.empty(), identity);
-    }
-
-    private FencingDevice trusting(Trust trust) {
-        return device(service.url(), trust);
-    }
-
-    private FencingDevice device(URI url, Trust trust) {
-        return device(url, password(), trust, Optional.empty(), identity());
-    }
-
-    private static FencingDevice device(
-            URI url, Path passwordFile, Trust trust, Optional<String> path, Identity identity) {
-        return new RedfishDevice(new FencingConfig.Redfish(
-                1, Duration.ofSeconds(10), url, path, identity, FakeRedfish.USER, passwordFile, trust));
-    }
-
-    private static Identity identity() {
-        return new Identity(Optional.of(ENROLLED), Optional.empty());
-    }
-
-    private static Trust trust() {
-        try {
-            return new Trust.CaFile(certificate.pem());
-        } catch (IOException | GeneralSecurityException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

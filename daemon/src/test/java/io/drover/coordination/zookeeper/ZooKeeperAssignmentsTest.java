@@ -1,0 +1,159 @@
+package io.drover.coordination.zookeeper;
+
+import static io.drover.coordination.zookeeper.ClusterFixture.get;
+import static io.drover.coordination.zookeeper.ClusterFixture.read;
+import static io.drover.coordination.zookeeper.ClusterFixture.take;
+import static io.drover.coordination.zookeeper.ClusterFixture.written;
+import static io.drover.coordination.zookeeper.Records.HV1;
+import static io.drover.coordination.zookeeper.Records.HV2;
+import static io.drover.coordination.zookeeper.Records.HV3;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.drover.coordination.Change;
+import io.drover.coordination.CommitOutcome;
+import io.drover.coordination.RecordKey;
+import io.drover.coordination.RecordStore;
+import io.drover.coordination.Transaction;
+import io.drover.coordination.Versioned;
+import io.drover.coordination.codec.RecordCodec;
+import io.drover.model.Assignment;
+import io.drover.model.AssignmentRole;
+import io.drover.model.Assignments;
+import io.drover.model.NodeId;
+import io.drover.model.Phase;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The store keeps each node's assignments in step with the VM records. */
+@Tag("integration")
+@ExtendWith(SharedEnsemble.class)
+class ZooKeeperAssignmentsTest extends RecordStoreFixture {
+
+    @Test
+    void assignmentsFollowTheVmThroughEveryPhase() {
+        VmId id = new VmId("sql1");
+        VmRecord vm = Records.vm("sql1");
+        Versioned<VmRecord> seen = written(get(records.commit(Records.create(vm))), Records.key("sql1"));
+        assertThat(read(records, RecordKey.assignmentsOf(HV1))).isEmpty();
+
+        seen = step(seen, seen.value().assignedTo(HV1));
+        assertThat(assigned(HV1)).containsEntry(id, AssignmentRole.OWNER);
+
+        seen = step(seen, seen.value().claimedBy(HV1, 4));
+        assertThat(assigned(HV1)).containsEntry(id, AssignmentRole.OWNER);
+        assertThat(assignment(HV1, id).revision()).isEqualTo(seen.value().revision());
+
+        seen = step(seen, seen.value().migrating(Records.migration(HV1, HV2)));
+        assertThat(assigned(HV1)).containsEntry(id, AssignmentRole.SOURCE);
+        assertThat(assigned(HV2)).containsEntry(id, AssignmentRole.TARGET);
+
+        seen = step(seen, seen.value().claimedBy(HV2, 1));
+        assertThat(assigned(HV1)).isEmpty();
+        assertThat(assigned(HV2)).containsEntry(id, AssignmentRole.OWNER);
+
+        step(seen, seen.value().stopped(HV2));
+        assertThat(assigned(HV2)).isEmpty();
+    }
+
+    @Test
+    void assignmentsAreInTheSameTransactionAsTheirVm() {
+        VmRecord vm = Records.vm("sql1").assignedTo(HV1);
+        get(records.commit(Records.create(vm)));
+
+        String ofVm = RecordCodec.provenance(
+                        Records.key("sql1"),
+                        read(records, Records.key("sql1")).orElseThrow().stored())
+                .getWriteId();
+        String ofAssignments = RecordCodec.provenance(
+                        RecordKey.assignmentsOf(HV1),
+                        read(records, RecordKey.assignmentsOf(HV1))
+                                .orElseThrow()
+                                .stored())
+                .getWriteId();
+
+        assertThat(ofVm).isEqualTo(ofAssignments);
+    }
+
+    @Test
+    void manyWritersOfOneNodesAssignmentsLoseNothing() {
+        List<RecordStore> stores = new ArrayList<>(List.of(records));
+        stores.add(fixture.connect("hv2").records());
+        stores.add(fixture.connect("hv3").records());
+        List<CompletionStage<CommitOutcome>> commits = new ArrayList<>();
+        for (int i = 0; i < 60; i++) {
+            VmRecord vm = Records.vm("vm" + i).assignedTo(HV1);
+            commits.add(stores.get(i % stores.size()).commit(Records.create(vm)));
+        }
+
+        commits.forEach(commit -> assertThat(get(commit)).isInstanceOf(CommitOutcome.Committed.class));
+
+        assertThat(assigned(HV1)).hasSize(60);
+        assertThat(read(records, RecordKey.assignmentsOf(HV1)).orElseThrow().version())
+                .isEqualTo(59);
+    }
+
+    @Test
+    void theVmsOfAHostThatHasDiedAreStoredTogetherAndOneThatHasChangedHoldsUpNoOther() {
+        ClusterFixture.Told told = new ClusterFixture.Told();
+        fixture.connect("hv2").election().campaign(told);
+        long epoch = take(told.elected).number();
+        List<Versioned<VmRecord>> seen = new ArrayList<>();
+        for (int i = 0; i < 200; i++) {
+            VmRecord vm = Records.vm("vm" + i).assignedTo(HV3);
+            seen.add(written(get(records.commit(Records.create(vm))), Records.key("vm" + i)));
+        }
+        int before = read(records, RecordKey.assignmentsOf(HV3)).orElseThrow().version();
+        VmRecord changed = seen.get(42).value();
+        get(records.commit(Records.update(seen.get(42), changed.withFailed(true))));
+
+        List<CompletionStage<CommitOutcome>> commits = new ArrayList<>();
+        for (int i = 0; i < 200; i++) {
+            VmRecord next = seen.get(i).value().assignedTo(i % 2 == 0 ? HV1 : HV2);
+            commits.add(records.commit(Records.ofCoordinator(epoch, new Change.Update<>(seen.get(i), next))));
+        }
+
+        for (int i = 0; i < 200; i++) {
+            CommitOutcome outcome = get(commits.get(i));
+            if (i == 42) {
+                assertThat(outcome).isInstanceOf(CommitOutcome.Conflict.class);
+            } else {
+                assertThat(written(outcome, Records.key("vm" + i)).value().phase())
+                        .isEqualTo(new Phase.Assigned(i % 2 == 0 ? HV1 : HV2));
+            }
+        }
+        assertThat(assigned(HV1)).hasSize(99);
+        assertThat(assigned(HV2)).hasSize(100);
+        assertThat(assigned(HV3)).containsOnlyKeys(new VmId("vm42"));
+        assertThat(read(records, RecordKey.assignmentsOf(HV3)).orElseThrow().version() - before)
+                .as("writes")
+                .isLessThan(30);
+    }
+
+    @Test
+    void aRecordThatFollowsFromOthersIsNotWrittenDirectly() {
+        Change change = new Change.Create<>(RecordKey.assignmentsOf(HV1), Assignments.none(HV1));
+
+        assertThatThrownBy(() -> records.commit(Transaction.ofAgent(change)))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("assignments/hv1");
+    }
+
+    private Versioned<VmRecord> step(Versioned<VmRecord> seen, VmRecord next) {
+        return written(get(records.commit(Records.update(seen, next))), seen.key());
+    }
+
+    private Assignment assignment(NodeId node, VmId vm) {
+        Function<Assignments, Assignment> find =
+                assignments -> assignments.byVm().get(vm);
+        return find.apply(
+                read(records, RecordKey.assignmentsOf(node)).orElseThrow().value());
+    }
+}

@@ -1,0 +1,326 @@
+package io.drover.engine.agent;
+
+import static io.drover.engine.agent.NodeWorld.OTHER;
+import static io.drover.engine.agent.NodeWorld.SELF;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.model.DesiredState;
+import io.drover.model.GuestControl;
+import io.drover.model.GuestState;
+import io.drover.model.LeaseState;
+import io.drover.model.Phase;
+import io.drover.model.StopRequest;
+import io.drover.model.VmId;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** How a node pauses, saves and resumes guests as its lease ends and returns. */
+class NodeLeaseLossTest extends NodeCoreFixture {
+
+    @Test
+    void whenTheLeaseIsAboutToEndGuestsArePausedAndGoOnWhenItIsBack() {
+        isRunningHere();
+        world.become(LeaseState.ENDING);
+        world.settle();
+        assertThat(world.guest(VM)).contains(GuestState.PAUSED);
+        assertThat(world.isMarked).isTrue();
+
+        world.become(LeaseState.HELD);
+        world.settle();
+
+        assertThat(world.guest(VM)).contains(GuestState.RUNNING);
+        assertThat(world.isMarked).isFalse();
+        assertThat(record().failures()).isEmpty();
+    }
+
+    @Test
+    void whatTheLeaseHasEndedMayStartAgainUntilItIsReadThatItWasTakenOut() {
+        isRunningHere();
+        assertThat(world.core.mayStart()).isEmpty();
+
+        world.become(LeaseState.ENDING);
+        world.become(LeaseState.NONE);
+        world.pass(Duration.ofMinutes(1));
+        assertThat(world.guest(VM)).contains(GuestState.OFF);
+        assertThat(world.core.mayStart()).containsExactly(VM);
+
+        world.removed(VM);
+        world.settle();
+        assertThat(world.core.mayStart()).isEmpty();
+    }
+
+    @Test
+    void whatIsBeingStartedMayStartAlthoughItWasTakenOutMeanwhile() {
+        world.started().change(world.added(VM).assignedTo(SELF));
+        while (!world.isAsked(NodeDecision.Start.class)) {
+            world.give(world.act(world.asked.removeFirst()));
+        }
+        NodeEvent started = world.act(world.next(NodeDecision.Start.class));
+
+        world.removed(VM);
+        world.settle();
+        assertThat(world.core.mayStart()).containsExactly(VM);
+
+        world.give(started);
+        assertThat(world.core.mayStart()).isEmpty();
+    }
+
+    @Test
+    void whoHasLostItsDiskPutsOnRecordThatTheLeaseMayHavePausedAGuest() {
+        isRunningHere();
+        world.become(LeaseState.ENDING);
+        world.settle();
+        world.isMarked = false;
+
+        world.rejoin(Optional.empty());
+        world.settle();
+        assertThat(world.guest(VM)).contains(GuestState.PAUSED);
+        assertThat(world.isMarked).as("the next process is not as ignorant").isTrue();
+
+        world.rejoin(Optional.empty());
+        world.become(LeaseState.HELD);
+        world.settle();
+        assertThat(world.guest(VM)).contains(GuestState.RUNNING);
+    }
+
+    @Test
+    void aGuestGoesOnOnlyByARecordThatWasReadSinceTheLeaseIsBack() {
+        isRunningHere();
+        world.become(LeaseState.ENDING);
+        world.settle();
+        world.isStoreAway = true;
+        world.pass(Duration.ofMillis(500));
+        world.become(LeaseState.HELD);
+        world.pass(Duration.ofMinutes(1));
+        assertThat(world.guest(VM)).contains(GuestState.PAUSED);
+
+        world.isStoreAway = false;
+        world.pass(Duration.ofSeconds(3));
+
+        assertThat(world.guest(VM)).contains(GuestState.RUNNING);
+    }
+
+    @Test
+    void aPausedCopyThatOthersHaveGotIsTurnedOff() {
+        isRunningHere();
+        world.become(LeaseState.ENDING);
+        world.settle();
+        world.become(LeaseState.NONE);
+        world.write(record().assignedTo(OTHER));
+        world.become(LeaseState.HELD);
+        world.settle();
+
+        assertThat(world.guest(VM)).contains(GuestState.OFF);
+        assertThat(world.phase(VM)).isEqualTo(new Phase.Assigned(OTHER));
+    }
+
+    @Test
+    void aVmThatWentAroundAndCameBackStartsFromItsDisksAndNotFromAnOldMemory() {
+        isRunningHere();
+        world.become(LeaseState.ENDING);
+        world.settle();
+        world.become(LeaseState.NONE);
+        world.write(record().assignedTo(OTHER).claimedBy(OTHER, 1));
+        world.write(record().stopped(OTHER).assignedTo(SELF));
+        world.become(LeaseState.HELD);
+        world.settle();
+
+        assertThat(world.guest(VM)).contains(GuestState.RUNNING);
+        assertThat(world.story.stream().filter(line -> line.endsWith("stopped vm1") || line.endsWith("executes vm1")))
+                .extracting(line -> line.substring(line.indexOf(' ') + 1))
+                .containsExactly("executes vm1", "stopped vm1", "executes vm1");
+    }
+
+    private void leaseIsGone() {
+        isRunningHere();
+        world.become(LeaseState.ENDING);
+        world.settle();
+        world.become(LeaseState.NONE);
+        world.settle();
+        assertThat(world.guest(VM)).contains(GuestState.PAUSED);
+    }
+
+    @Test
+    void givenUpMeansSavedSoThatItGoesOnFromItsMemoryIfNobodyHasTakenIt() {
+        leaseIsGone();
+        world.become(LeaseState.GIVEN_UP);
+        world.settle();
+        assertThat(world.guest(VM)).contains(GuestState.SAVED);
+
+        world.become(LeaseState.HELD);
+        world.settle();
+
+        assertThat(world.story).noneMatch(line -> line.endsWith("stopped vm1"));
+        assertThat(world.guest(VM)).contains(GuestState.RUNNING);
+        assertThat(record().failures()).isEmpty();
+        assertThat(world.isMarked).isFalse();
+    }
+
+    @Test
+    void whatCannotBeSavedIsTurnedOffAndThatIsNoFailureOfTheVm() {
+        leaseIsGone();
+        world.failing.put(GuestControl.SAVE, 1);
+        world.become(LeaseState.GIVEN_UP);
+        world.settle();
+        world.pass(Duration.ofSeconds(1));
+        assertThat(world.guest(VM)).contains(GuestState.OFF);
+
+        world.become(LeaseState.HELD);
+        world.settle();
+
+        assertThat(world.guest(VM)).contains(GuestState.RUNNING);
+        assertThat(record().failures()).isEmpty();
+    }
+
+    /** Another host may be waiting for its storage. */
+    @Test
+    void savingThatTakesTooLongIsCutShort() {
+        leaseIsGone();
+        world.become(LeaseState.GIVEN_UP);
+        NodeDecision.Control saving = world.next(NodeDecision.Control.class);
+        assertThat(saving.action()).isEqualTo(GuestControl.SAVE);
+
+        world.pass(NodeCore.SAVING.minusSeconds(1));
+        assertThat(world.guest(VM)).contains(GuestState.PAUSED);
+        world.pass(Duration.ofSeconds(2));
+
+        assertThat(world.guest(VM)).contains(GuestState.OFF);
+    }
+
+    @Test
+    void aGuestThatTheGuardKilledIsStartedAgainAndThatIsNoFailureOfTheVm() {
+        isRunningHere();
+        world.become(LeaseState.NONE);
+        world.asked.clear();
+        world.guests.put(VM, GuestState.OFF);
+        world.pass(NodeCore.CALL_PATIENCE);
+
+        world.become(LeaseState.HELD);
+        world.settle();
+
+        assertThat(world.guest(VM)).contains(GuestState.RUNNING);
+        assertThat(record().failures()).isEmpty();
+    }
+
+    @Test
+    void aPauseThatFailsIsTriedAgainAndFollowedByTurningOffAtTheEnd() {
+        isRunningHere();
+        world.failing.put(GuestControl.PAUSE, 100);
+        world.become(LeaseState.ENDING);
+        world.pass(Duration.ofMillis(500));
+        assertThat(world.guest(VM)).contains(GuestState.RUNNING);
+
+        world.become(LeaseState.NONE);
+        world.settle();
+
+        assertThat(world.guest(VM)).contains(GuestState.OFF);
+    }
+
+    @Test
+    void aPauseThatHangsDoesNotKeepTheNodeFromTurningOff() {
+        isRunningHere();
+        world.become(LeaseState.ENDING);
+        world.next(NodeDecision.Control.class);
+        world.settle();
+        assertThat(world.guest(VM)).contains(GuestState.RUNNING);
+
+        world.become(LeaseState.NONE);
+
+        assertThat(world.next(NodeDecision.Stop.class).grace()).isEqualTo(Duration.ZERO);
+    }
+
+    @Test
+    void aStartThatEndsAfterTheLeaseIsFollowedByAPause() {
+        world.started();
+        world.change(world.added(VM).assignedTo(SELF));
+        while (!world.isAsked(NodeDecision.Start.class)) {
+            world.give(world.act(world.asked.removeFirst()));
+        }
+        NodeEvent done = world.act(world.next(NodeDecision.Start.class));
+        world.become(LeaseState.ENDING);
+        world.settle();
+        world.give(done);
+        world.settle();
+
+        assertThat(world.guest(VM)).contains(GuestState.PAUSED);
+    }
+
+    @Test
+    void aGuestThatAPersonPausedStaysPaused() {
+        isRunningHere();
+        VmId second = NodeWorld.vm(2);
+        world.change(world.added(second).assignedTo(SELF));
+        world.settle();
+        world.pass(NodeCore.PATIENCE);
+        world.guests.put(second, GuestState.PAUSED);
+        world.pass(Duration.ofSeconds(2));
+        world.become(LeaseState.ENDING);
+        world.settle();
+        world.become(LeaseState.HELD);
+        world.settle();
+
+        assertThat(world.guest(VM)).contains(GuestState.RUNNING);
+        assertThat(world.guest(second)).contains(GuestState.PAUSED);
+        assertThat(world.isMarked).isFalse();
+    }
+
+    /** Else the next process would take it for a failure of the VM that it is off. */
+    @Test
+    void whatIsTurnedOffAtTheEndOfTheLeaseWithoutAPauseBeforeIsMarkedToo() {
+        isRunningHere();
+        world.change(record().withDesired(DesiredState.OFF).withStopRequest(StopRequest.of(OPERATION, false)));
+        while (!world.isAsked(NodeDecision.Stop.class)) {
+            world.give(world.act(world.asked.removeFirst()));
+        }
+        // The guest takes its time to shut down, and no other call about it is made meanwhile.
+        world.next(NodeDecision.Stop.class);
+        world.become(LeaseState.ENDING);
+        assertThat(world.isMarked).isFalse();
+
+        world.become(LeaseState.NONE);
+
+        assertThat(world.next(NodeDecision.Stop.class).grace()).isEqualTo(Duration.ZERO);
+        assertThat(world.isMarked).isTrue();
+    }
+
+    /** The person's pause ended when the guest went on; the next one is the lease's. */
+    @Test
+    void aGuestThatAPersonLetGoOnWhileThereWasNoLeaseGoesOnWhenItIsBack() {
+        isRunningHere();
+        VmId second = NodeWorld.vm(2);
+        world.change(world.added(second).assignedTo(SELF));
+        world.settle();
+        world.pass(NodeCore.PATIENCE);
+        world.guests.put(second, GuestState.PAUSED);
+        world.pass(Duration.ofSeconds(2));
+        world.become(LeaseState.ENDING);
+        world.settle();
+
+        world.guests.put(second, GuestState.RUNNING);
+        world.pass(Duration.ofSeconds(2));
+        assertThat(world.guest(second)).contains(GuestState.PAUSED);
+        world.become(LeaseState.HELD);
+        world.settle();
+
+        assertThat(world.guest(second)).contains(GuestState.RUNNING);
+    }
+
+    /** The record cannot be read, and others have had the VM since. */
+    @Test
+    void aPausedGuestDoesNotGoOnByAnOldRecordHoweverOftenItIsAskedAbout() {
+        isRunningHere();
+        world.become(LeaseState.ENDING);
+        world.settle();
+        world.become(LeaseState.NONE);
+        world.write(record().assignedTo(OTHER).claimedBy(OTHER, 1));
+        world.isStoreAway = true;
+        world.become(LeaseState.HELD);
+        world.settle();
+
+        world.give(new NodeEvent.HoldMarkChanged(true));
+        world.settle();
+
+        assertThat(world.guest(VM)).contains(GuestState.PAUSED);
+    }
+}

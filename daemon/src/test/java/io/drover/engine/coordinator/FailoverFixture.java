@@ -1,0 +1,16 @@
+package io.drover.engine.coordinator;
+
+import io.drover.model.FencingState;
+import io.drover.model.NodeId;
+
+/** Node names and set-up shared by the failover tests. */
+abstract class FailoverFixture {
+    static final NodeId HV1 = new NodeId("hv1");
+    static final NodeId HV2 = new NodeId("hv2");
+    static final NodeId HV3 = new NodeId("hv3");
+
+    /** As if a proof were there. */
+    static void prove(ClusterModel cluster, String host) {
+        cluster.put(cluster.node(host).withFencing(FencingState.FENCED, "a test says so"));
+    }
+}

@@ -1,0 +1,168 @@
+package io.drover.node.lease;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.disk.BootMark;
+import io.drover.engine.guard.Deadlines;
+import io.drover.model.LeaseState;
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.node.port.VoterCalls;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Test;
+
+/** What happens to a lease and a vote when the agent or the host restarts. */
+class LeaseAcrossRestartsTest extends LeaseKeeperFixture {
+
+    /** The agent's process ends, and the next one begins. */
+    private void restart(BootMark boot) throws IOException {
+        loop.end();
+        disk.close();
+        start(boot);
+    }
+
+    @Test
+    void agentThatIsStartedAgainRenewsBeforeItHasJoined() throws Exception {
+        held(4);
+        Deadlines left = deadlines();
+        restart(BOOT);
+
+        LeaseKeeper second = keeper();
+
+        assertThat(second.inherited(5)).isPresent();
+        assertThat(deadlines().killAt() - left.killAt())
+                .as("the guard is told nothing earlier")
+                .isNotNegative();
+        assertThat(second.state()).isEqualTo(LeaseState.HELD);
+        assertThat(second.incarnation()).isEqualTo(4);
+        assertThat(second.state(5)).as("nobody has promised it anything").isEqualTo(LeaseState.NONE);
+        second.joined(5);
+        assertThat(second.incarnation()).isEqualTo(5);
+        assertThat(second.state(5)).isEqualTo(LeaseState.HELD);
+    }
+
+    @Test
+    void nothingIsRenewedAfterARestartOfTheHostBeforeTheNodeHasJoined() throws Exception {
+        held(4);
+        restart(new BootMark(6L << 40));
+
+        LeaseKeeper second = keeper();
+        loop.pass(TERMS.duration());
+
+        assertThat(second.incarnation()).isZero();
+        assertThat(second.state()).isEqualTo(LeaseState.NONE);
+        assertThat(second.inherited(5)).isEmpty();
+        assertThat(file.read()).isEmpty();
+        second.joined(5);
+        assertThat(second.state(5)).as("what else was learned is kept").isEqualTo(LeaseState.HELD);
+    }
+
+    @Test
+    void guestsOfAnAgentThatGoesAwayHaveAMinuteOnceAMajorityPromisesThat() {
+        LeaseKeeper keeper = held(1);
+        silent.addAll(List.of(B, C));
+
+        CompletionStage<Void> promised = keeper.goAway();
+        loop.pass(TERMS.renewEvery().multipliedBy(3));
+        assertThat(promised.toCompletableFuture()).isNotDone();
+        silent.remove(C);
+        loop.pass(TERMS.renewEvery());
+
+        assertThat(promised).isCompleted();
+        assertThat(keeper.left().orElseThrow()).isGreaterThan(Duration.ofSeconds(55));
+        assertThat(desks.get(C).revoke(A, 1, 1).toCompletableFuture().join()).isGreaterThan(Duration.ofSeconds(55));
+    }
+
+    /** Otherwise a host that dies soon after would be waited for as if its agent were still away. */
+    @Test
+    void nextIncarnationGivesBackWhatItDoesNotNeedOnceItHoldsALease() {
+        LeaseKeeper keeper = held(1);
+        keeper.goAway();
+        loop.pass(TERMS.renewEvery());
+
+        keeper.joined(2);
+        loop.pass(TERMS.renewEvery().multipliedBy(4));
+
+        assertThat(keeper.inherited(2).orElseThrow().endsIn()).isLessThanOrEqualTo(TERMS.duration());
+        assertThat(desks.get(C).revoke(A, 2, 1).toCompletableFuture().join()).isLessThanOrEqualTo(TERMS.duration());
+    }
+
+    @Test
+    void voteIsNeededWhereTheOthersThatAnswerAreNoMajority() {
+        LeaseKeeper keeper = held(1);
+        assertThat(keeper.isVoteNeeded()).isFalse();
+
+        silent.add(B);
+        loop.pass(TERMS.renewEvery().multipliedBy(5));
+        askAs(C, Duration.ZERO);
+        assertThat(keeper.isVoteNeeded()).isTrue();
+        announce(voters.without(B));
+        loop.pass(TERMS.renewEvery().multipliedBy(5));
+        askAs(C, Duration.ZERO);
+        assertThat(keeper.isVoteNeeded())
+                .as("of two voters both have to answer")
+                .isTrue();
+    }
+
+    /** All agents are stopped at once: each goes as soon as the others have what they need from it. */
+    @Test
+    void voteIsNotNeededByANodeThatWasPromisedEnoughToBeWithoutIt() {
+        LeaseKeeper keeper = held(1);
+        silent.add(B);
+        loop.pass(TERMS.renewEvery().multipliedBy(5));
+        askAs(C, Duration.ZERO);
+        assertThat(keeper.isVoteNeeded()).isTrue();
+
+        askAs(C, PlannedAbsence.ABSENCE);
+
+        assertThat(keeper.isVoteNeeded()).isFalse();
+    }
+
+    private void askAs(NodeId node, Duration wanted) {
+        desks.get(A).renew(node, 1, voters.version(), wanted);
+        loop.pass(TERMS.renewEvery());
+    }
+
+    @Test
+    void nextIncarnationKnowsWhatTheLastOneHasLeft() {
+        LeaseKeeper keeper = held(1);
+        NodeLease first = new NodeLease(keeper, 1, disk);
+        SortedSet<VmId> guests = new TreeSet<>(Set.of(new VmId("vm1")));
+        assertThat(first.isHoldMarkSet()).isFalse();
+        first.setHoldMark(true);
+        first.keepClustered(guests);
+        assertThat(desks.get(B).revoke(A, 1, 1)).isCompleted();
+        loop.pass(TERMS.renewEvery());
+        assertThat(first.isRevoked()).isTrue();
+
+        keeper.joined(2);
+
+        NodeLease second = new NodeLease(keeper, 2, disk);
+        assertThat(second.isRevoked()).isFalse();
+        assertThat(second.isHoldMarkSet()).isTrue();
+        assertThat(second.clustered()).contains(guests);
+        assertThat(second.inherited(loop.instant()).orElseThrow().pausesAt())
+                .isBetween(loop.instant(), loop.instant().plus(TERMS.duration()));
+    }
+
+    @Test
+    void earlierPromisesAreGivenUpOnlyOnceTheNewIncarnationHoldsItsOwnLease() throws Exception {
+        held(4);
+        restart(BOOT);
+        requests.clear();
+        LeaseKeeper keeper = keeper();
+        loop.pass(TERMS.duration());
+        assertThat(keeper.lastIncarnation()).isEqualTo(4);
+        assertThat(requests).isNotEmpty().noneMatch(VoterCalls.Request::isEarlierOver);
+
+        keeper.joined(5);
+        loop.pass(TERMS.renewEvery());
+        assertThat(requests.get(requests.size() - 1).isEarlierOver()).isTrue();
+    }
+}
