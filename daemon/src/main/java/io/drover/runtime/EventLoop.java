@@ -128,7 +128,7 @@ public final class EventLoop implements Loop, AutoCloseable {
                         answer.complete(value);
                     }
                 });
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | AssertionError | LinkageError e) {
                 answer.completeExceptionally(e);
                 throw e;
             }
@@ -162,7 +162,8 @@ public final class EventLoop implements Loop, AutoCloseable {
     private static void run(Runnable task) {
         try {
             task.run();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | AssertionError | LinkageError e) {
+            // The executor would swallow these silently and never run a periodic task again.
             LOG.error("a task of the event loop failed; the loop goes on", e);
         }
     }
