@@ -66,8 +66,9 @@ final class EventsCommand extends BaseCommand.Client {
                 WatchEventsRequest.newBuilder().setBacklog(limit).build();
         client.<WatchEventsResponse>follow(stub -> stub.watchEvents(request), message -> {
             Event event = message.getEvent();
-            if (event.getSequence() > seen.getOrDefault(event.getOrigin(), -1L)) {
-                seen.put(event.getOrigin(), event.getSequence());
+            // A notice of missing events has no number.
+            if (event.getSequence() == 0 || event.getSequence() > seen.getOrDefault(event.getOrigin(), 0L)) {
+                seen.merge(event.getOrigin(), event.getSequence(), Math::max);
                 printer.printNext(
                         () -> ProtoJson.tree(event), () -> List.of(EventView.line(event, zone, printer.colours())));
             }

@@ -104,13 +104,7 @@ class WatchTest {
         cluster.events(
                 Samples.event(1, Severity.SEVERITY_INFO, "drain has begun"),
                 Samples.event(2, Severity.SEVERITY_WARNING, "web2 waits"));
-        AtomicReference<Run.Result> result = new AtomicReference<>();
-        Thread follower = new Thread(() -> result.set(run().drover("events", "--follow", "-o", "json")), "follower");
-        follower.start();
-        await().atMost(Duration.ofSeconds(30)).until(() -> cluster.requests().size() >= 3);
-        follower.interrupt();
-        follower.join(Duration.ofSeconds(30).toMillis());
-        assertThat(result.get().out().lines())
+        assertThat(followEvents().lines())
                 .as("one JSON text a line")
                 .hasSize(2)
                 .allMatch(line -> line.startsWith("{\"at\":\"2026-11-23T11:59:0"));
@@ -153,5 +147,24 @@ class WatchTest {
 
     private Run run() {
         return new Run(home).agents(cluster.address());
+    }
+
+    @Test
+    void aNoticeOfMissingEventsIsNotTakenForADuplicate() throws InterruptedException {
+        cluster.events(
+                Samples.event(1, Severity.SEVERITY_INFO, "drain has begun"),
+                Samples.event(0, Severity.SEVERITY_WARNING, "9 events are missing"));
+
+        assertThat(followEvents()).containsOnlyOnce("drain has begun").contains("9 events are missing");
+    }
+
+    private String followEvents() throws InterruptedException {
+        AtomicReference<Run.Result> result = new AtomicReference<>();
+        Thread follower = new Thread(() -> result.set(run().drover("events", "--follow", "-o", "json")), "follower");
+        follower.start();
+        await().atMost(Duration.ofSeconds(30)).until(() -> cluster.requests().size() >= 3);
+        follower.interrupt();
+        follower.join(Duration.ofSeconds(30).toMillis());
+        return result.get().out();
     }
 }
