@@ -97,7 +97,7 @@ final class Reaper {
         boolean inFolder = arguments.stream().anyMatch(argument -> argument.contains(folder));
         boolean guest = program.startsWith("qemu-system-");
         boolean service = program.startsWith("java")
-                && (arguments.contains("agent") || arguments.contains("guard") || arguments.contains("zookeeper"))
+                && Stream.of("agent", "witness", "guard", "zookeeper").anyMatch(arguments::contains)
                 && arguments.contains("--config");
         return inFolder && (guest || service);
     }

@@ -230,8 +230,10 @@ final class GuestFolder {
     /** Unregisters the guest but keeps its serial logs. */
     void forget() {
         attempt("forget it", () -> {
-            for (Path file :
-                    List.of(path.resolve(SPEC), memory(), partialMemory(), usedMemory(), pidFile(), startLog())) {
+            for (String name : List.of(SPEC, DISKS, SHUT_DOWN)) {
+                Files.deleteIfExists(path.resolve(name));
+            }
+            for (Path file : List.of(memory(), partialMemory(), usedMemory(), pidFile(), startLog())) {
                 Files.deleteIfExists(file);
             }
             for (Path each : sockets()) {
