@@ -17,7 +17,8 @@ public final class Secret {
 
     /** Returns the text with every occurrence of the password redacted. */
     public String hideIn(String text) {
-        return text.replace(value, SHOWN);
+        // Callers trim lines, which may have cut spaces off the password.
+        return text.replace(value.isBlank() ? value : value.strip(), SHOWN);
     }
 
     @Override

@@ -100,6 +100,13 @@ class PasswordFileTest {
         assertThat(secret.hideIn("login with s3cret failed")).isEqualTo("login with (secret) failed");
     }
 
+    @Test
+    void aPasswordIsHiddenEvenWithoutItsOuterSpaces() throws IOException {
+        Secret secret = new PasswordFile(write("s3cret "), ANY).read();
+
+        assertThat(secret.hideIn("password: s3cret")).isEqualTo("password: (secret)");
+    }
+
     private Path write(String content) throws IOException {
         return Files.writeString(folder.resolve("password"), content);
     }
