@@ -11,6 +11,19 @@ import java.util.stream.IntStream;
 
 /** Injects faults into the lab cluster. */
 final class LabStage {
+    /** The faults that {@link #perform} knows. */
+    static final Set<Class<? extends Act>> FAULTS = Set.of(
+            Act.Power.class,
+            Act.ProcessFault.class,
+            Act.Network.class,
+            Act.Partition.class,
+            Act.Link.class,
+            Act.Heal.class,
+            Act.Coordination.class,
+            Act.Server.class,
+            Act.GuestCrash.class,
+            Act.RepairAll.class);
+
     private final LabCluster lab;
     private final Set<Integer> servers;
 

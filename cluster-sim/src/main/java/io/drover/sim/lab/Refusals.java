@@ -122,7 +122,9 @@ final class Refusals {
         } else if (act instanceof Act.Server server && server.number() >= servers()) {
             return Optional.of("number " + (server.number() + 1) + " (expected: 1 to " + servers() + ")");
         }
-        return Optional.empty();
+        return act instanceof Act.Command || LabStage.FAULTS.contains(act.getClass())
+                ? Optional.empty()
+                : Optional.of("the laboratory cannot inject this fault; " + VIRTUAL);
     }
 
     private int servers() {

@@ -78,4 +78,14 @@ class LabRunTest {
                 .contains(cut + ":7: network: ");
         assertThat(folder).isEmptyDirectory();
     }
+
+    @Test
+    void aFaultThatTheLaboratoryDoesNotKnowIsRefusedToo() {
+        Path file = SCENARIOS.resolve("scenarios").resolve("guest-shut-down-from-inside-1.yaml");
+
+        Run run = run("lab", "run", "--loopback", "--dir", folder.toString(), file.toString());
+
+        assertThat(run.code()).isEqualTo(2);
+        assertThat(run.err()).contains("guestShutdown: the laboratory cannot inject this fault");
+    }
 }
