@@ -35,11 +35,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Holds the walls of the house: which room may know which, and what the deciding rooms may not touch. The rooms and
- * the reasons are in docs/architecture.md; a change of a line here is a change of the architecture.
+ * the reasons are in docs/develop.md; a change of a line here is a change of the architecture.
  */
 class ArchitectureTest {
     private static final ImportOption HAND_WRITTEN = location -> !location.contains("/proto/");
-    private static final JavaClasses PRODUCTION = new ClassFileImporter()
+    static final JavaClasses PRODUCTION = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .withImportOption(HAND_WRITTEN)
             .importPackages("io.drover");
@@ -86,8 +86,8 @@ class ArchitectureTest {
                 room("wsman..", "answer"),
                 room("hostsetup.."),
                 room("fencing", "model..", "config"),
-                room("fencing.redfish..", "fencing", "config", "answer"),
-                room("fencing.fenceagent..", "fencing", "config"),
+                room("fencing.redfish..", "fencing", "model..", "config", "answer"),
+                room("fencing.fenceagent..", "fencing", "model..", "config"),
                 room("hypervisor", "model.."),
                 room("hypervisor.absent..", "hypervisor", "model.."),
                 room("hypervisor.hyperv..", "hypervisor", "hostsetup..", "model..", "config", "wsman"),

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Holds the walls of the laboratory, as docs/architecture.md draws them. Rooms that are not built yet are on the plan
+ * Holds the walls of the laboratory, as docs/develop.md draws them. Rooms that are not built yet are on the plan
  * already: their rules hold from their first class.
  */
 class ArchitectureTest {

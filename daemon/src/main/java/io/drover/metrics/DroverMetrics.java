@@ -89,7 +89,7 @@ public final class DroverMetrics {
                 "drover_commits",
                 "Writes to the coordination service, by outcome.",
                 "outcome",
-                List.of("committed", "conflict", "stale_epoch", "unknown"));
+                List.of("committed", "conflict", "stale_epoch", "too_large", "unknown"));
         registerOwnGauges();
         Info build = Info.builder()
                 .name("drover_build_info")

@@ -35,14 +35,14 @@ public final class FencingMetrics {
     FencingMetrics(PrometheusRegistry registry) {
         requests = Histogram.builder()
                 .name("drover_fencing_request_seconds")
-                .help("Requests to fencing devices, by outcome.")
+                .help("Requests to fencing devices: read ends on, off or unknown; an order is taken or failed.")
                 .labelNames("device", "request", "result")
                 .classicOnly()
                 .classicUpperBounds(REQUESTS)
                 .register(registry);
         takeovers = Histogram.builder()
                 .name("drover_takeover_seconds")
-                .help("Parts of the time in which a lost node's VMs did not run.")
+                .help("Parts of a failover: detection, proof, and the start of each VM.")
                 .labelNames("part")
                 .classicOnly()
                 .classicUpperBounds(TAKEOVERS)

@@ -29,7 +29,7 @@ public final class LeaseMetrics {
     LeaseMetrics(PrometheusRegistry registry) {
         renewals = Counter.builder()
                 .name("drover_lease_renewals")
-                .help("Lease renewals, by voter and answer.")
+                .help("Lease renewals, by voter and answer: granted, revoked, refused or silent.")
                 .labelNames("voter", "answer")
                 .register(registry);
         margin = Histogram.builder()

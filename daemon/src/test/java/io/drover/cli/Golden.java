@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Compares with a file that is kept. With {@code -Dgolden.write=true} the files are written anew. */
-final class Golden {
+public final class Golden {
     private Golden() {}
 
     /** Compares a command's output with {@code src/test/resources/cli/NAME}. */
@@ -16,7 +16,7 @@ final class Golden {
     }
 
     /** Compares a text with a file, relative to the module. */
-    static void assertFile(Path file, String actual) throws IOException {
+    public static void assertFile(Path file, String actual) throws IOException {
         if (Boolean.getBoolean("golden.write")) {
             Files.createDirectories(file.getParent());
             Files.writeString(file, actual);
