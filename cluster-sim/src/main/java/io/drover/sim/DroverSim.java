@@ -25,10 +25,7 @@ import picocli.CommandLine.Command;
             HypervHostsCommand.class
         },
         synopsisSubcommandLabel = "COMMAND")
-public final class DroverSim implements Runnable {
-    @CommandLine.Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it
-    private CommandLine.Model.CommandSpec spec;
+public final class DroverSim {
 
     /** Called by picocli. */
     public DroverSim() {}
@@ -46,10 +43,5 @@ public final class DroverSim implements Runnable {
                     command.getErr().println("drover-sim: " + failure.getMessage());
                     return 1;
                 });
-    }
-
-    @Override
-    public void run() {
-        throw new CommandLine.ParameterException(spec.commandLine(), "a command is missing");
     }
 }

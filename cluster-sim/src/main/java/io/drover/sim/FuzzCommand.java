@@ -145,8 +145,6 @@ public final class FuzzCommand implements Callable<Integer> {
         return spec.commandLine().getOut();
     }
 
-    // ---- the search
-
     private int search(Fuzz fuzz, Range range) throws JsonProcessingException {
         long begun = System.nanoTime();
         long deadline = minutes == null ? Long.MAX_VALUE : minutes * 60_000_000_000L;
@@ -226,8 +224,6 @@ public final class FuzzCommand implements Callable<Integer> {
         tree.put("repeat", fuzz.command(outcome.seed()));
         return tree;
     }
-
-    // ---- defects
 
     private int findDefects(OptionalInt count, Optional<Profile> chosen, Range range) throws JsonProcessingException {
         boolean isAll = "all".equals(defect);

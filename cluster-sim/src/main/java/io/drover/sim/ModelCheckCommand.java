@@ -116,8 +116,6 @@ public final class ModelCheckCommand implements Callable<Integer> {
         }
     }
 
-    // ---- what is asked for
-
     private Setting named(String name) {
         return Settings.named(name)
                 .orElseThrow(() -> usage("--setting: '" + name + "' (expected: "
@@ -145,8 +143,6 @@ public final class ModelCheckCommand implements Callable<Integer> {
     private CommandLine.ParameterException usage(String text) {
         return new CommandLine.ParameterException(spec.commandLine(), text);
     }
-
-    // ---- the search
 
     private void search(Setting each, Optional<Mutant> left) {
         if (isInterrupted) {
@@ -208,8 +204,6 @@ public final class ModelCheckCommand implements Callable<Integer> {
                     + " states (expected: a larger one, such as by DROVER_JAVA_OPTS=-Xmx6g, or a smaller --states)";
         }
     }
-
-    // ---- what was found
 
     private void print(Row row, SearchResult.Violation violation) {
         PrintWriter out = spec.commandLine().getOut();

@@ -22,7 +22,6 @@ import java.util.function.Consumer;
  * the coordinator can answer fail with {@code NO_COORDINATOR} on other nodes.
  */
 public interface ClusterAccess {
-    NodeId self();
 
     /** Whether this node is the coordinator and is ready to answer. */
     boolean coordinates();

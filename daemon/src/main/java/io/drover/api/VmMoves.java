@@ -62,8 +62,6 @@ final class VmMoves {
                         .orElse(answer));
     }
 
-    // ---- automatic
-
     private CompletionStage<MigrateVmResponse> automatic(MigrateVmRequest request) {
         MigrateVmRequest.Builder live = as(request, MoveKind.MOVE_KIND_LIVE);
         live.getContextBuilder().setDryRun(true);

@@ -159,7 +159,7 @@ final class HostCommand {
             name = "smoke-test",
             description = {
                 "Sends a host every query that an agent uses, and records the answers in anonymised form.",
-                "It only reads, unless --change-settings is given. docs/windows.md has the whole test, with a script.",
+                "It only reads, unless --change-settings is given. docs/hyperv.md has the whole test, with a script.",
                 "Exit code 1: an answer was not what an agent needs."
             })
     static final class SmokeTest extends BaseCommand {

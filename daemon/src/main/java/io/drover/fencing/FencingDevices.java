@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and switches the other nodes' power through their fencing devices. Methods block: {@link #read} for as long as
- * the node's slowest device may take, and power commands for at most twice as long. They are thread-safe and may be
+ * the node's slowest device may take, and power commands until each level has had its time. They are thread-safe and may be
  * repeated. Device errors are reported in the result's text, never thrown.
  *
  * <p>A node's devices are used in levels. All devices of the first level are switched off together, as dual power

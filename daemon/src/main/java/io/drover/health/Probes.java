@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The node's health probes. Each runs on its own schedule. A hung check counts as critical and blocks only its own
+ * The node's health probes. Each runs on its own schedule. A hung check counts as failed and blocks only its own
  * probe. There is one timer thread and at most one thread per probe; idle probes use none.
  *
  * <p>Thread-safe.

@@ -111,8 +111,6 @@ public final class Scrubber {
         hosts.forEach(this::host);
     }
 
-    // ---- what is learnt
-
     /** Learns the names in a text that can be recognized from their context. */
     public void learn(String text) {
         Matcher values = VALUE.matcher(text);
@@ -200,8 +198,6 @@ public final class Scrubber {
         return placeholders.computeIfAbsent(
                 text.toLowerCase(Locale.ROOT), key -> kind + "-" + numbers.merge(kind, 1, Integer::sum));
     }
-
-    // ---- what is replaced
 
     /** Returns the text with all known identifying details replaced. */
     public String scrub(String text) {

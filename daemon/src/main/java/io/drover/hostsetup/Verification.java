@@ -49,8 +49,6 @@ public final class Verification {
         findings.add(Finding.ok(check, host.fullName(), Optional.empty(), text));
     }
 
-    // ---- one host
-
     private void host(HostView host) {
         enabled(host);
         domain(host);

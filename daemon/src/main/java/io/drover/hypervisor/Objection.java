@@ -24,9 +24,4 @@ public record Objection(String problem, String text, String remedy, Severity sev
     public static Objection notKnown(String why, String remedy) {
         return new Objection(NOT_KNOWN, "not known: " + why, remedy, Severity.WARNING);
     }
-
-    /** Like {@link #notKnown(String, String)}, using the hypervisor's error. */
-    public static Objection notKnown(HypervisorException failure) {
-        return notKnown(String.valueOf(failure.getMessage()), failure.remedy());
-    }
 }

@@ -16,8 +16,8 @@ import java.util.List;
  * @param possibleOwners empty means any node
  * @param liveMigratable whether it can move without stopping
  * @param failback how it returns to a node that is back in service
- * @param maxRestarts restarts in place within an hour before it counts as failed; at least 0
- * @param maxRelocates restarts on another node within an hour after those in place have failed; at least 0
+ * @param maxRestarts restarts in place within the restart window before it counts as failed; at least 0
+ * @param maxRelocates restarts on another node within the restart window after those in place have failed; at least 0
  * @param bootImage the floppy image a QEMU guest boots from; if empty, it boots from its first disk
  * @param hypervisorId its identifier in the hypervisor; empty if that is its name
  * @param definition the host path of the file to import it from after its host is lost; empty if unknown or not needed

@@ -1,7 +1,7 @@
 /**
  * Records and enums shared by all packages. This package depends on no other.
  *
- * <p>All types are immutable and thread-safe. Durations, instants and byte counts are never negative.
+ * <p>All types are immutable and thread-safe. Durations and byte counts are not negative unless stated.
  */
 @NullMarked
 package io.drover.model;

@@ -10,7 +10,6 @@ import io.drover.model.VmId;
 import io.drover.node.guests.GuestKeeper;
 import io.drover.node.move.MoveHost;
 import io.drover.node.port.Permit;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -76,11 +75,6 @@ final class LocalMoveHost implements MoveHost {
     @Override
     public Permit permit() {
         return keeper == null ? () -> false : keeper.permit();
-    }
-
-    @Override
-    public Map<VmId, Long> memoryTaken() {
-        return keeper == null ? Map.of() : keeper.memoryTaken();
     }
 
     @Override

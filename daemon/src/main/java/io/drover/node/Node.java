@@ -136,8 +136,6 @@ public final class Node {
         reporting.closedFor(why);
     }
 
-    // ---- its parts
-
     public CoordinatorSeat seat() {
         return seat;
     }
@@ -183,8 +181,6 @@ public final class Node {
                         .map(GuestStatus::vm)
                         .toList();
     }
-
-    // ---- joining
 
     /** Starts the node. It decides nothing until it has joined. */
     public void start() {
@@ -274,8 +270,6 @@ public final class Node {
     public void report() {
         reporting.report();
     }
-
-    // ---- leaving
 
     /** Announces or cancels a host shutdown. Completes with what remains on the host now. */
     public CompletionStage<HostLeave.Left> hostLeaves(boolean leaves) {

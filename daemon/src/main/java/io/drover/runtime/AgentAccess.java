@@ -109,11 +109,6 @@ final class AgentAccess implements ClusterAccess {
     }
 
     @Override
-    public NodeId self() {
-        return self;
-    }
-
-    @Override
     public boolean coordinates() {
         return coordinates;
     }

@@ -170,8 +170,6 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
                 : Optional.of("the coordination service does not answer: " + connection);
     }
 
-    // ---- what others ask
-
     @Override
     public CompletionStage<HostServer.Left> leave(boolean leaves) {
         return loop.ask(() -> node.hostLeaves(leaves))

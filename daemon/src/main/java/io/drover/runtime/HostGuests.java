@@ -107,8 +107,6 @@ final class HostGuests implements Guests, GuestMoves {
         return call(() -> hypervisor.forget(vm));
     }
 
-    // ---- moves
-
     @Override
     public boolean isAtomic() {
         return hypervisor.migration().handOver() == LiveMigration.HandOver.ATOMIC;

@@ -58,8 +58,6 @@ final class MoveChecks {
         this.inquiries = inquiries;
     }
 
-    // ---- source
-
     void checkMigration(CheckMigrationRequest request, StreamObserver<CheckMigrationResponse> out) {
         long end = System.nanoTime() + timeLeft().toNanos();
         answer(out, () -> {
@@ -117,8 +115,6 @@ final class MoveChecks {
             return List.of(silent(e));
         }
     }
-
-    // ---- target
 
     void checkReception(CheckReceptionRequest request, StreamObserver<CheckReceptionResponse> out) {
         answer(out, () -> {
@@ -178,8 +174,6 @@ final class MoveChecks {
                     .thenApply(ObjectionCodec::toWire);
         });
     }
-
-    // ---- both
 
     private Reception nothingKnown(Throwable failure) {
         return new Reception("", "", List.of(), List.of(silent(failure)));

@@ -26,8 +26,6 @@ final class TargetStream implements MoveStreams.Stream, StreamObserver<MigrateRe
         responses.setOnCancelHandler(() -> broken("cancelled by the source or the network"));
     }
 
-    // ---- to the source
-
     @Override
     public synchronized void send(MigrationAction message) {
         if (!isOver) {
@@ -55,8 +53,6 @@ final class TargetStream implements MoveStreams.Stream, StreamObserver<MigrateRe
             responses.onError(status.asRuntimeException());
         }
     }
-
-    // ---- from the source: by one thread at a time
 
     @Override
     public void onNext(MigrateRequest request) {

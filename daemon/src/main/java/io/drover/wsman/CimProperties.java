@@ -154,11 +154,6 @@ public abstract sealed class CimProperties permits CimInstance, CimResult {
         return scalar(name, "reference", value -> referenceOf(name, value));
     }
 
-    /** Reads an array of object references, empty if absent. */
-    public final List<CimReference> references(String name) {
-        return array(name, value -> referenceOf(name, value));
-    }
-
     /** Reads an array of embedded objects, empty if absent. */
     public final List<CimInstance> embedded(String name) {
         return array(name, value -> {

@@ -188,7 +188,7 @@ class AdministrationTest {
         assertThat(contexts()).isEmpty();
         Run.Result result = at("y").drover("disarm", "--for", "2h", "--reason", "switches");
         assertThat(result.exit()).isZero();
-        assertThat(result.err()).contains("disarm the cluster for 2 h: it fences nobody");
+        assertThat(result.err()).contains("disarm the cluster for 2 h: automatic fencing");
         DisarmRequest request = cluster.requests(DisarmRequest.class).get(1);
         assertThat(request.getLength().getSeconds()).isEqualTo(7200);
         assertThat(request.getContext().getReason()).isEqualTo("switches");

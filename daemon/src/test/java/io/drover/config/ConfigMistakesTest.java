@@ -189,7 +189,7 @@ class ConfigMistakesTest {
                     fencing: {nodes: {n2: [{R, system: Systems/1}]}}    | fencing.nodes.n2[0].system: 'Systems/1' is not a path of a service
                     fencing: {nodes: {n2: [{R, system: //evil/x}]}}     | fencing.nodes.n2[0].system: '//evil/x' is not a path of a service
                     fencing: {nodes: {n2: [{R, uuid: 1-1-1-1-1}]}}      | fencing.nodes.n2[0].uuid: '1-1-1-1-1' is not a UUID
-                    fencing: {nodes: {n2: [{R, uuid: 00000000-0000-0000-0000-000000000000}]}} | uuid: '00000000-0000-0000-0000-000000000000' is what machines say that have none
+                    fencing: {nodes: {n2: [{R, uuid: 00000000-0000-0000-0000-000000000000}]}} | uuid: '00000000-0000-0000-0000-000000000000' is a placeholder
                     fencing: {nodes: {n2: [{R, caFile: x}]}}            | fencing.nodes.n2[0].caFile: cannot be combined with fingerprint (expected: either caFile or fingerprint)
                     fencing: {nodes: {n2: [{A, user: x}]}}              | fencing.nodes.n2[0].user: unknown key
                     fencing: {nodes: {n2: [{A, options: [a]}]}}         | fencing.nodes.n2[0].options: is a list (expected: a mapping

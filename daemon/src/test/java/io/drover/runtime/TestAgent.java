@@ -282,11 +282,6 @@ final class TestAgent implements AutoCloseable, MoveHost, MovePlace.Knowledge, N
     }
 
     @Override
-    public Map<VmId, Long> memoryTaken() {
-        return Map.of();
-    }
-
-    @Override
     public void began(VmId vm) {
         moving.add(vm);
     }

@@ -126,8 +126,6 @@ final class AgentBench extends Bench {
         }
     }
 
-    // ---- ZooKeeper
-
     private void startZooKeeper(int run, BenchCluster cluster, String node, RawFile figures)
             throws IOException, InterruptedException {
         AgentConfig config = ConfigFile.read(cluster.config(node));
@@ -173,8 +171,6 @@ final class AgentBench extends Bench {
             throw new IllegalStateException("process " + process.pid() + " does not end", e);
         }
     }
-
-    // ---- memory
 
     private void idle(ProcessHandle agent, Path config, RawFile figures) throws IOException {
         long from = System.nanoTime();

@@ -1,6 +1,5 @@
 package io.drover.sim.bench;
 
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** {@code drover-sim bench}. */
@@ -20,16 +19,8 @@ import picocli.CommandLine.Command;
             DrainBench.class
         },
         synopsisSubcommandLabel = "NAME")
-public final class BenchCommand implements Runnable {
-    @CommandLine.Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it
-    private CommandLine.Model.CommandSpec spec;
+public final class BenchCommand {
 
     /** Called by picocli. */
     public BenchCommand() {}
-
-    @Override
-    public void run() {
-        throw new CommandLine.ParameterException(spec.commandLine(), "the name of a benchmark is missing");
-    }
 }

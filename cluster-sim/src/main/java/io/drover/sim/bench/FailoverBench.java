@@ -207,8 +207,6 @@ final class FailoverBench extends Bench {
         return IntStream.rangeClosed(1, vms).mapToObj(number -> "vm" + number).toList();
     }
 
-    // ---- one crash
-
     private void crash(int run, boolean ofCoordinator, LabCluster lab, GuestLedger ledger, RawFile figures)
             throws IOException {
         String dies = choose(lab, ofCoordinator);
@@ -344,8 +342,6 @@ final class FailoverBench extends Bench {
     private static double millis(Instant from, Timestamp to) {
         return Duration.between(from, Times.fromProto(to)).toNanos() / 1e6;
     }
-
-    // ---- for people
 
     private void print(boolean isNamespaced) {
         out().printf(

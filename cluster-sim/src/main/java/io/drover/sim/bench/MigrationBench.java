@@ -122,8 +122,6 @@ final class MigrationBench extends Bench {
                         && vm.getState() == VmState.VM_STATE_RUNNING);
     }
 
-    // ---- by Drover
-
     /** One migration as the client saw it. {@code accepted} is the time until the request was answered. */
     private record Moved(double wall, double accepted, OperationStep step) {}
 
@@ -182,8 +180,6 @@ final class MigrationBench extends Bench {
     private static double millis(com.google.protobuf.Duration duration) {
         return duration.getSeconds() * 1e3 + duration.getNanos() / 1e6;
     }
-
-    // ---- by hand
 
     private void byHand(int run, Path folder, BareGuest bare, Duration downtimeLimit, RawFile figures)
             throws IOException, InterruptedException {

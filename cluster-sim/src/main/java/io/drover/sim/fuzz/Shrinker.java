@@ -33,7 +33,7 @@ final class Shrinker {
         boolean isSmaller = true;
         while (isSmaller && shrinker.trialsLeft > 0) {
             isSmaller = shrinker.dropMoments();
-            isSmaller = shrinker.dropWeather() || isSmaller;
+            isSmaller = shrinker.dropFaultRates() || isSmaller;
             isSmaller = shrinker.dropGuests() || isSmaller;
         }
         HistoryRun.Outcome last = HistoryRun.of(shrinker.best, seed, defects, JOURNAL);
@@ -42,7 +42,7 @@ final class Shrinker {
     }
 
     private boolean take(History smaller) {
-        if (trialsLeft <= 0) {
+        if (trialsLeft <= 0 || smaller.equals(best)) {
             return false;
         }
         trialsLeft--;
@@ -76,7 +76,7 @@ final class Shrinker {
         return isSmaller;
     }
 
-    private boolean dropWeather() {
+    private boolean dropFaultRates() {
         boolean isSmaller = false;
         FaultRates now = best.faultRates();
         if (!now.isFair()) {

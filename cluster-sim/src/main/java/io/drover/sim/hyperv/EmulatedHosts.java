@@ -161,8 +161,6 @@ public final class EmulatedHosts implements AutoCloseable {
         return Objects.requireNonNull(services.get(name), name);
     }
 
-    // ---- looking at them
-
     public List<String> hostNames() {
         return List.copyOf(services.keySet());
     }
@@ -216,8 +214,6 @@ public final class EmulatedHosts implements AutoCloseable {
     public Instant now() {
         return timeline.instant();
     }
-
-    // ---- doing something to them
 
     /** Advances the clock, which must be manual. */
     public void advance(Duration length) {

@@ -15,7 +15,6 @@ public final class Journal {
     private final int kept;
     private final List<String> lines = new ArrayList<>();
     private long fingerprint = 0xCBF29CE484222325L;
-    private long count;
 
     /**
      * Creates an empty journal.
@@ -29,7 +28,6 @@ public final class Journal {
 
     /** Logs a line. */
     public void note(String text) {
-        count++;
         mix(kernel.now());
         for (int i = 0; i < text.length(); i++) {
             fingerprint = (fingerprint ^ text.charAt(i)) * PRIME;
@@ -61,11 +59,6 @@ public final class Journal {
     /** Returns a hash that tells runs apart. */
     public long fingerprint() {
         return fingerprint;
-    }
-
-    /** Returns the number of lines logged, whether kept or not. */
-    public long count() {
-        return count;
     }
 
     /** Formats a time in seconds with three decimals. */

@@ -17,7 +17,6 @@ public final class Kernel {
 
     private long now;
     private long sequence;
-    private long executed;
     private int pending;
 
     // A binary heap in parallel arrays, to avoid allocating an object per entry.
@@ -40,11 +39,6 @@ public final class Kernel {
     /** Returns the nanoseconds since the start. */
     public long now() {
         return now;
-    }
-
-    /** Returns the number of events run so far. */
-    public long executed() {
-        return executed;
     }
 
     /** Sets a callback that runs after each event, before the next. */
@@ -102,7 +96,6 @@ public final class Kernel {
         if (kind == PENDING) {
             pending--;
         }
-        executed++;
         action.run();
         afterEach.run();
         return true;

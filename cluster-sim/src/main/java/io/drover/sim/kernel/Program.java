@@ -12,7 +12,6 @@ import java.util.List;
 public final class Program {
     private final Kernel kernel;
     private final Clock clock;
-    private final String name;
     private final Deque<Runnable> waiting = new ArrayDeque<>();
     private final List<Kernel.Periodic> periodics = new ArrayList<>();
     private final List<Runnable> lateTimers = new ArrayList<>();
@@ -24,15 +23,9 @@ public final class Program {
     private int life;
 
     /** Creates a process that is not running yet. */
-    public Program(Kernel kernel, Clock clock, String name) {
+    public Program(Kernel kernel, Clock clock) {
         this.kernel = kernel;
         this.clock = clock;
-        this.name = name;
-    }
-
-    /** Returns the display name. */
-    public String name() {
-        return name;
     }
 
     /** Returns whether the process is alive, even if frozen. */

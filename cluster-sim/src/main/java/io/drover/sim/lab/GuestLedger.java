@@ -119,8 +119,6 @@ public final class GuestLedger implements AutoCloseable {
         }
     }
 
-    // ---- what it knows
-
     private synchronized Optional<Account> account(String vm) {
         if (failure != null) {
             throw new IllegalStateException("the guests cannot be watched: " + failure.getMessage(), failure);

@@ -50,7 +50,6 @@ public final class LabCluster implements AutoCloseable {
     /** Polling interval for servers that must stay down. A JVM takes longer than this to start serving. */
     private static final Duration KEEP_DOWN_EVERY = Duration.ofMillis(20);
 
-    private final Path root;
     private final Layout layout;
     private final @Nullable LabNetwork network;
     private final LabAgents agents = new LabAgents();
@@ -81,7 +80,6 @@ public final class LabCluster implements AutoCloseable {
     }
 
     private LabCluster(Path root, Layout layout, @Nullable LabNetwork network) {
-        this.root = root;
         this.guests = new GuestFiles(root);
         this.layout = layout;
         this.network = network;
@@ -111,13 +109,6 @@ public final class LabCluster implements AutoCloseable {
         }
     }
 
-    // ---- what it is
-
-    /** Returns the lab's directory. Each node's subdirectory is named after the node. */
-    public Path root() {
-        return root;
-    }
-
     /** Returns the node names. */
     public List<String> nodes() {
         return agents.names();
@@ -135,8 +126,6 @@ public final class LabCluster implements AutoCloseable {
     public String logs() {
         return agents.logs(LINES);
     }
-
-    // ---- what the cluster says
 
     /** Returns the status from the first agent that knows a coordinator; empty if none does. */
     public Optional<GetStatusResponse> tryStatus() {
@@ -224,8 +213,6 @@ public final class LabCluster implements AutoCloseable {
                 .setRequestId(UUID.randomUUID().toString())
                 .build();
     }
-
-    // ---- what is done to it
 
     /** Adds a counting guest, filling in the spec's image and disk. Does not wait. */
     public void addGuest(VmSpec spec, String node, DesiredState desired) {
@@ -362,8 +349,6 @@ public final class LabCluster implements AutoCloseable {
             network.heal();
         }
     }
-
-    // ---- the end
 
     private void requireNotEnding() {
         if (isEnding) {

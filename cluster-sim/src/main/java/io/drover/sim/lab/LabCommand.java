@@ -1,6 +1,5 @@
 package io.drover.sim.lab;
 
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** {@code drover-sim lab}. */
@@ -10,16 +9,8 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         subcommands = LabRunCommand.class,
         synopsisSubcommandLabel = "COMMAND")
-public final class LabCommand implements Runnable {
-    @CommandLine.Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it
-    private CommandLine.Model.CommandSpec spec;
+public final class LabCommand {
 
     /** Called by picocli. */
     public LabCommand() {}
-
-    @Override
-    public void run() {
-        throw new CommandLine.ParameterException(spec.commandLine(), "a command is missing");
-    }
 }

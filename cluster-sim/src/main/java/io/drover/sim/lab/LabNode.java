@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One node of a {@link Lab}: its configuration, its agent process, and the processes that outlive the agent. */
+/** One node of a {@link LabCluster}: its configuration, its agent process, and the processes that outlive the agent. */
 final class LabNode {
     /** Reports the probe file's contents and logs each run. With "flap", every other check is critical. */
     private static final String PROBE_PROGRAM = """

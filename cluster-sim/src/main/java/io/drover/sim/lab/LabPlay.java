@@ -110,8 +110,6 @@ final class LabPlay {
         return new LabCluster.Layout(memory, plan.servers(), isNamespaced, devices);
     }
 
-    // ---- the beginning
-
     private void prepare() {
         tell.accept("starting " + scenario.plan().nodes().size() + " nodes");
         lab.nodes().forEach(lab::powerOn);
@@ -145,8 +143,6 @@ final class LabPlay {
             }
         }
     }
-
-    // ---- what happens
 
     private Result play() {
         zero = System.nanoTime();
@@ -261,8 +257,6 @@ final class LabPlay {
         boolean waits = vm.getState() == VmState.VM_STATE_OFF && vm.getDesired() == DesiredState.DESIRED_STATE_RUNNING;
         return waits ? "waiting" : word(vm.getState(), "VM_STATE_");
     }
-
-    // ---- what came of it
 
     private List<String> broken() {
         List<String> broken = new ArrayList<>(ExpectationCheck.of(scenario.expectations(), vms(), nodes(), fenced));

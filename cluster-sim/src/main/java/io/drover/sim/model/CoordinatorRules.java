@@ -47,8 +47,6 @@ final class CoordinatorRules extends Rules {
         }
     }
 
-    // ---- leading
-
     private void election(int k) {
         if (coordinators == 1) {
             return;
@@ -167,8 +165,6 @@ final class CoordinatorRules extends Rules {
         vmWritten(s, v);
     }
 
-    // ---- taking a node over
-
     private void takeover(int k, int n) {
         if (!c.is(Mutant.NO_FENCING)) {
             writes(
@@ -231,8 +227,6 @@ final class CoordinatorRules extends Rules {
         return isReleased || c.seenOff.is(s, k, n);
     }
 
-    // ---- the fencing device
-
     private void device(int k, int n) {
         command(
                 "coordinator " + k + " tells the device of node " + n + " to switch it off",
@@ -266,8 +260,6 @@ final class CoordinatorRules extends Rules {
                 s -> c.powerOff.is(s, n),
                 s -> c.powerOff.set(s, n, false));
     }
-
-    // ---- VMs
 
     private void assignment(int k, int v, int to) {
         writes(

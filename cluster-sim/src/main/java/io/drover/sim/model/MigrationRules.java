@@ -31,8 +31,6 @@ final class MigrationRules extends Rules {
         }
     }
 
-    // ---- the two hypervisors, which need no agent
-
     private void hypervisor(int n, int v) {
         command(
                 "node " + n + " holds vm " + v + " for the end of its copy",
@@ -69,8 +67,6 @@ final class MigrationRules extends Rules {
     private boolean isAtTarget(State s, int v, Guest state) {
         return c.guest.is(s, c.target.get(s, v), v, state);
     }
-
-    // ---- the source's session
 
     private void source(int n, int v) {
         command("node " + n + " begins to send vm " + v, s -> mayBegin(s, n, v), s -> {
@@ -174,8 +170,6 @@ final class MigrationRules extends Rules {
             case SWITCHING, INCOMING, ARRIVED -> false;
         };
     }
-
-    // ---- the target's session
 
     private void target(int n, int v) {
         command(

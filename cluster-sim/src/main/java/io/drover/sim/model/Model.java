@@ -2,7 +2,6 @@ package io.drover.sim.model;
 
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * The model that a search explores. It does not depend on the search.
@@ -12,12 +11,10 @@ import java.util.function.Predicate;
  * @param invariants conditions that must hold after each step
  * @param normalise maps a state to the representative of all states that differ only in names or in values that can
  *     never be read again
- * @param isGood the condition that must be reachable from every state, for the liveness check
  */
 record Model(
         StateLayout layout,
         State initial,
         List<Command> commands,
         List<StateInvariant> invariants,
-        Consumer<State> normalise,
-        Predicate<State> isGood) {}
+        Consumer<State> normalise) {}

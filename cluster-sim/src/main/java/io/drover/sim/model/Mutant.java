@@ -3,8 +3,7 @@ package io.drover.sim.model;
 import java.util.Locale;
 
 /**
- * A rule that a broken variant of the model omits. See docs/design/0009-formal-model.md for the code that enforces each
- * rule and how soon its absence shows.
+ * A rule that a broken variant of the model omits. docs/reference/model.md shows how soon each is missed.
  */
 public enum Mutant {
     MINORITY("a node counts a lease by one voter's promise", "lease"),
@@ -87,7 +86,7 @@ public enum Mutant {
 
     /**
      * Returns whether omitting the rule breaks an invariant. If not, it only backs up other rules; see
-     * docs/design/0009.
+     * docs/simulator.md.
      */
     public boolean isNeeded() {
         return isNeeded;

@@ -42,8 +42,6 @@ final class NodeRules extends Rules {
         }
     }
 
-    // ---- joining
-
     private void joining(int n) {
         command("node " + n + " joins", s -> c.up.is(s, n) && !c.joined.is(s, n), s -> join(s, n));
         command("node " + n + " finds itself revoked or fenced and rejoins", s -> acts(s, n) && isLost(s, n), s -> {
@@ -82,8 +80,6 @@ final class NodeRules extends Rules {
         nodeWritten(s, n);
     }
 
-    // ---- letting go
-
     private void lettingGo(int n) {
         command(
                 "node " + n + " lets go at the end of its lease",
@@ -106,8 +102,6 @@ final class NodeRules extends Rules {
             agentDies(s, n);
         }
     }
-
-    // ---- the records
 
     private void owning(int n, int v) {
         command(
@@ -145,8 +139,6 @@ final class NodeRules extends Rules {
     private boolean isRoomFor(State s, int n, int v) {
         return c.guest.is(s, n, v, Guest.NONE) || c.is(Mutant.CLAIM_OVER_COPY);
     }
-
-    // ---- the hypervisor
 
     /** The agent checks, then acts: either atomically or after any delay. */
     private void acting(int n, int v) {
@@ -192,8 +184,6 @@ final class NodeRules extends Rules {
         }
         return c.guest.is(s, n, v, Guest.DEPARTED) && isAllowed && c.failedFrom.get(s, v) == n;
     }
-
-    // ---- what is left
 
     private void cleaning(int n, int v) {
         command(

@@ -37,8 +37,7 @@ final class Protocol {
                 cluster.initial(),
                 List.copyOf(commands),
                 protocol.invariants(facts),
-                protocol.normal(),
-                protocol::isEveryVmRunning);
+                protocol.normal());
     }
 
     private static final class Facts extends Rules {
@@ -102,15 +101,6 @@ final class Protocol {
     private boolean isSingle(State s) {
         for (int v = 0; v < setting.vms(); v++) {
             if (executing(s, v) > 1) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private boolean isEveryVmRunning(State s) {
-        for (int v = 0; v < setting.vms(); v++) {
-            if (executing(s, v) == 0) {
                 return false;
             }
         }

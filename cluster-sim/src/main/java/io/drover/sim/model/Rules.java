@@ -38,8 +38,6 @@ abstract class Rules {
         commands.add(new Command(name, guard, effect));
     }
 
-    // ---- facts
-
     /** Returns whether the node's agent is running and has joined as the current incarnation. */
     final boolean acts(State s, int n) {
         return c.up.is(s, n) && c.joined.is(s, n);
@@ -125,8 +123,6 @@ abstract class Rules {
     static boolean isIn(int members, int voter) {
         return (members >> voter & 1) != 0;
     }
-
-    // ---- what follows from a change
 
     /** Starts or resumes the guest on a node, which makes all other copies stale. */
     final void execute(State s, int n, int v) {

@@ -2,7 +2,6 @@ package io.drover.sim.model;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -90,47 +89,6 @@ final class Search {
             }
         }
         return Optional.empty();
-    }
-
-    /**
-     * After a complete run, finds a state from which no good state is reachable.
-     *
-     * @return the shortest path to the first such state; empty if there is none
-     */
-    Optional<List<SearchResult.Step>> stuck() {
-        BitSet live = new BitSet(store.size());
-        boolean hasGrown = true;
-        while (hasGrown) {
-            hasGrown = false;
-            // Paths to a good state mostly follow search order, so going backwards needs few passes.
-            for (int number = store.size() - 1; number >= 0; number--) {
-                if (!live.get(number) && leadsOn(number, live)) {
-                    live.set(number);
-                    hasGrown = true;
-                }
-            }
-        }
-        int first = live.nextClearBit(0);
-        return first < store.size() ? Optional.of(trace(first)) : Optional.empty();
-    }
-
-    private boolean leadsOn(int number, BitSet live) {
-        load(number);
-        if (model.isGood().test(state)) {
-            return true;
-        }
-        for (Command command : model.commands()) {
-            if (command.guard().test(state)) {
-                next.become(state);
-                command.effect().accept(next);
-                model.normalise().accept(next);
-                packer.pack(next, packed);
-                if (live.get(store.find(packed))) {
-                    return true;
-                }
-            }
-        }
-        return false;
     }
 
     /**

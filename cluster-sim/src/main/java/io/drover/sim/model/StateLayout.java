@@ -50,18 +50,6 @@ final class StateLayout {
         return new State(size);
     }
 
-    /** Returns the number of bits in a packed state. */
-    int bits() {
-        return variables.stream()
-                .mapToInt(variable -> variable.bits() * variable.size())
-                .sum();
-    }
-
-    int words() {
-        // Values do not span words, so a few bits of each word may be wasted.
-        return packer().words;
-    }
-
     Packer packer() {
         int[] widths = new int[size];
         for (Variable variable : variables) {

@@ -85,8 +85,6 @@ public final class Play {
         }
     }
 
-    // ---- what came of it
-
     private Result result() {
         Optional<ClusterView> view =
                 cluster.coordinator().flatMap(agent -> agent.node().seat().view());

@@ -46,8 +46,6 @@ public final class ResultPrinter {
         return good == results.size() ? 0 : 1;
     }
 
-    // ---- for people
-
     private void print(Result result) {
         result.journal().forEach(out::println);
         out.println(result.name() + ": " + (result.isGood() ? "every expectation holds" : "BROKEN"));
@@ -77,8 +75,6 @@ public final class ResultPrinter {
         result.refused().forEach(refused -> out.println("  refused: " + refused.command() + ": " + refused.refusal()));
         result.broken().forEach(text -> out.println("  BROKEN: " + text));
     }
-
-    // ---- for programs
 
     private void printAll() throws JsonProcessingException {
         Map<String, Object> tree = new LinkedHashMap<>();

@@ -106,8 +106,6 @@ public final class ScenarioReader {
                 root.optional("registrations", ValueKind.TRUTH, false));
     }
 
-    // ---- nodes
-
     private void nodes() {
         if (root.isList("nodes")) {
             for (Section section : root.sections("nodes")) {
@@ -139,8 +137,6 @@ public final class ScenarioReader {
             section.reject("name", "node '" + name + "' appears twice", "each name once");
         }
     }
-
-    // ---- VMs
 
     private void vms(VmReader reader) {
         for (Section section : root.sections("vms")) {
@@ -182,8 +178,6 @@ public final class ScenarioReader {
         return rules;
     }
 
-    // ---- what happens
-
     private List<Scenario.GuestFault> faults(ValueKind<VmId> vm, ValueKind<NodeId> node) {
         List<Scenario.GuestFault> faults = new ArrayList<>();
         for (Section section : root.sections("faults")) {
@@ -222,8 +216,6 @@ public final class ScenarioReader {
         }
         return timeline;
     }
-
-    // ---- what is expected
 
     private static Expectations expectations(Section section, ValueKind<VmId> vm, ValueKind<NodeId> node) {
         Map<VmId, Expectations.OfVm> ofVms = new TreeMap<>();

@@ -5,7 +5,6 @@ import io.drover.coordination.RecordKind;
 import io.drover.model.NodeId;
 import io.drover.sim.kernel.Journal;
 import io.drover.sim.shell.HostTroubles;
-import io.drover.sim.shell.SimAgent;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Baseboard;
 import io.drover.sim.world.FaultRates;
@@ -239,10 +238,5 @@ public final class Stage {
                 cluster.restart(machine.id());
             }
         }
-    }
-
-    /** Returns whether an agent is running and not frozen. */
-    static boolean isResponsive(SimAgent agent) {
-        return agent.machine().agent().isResponsive();
     }
 }

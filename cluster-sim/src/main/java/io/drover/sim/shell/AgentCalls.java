@@ -40,8 +40,6 @@ final class AgentCalls implements VoterCalls, ReportLine {
         return node + ":7443";
     }
 
-    // ---- voters
-
     /** An unanswered renewal never completes, since the next one follows anyway. */
     @Override
     public CompletionStage<Renewed> renew(String address, Request request, Duration deadline) {
@@ -159,8 +157,6 @@ final class AgentCalls implements VoterCalls, ReportLine {
         program.after(deadline.toNanos(), () -> answer.completeExceptionally(new TimeoutException("no answer")));
         return answer;
     }
-
-    // ---- the coordinator
 
     @Override
     public void send(String address, NodeReport report, Consumer<NodeOrders> orders) {

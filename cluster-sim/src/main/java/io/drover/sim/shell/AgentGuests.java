@@ -134,8 +134,6 @@ final class AgentGuests implements Guests, GuestMoves {
         return call(done -> hypervisor.forget(program, vm, done));
     }
 
-    // ---- moves
-
     @Override
     public boolean isAtomic() {
         return false;

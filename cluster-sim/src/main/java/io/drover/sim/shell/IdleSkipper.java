@@ -40,8 +40,6 @@ final class IdleSkipper {
     private final Kernel kernel;
     private long lookAt = 5_000 * MILLI;
     private long stride = FIRST;
-    private long leaps;
-    private long leapt;
 
     IdleSkipper(SimCluster cluster) {
         this.cluster = cluster;
@@ -73,17 +71,6 @@ final class IdleSkipper {
         }
     }
 
-    long leaps() {
-        return leaps;
-    }
-
-    /** Returns the virtual time skipped. */
-    long leapt() {
-        return leapt;
-    }
-
-    // ---- whether it is quiet
-
     private boolean isQuiet() {
         return cluster.world().ensemble().isSettled()
                 && cluster.agents().stream()
@@ -103,7 +90,7 @@ final class IdleSkipper {
         if (agent.incarnation() == 0) {
             return !agent.store().canConnect() && !hasGuestsInMemory(machine);
         }
-        boolean isHeld = agent.leaseState() == LeaseState.HELD && isSafe(agent) && isRenewedByAll(agent);
+        boolean isHeld = agent.leaseState() == LeaseState.HELD && isSafe(agent) && isRenewedByMajority(agent);
         boolean isCutOff = agent.leaseState() != LeaseState.HELD
                 && agent.leaseState() != LeaseState.ENDING
                 && !isAboutToBeGranted(agent)
@@ -126,11 +113,11 @@ final class IdleSkipper {
     private boolean isAboutToBeGranted(SimAgent agent) {
         LeaseKeeper keeper = agent.lease().keeper();
         boolean canAsk = keeper.voters().version() > 0 && !keeper.isRevoked(agent.incarnation());
-        return canAsk ? isRenewedByAll(agent) : agent.store().canConnect();
+        return canAsk ? isRenewedByMajority(agent) : agent.store().canConnect();
     }
 
     /** Returns whether a majority grants. Each voter either grants or fails permanently. */
-    private boolean isRenewedByAll(SimAgent agent) {
+    private boolean isRenewedByMajority(SimAgent agent) {
         VoterSet voters = agent.lease().keeper().voters();
         return voters.members().stream().filter(voter -> grants(agent, voter)).count() >= voters.majority();
     }
@@ -233,12 +220,8 @@ final class IdleSkipper {
                 .toList();
     }
 
-    // ---- the leap
-
     private void leap(long to) {
         long from = kernel.now();
-        leaps++;
-        leapt += to - from;
         List<SimAgent> renewing = cluster.agents().stream()
                 .filter(agent -> cluster.isRenewing(agent.machine().id()))
                 .toList();

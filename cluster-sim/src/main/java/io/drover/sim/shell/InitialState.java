@@ -15,8 +15,8 @@ import io.drover.node.port.Disk;
 import io.drover.sim.world.Machine;
 import io.drover.sim.world.World;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** Writes the records, disks and guests with which a simulated cluster begins. */
 final class InitialState {
@@ -28,7 +28,7 @@ final class InitialState {
         this.world = world;
     }
 
-    void seed(TreeSet<NodeId> voters) {
+    void seed(SortedSet<NodeId> voters) {
         world.ensemble().seed(RecordKey.CONFIG, cluster.plan().settings());
         VoterSet set = new VoterSet(1, voters, voters, true);
         world.ensemble().seed(RecordKey.VOTERS, set);

@@ -163,8 +163,6 @@ public final class SimCluster {
         }
     }
 
-    // ---- its parts
-
     public World world() {
         return world;
     }
@@ -284,11 +282,6 @@ public final class SimCluster {
         this.isLeaping = isLeaping;
     }
 
-    /** Returns the virtual time skipped, in nanoseconds. */
-    public long leapt() {
-        return leaper.leapt();
-    }
-
     /** Returns whether a node will keep renewing its lease if nothing changes. */
     boolean isRenewing(NodeId node) {
         return agent(node)
@@ -296,8 +289,6 @@ public final class SimCluster {
                         && agent.machine().agent().isResponsive())
                 .isPresent();
     }
-
-    // ---- faults of processes
 
     /** Kills an agent's process. */
     public void kill(NodeId node) {

@@ -43,10 +43,6 @@ public final class Baseboard {
         this.mood = mood;
     }
 
-    public Mood mood() {
-        return mood;
-    }
-
     /** Asks for the power state. */
     public void status(Consumer<PowerState> answer) {
         if (mood == Mood.SILENT) {

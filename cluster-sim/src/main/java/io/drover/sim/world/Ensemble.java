@@ -94,8 +94,6 @@ public final class Ensemble {
         return writes;
     }
 
-    // ---- the ground truth
-
     /** Returns a record as of the latest transaction. */
     @SuppressWarnings("unchecked") // a key's kind fixes the type of its record
     public <T> Optional<T> truth(RecordKey<T> key) {
@@ -125,8 +123,6 @@ public final class Ensemble {
         tree.apply(List.of(stamp == null ? Write.create(key, next, 0) : Write.update(key, -1, next)), 0);
         servers.forEach(server -> server.applied = tree.zxid());
     }
-
-    // ---- faults
 
     /** Stops or starts all servers. */
     public void run(boolean isRunning) {
@@ -207,8 +203,6 @@ public final class Ensemble {
         quorumAt += nanos;
         clients.forEach(client -> client.link.leapt(nanos));
     }
-
-    // ---- among the servers
 
     private SortedSet<Integer> numbers(Predicate<StoreServer> kind) {
         return IntStream.range(0, servers.size())
@@ -350,8 +344,6 @@ public final class Ensemble {
     Stamp latest(RecordKey<?> key) {
         return tree.latest(key);
     }
-
-    // ---- reading
 
     /** Returns how many times a record of this kind has been created or deleted. */
     long changes(RecordKind<?> kind) {

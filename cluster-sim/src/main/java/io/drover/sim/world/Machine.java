@@ -81,13 +81,13 @@ public final class Machine {
         this.size = size;
         this.dice = dice;
         this.clock = clock;
-        this.agent = new Program(kernel, clock, "agent of " + id);
+        this.agent = new Program(kernel, clock);
         this.hypervisor = new SimHypervisor(kernel, dice.of("hypervisor"), this, world);
         this.hypervisor.calls().patience(PATIENCE);
         this.baseboard = new Baseboard(kernel, dice.of("baseboard"), this);
         this.disk = new SimDisk(kernel, dice.of("disk"), this);
         this.sleep = new Sleep(kernel, this);
-        this.guard = new SimGuard(this, new Program(kernel, clock, "guard of " + id), world.journal());
+        this.guard = new SimGuard(this, new Program(kernel, clock), world.journal());
     }
 
     public NodeId id() {

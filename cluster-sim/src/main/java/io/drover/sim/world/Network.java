@@ -17,7 +17,6 @@ public final class Network {
     private final boolean[][] cut;
     private final boolean[] isCutFromStore;
     private FaultRates faultRates = FaultRates.FAIR;
-    private Runnable changed = () -> {};
 
     /** Creates a fully connected network. */
     public Network(Kernel kernel, Dice dice, int hosts) {
@@ -30,11 +29,6 @@ public final class Network {
         java.util.Arrays.fill(attached, true);
     }
 
-    /** Sets the listener for changes in reachability. */
-    public void onChange(Runnable listener) {
-        changed = listener;
-    }
-
     public void faultRates(FaultRates faultRates) {
         this.faultRates = faultRates;
     }
@@ -42,24 +36,16 @@ public final class Network {
     /** Plugs in or unplugs a host. */
     public void attach(int host, boolean isAttached) {
         attached[host] = isAttached;
-        changed.run();
-    }
-
-    /** Returns whether a host is plugged in. */
-    public boolean isAttached(int host) {
-        return attached[host];
     }
 
     /** Cuts or restores one direction. */
     public void cut(int from, int to, boolean isCut) {
         cut[from][to] = isCut;
-        changed.run();
     }
 
     /** Cuts or restores a host's link to the coordination service. Traffic between agents is unaffected. */
     public void cutFromStore(int host, boolean isCut) {
         isCutFromStore[host] = isCut;
-        changed.run();
     }
 
     /** Returns whether a host and a coordination server on another host can reach each other. */
@@ -73,7 +59,6 @@ public final class Network {
         for (boolean[] row : cut) {
             java.util.Arrays.fill(row, false);
         }
-        changed.run();
     }
 
     /** Cuts all links between different groups. Hosts in no group reach all others. */
@@ -83,7 +68,6 @@ public final class Network {
                 cut[from][to] = groupOf[from] >= 0 && groupOf[to] >= 0 && groupOf[from] != groupOf[to];
             }
         }
-        changed.run();
     }
 
     /** Returns whether traffic from one host reaches the other. */

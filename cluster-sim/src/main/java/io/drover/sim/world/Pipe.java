@@ -41,10 +41,6 @@ final class Pipe {
         unsent.clear();
     }
 
-    boolean isEmpty() {
-        return unsent.isEmpty();
-    }
-
     void send(Runnable arrival) {
         if (!isClosed) {
             unsent.add(arrival);

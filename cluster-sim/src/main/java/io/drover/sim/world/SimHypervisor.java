@@ -70,8 +70,6 @@ public final class SimHypervisor {
         return saved;
     }
 
-    // ---- looking
-
     /** Returns the true status of every guest, sorted by name. */
     public List<GuestStatus> guests() {
         List<GuestStatus> all = new ArrayList<>(guests.size());
@@ -117,8 +115,6 @@ public final class SimHypervisor {
     public long memoryFree() {
         return Math.max(0, machine.memory() - memoryTaken());
     }
-
-    // ---- acting
 
     /**
      * Starts a guest from its disks, unless it is already running.
@@ -310,8 +306,6 @@ public final class SimHypervisor {
         become(guest, GuestState.OFF, what);
         guests.remove(guest.spec.id());
     }
-
-    // ---- inside
 
     @Nullable
     Guest guest(VmId vm) {

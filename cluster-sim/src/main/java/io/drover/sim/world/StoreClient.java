@@ -99,8 +99,6 @@ public final class StoreClient implements RecordStore {
         return link.session;
     }
 
-    // ---- reading
-
     @Override
     public <T> CompletionStage<Optional<Versioned<T>>> read(RecordKey<T> key) {
         return ask(at -> {
@@ -212,8 +210,6 @@ public final class StoreClient implements RecordStore {
             });
         });
     }
-
-    // ---- writing
 
     @Override
     public CompletionStage<CommitOutcome> commit(Transaction transaction) {
@@ -342,8 +338,6 @@ public final class StoreClient implements RecordStore {
                 lostWrite.session == link.session,
                 write -> ensemble.latest(write.key()));
     }
-
-    // ---- watching
 
     @Override
     public Watch watch(RecordKey<?> key, Runnable hint) {

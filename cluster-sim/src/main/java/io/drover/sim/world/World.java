@@ -19,14 +19,14 @@ public final class World {
 
     private final Kernel kernel;
     private final Journal journal;
-    private final Dice dice;
+
     private final Network network;
     private final Storage storage = new Storage();
     private final GuestFaults faults = new GuestFaults();
     private final Map<NodeId, Machine> machines = new TreeMap<>();
     private final List<Machine> inOrder = new ArrayList<>();
     private final Ensemble ensemble;
-    private Truth truth;
+    private final Truth truth;
     private boolean isFair = true;
     private boolean hasRegistrations;
     private BiConsumer<NodeId, GuestState> watcher = (host, state) -> {};
@@ -46,7 +46,7 @@ public final class World {
     public World(long seed, Map<NodeId, Machine.Size> sizes, int servers, Clocks clocks, int journalKept, Truth truth) {
         this.kernel = new Kernel();
         this.journal = new Journal(kernel, journalKept);
-        this.dice = new Dice(seed);
+        Dice dice = new Dice(seed);
         this.network = new Network(kernel, dice.of("network"), sizes.size());
         this.truth = truth;
         Dice clockDice = dice.of("clocks");
@@ -69,11 +69,6 @@ public final class World {
 
     public Journal journal() {
         return journal;
-    }
-
-    /** Returns the source of randomness. */
-    public Dice dice() {
-        return dice;
     }
 
     public Network network() {
@@ -150,10 +145,5 @@ public final class World {
 
     Truth truth() {
         return truth;
-    }
-
-    /** Sets the observer of the ground truth. */
-    public void truth(Truth next) {
-        truth = next;
     }
 }

@@ -106,7 +106,7 @@ class AdministrationLabTest {
         assertThat(status.code()).as(status.all()).isEqualTo(1);
         assertThat(status.out()).contains("Degraded, quorate, disarmed", "the cluster is disarmed (switches)");
         assertThat(done("arm")).isEqualTo("cluster is armed again\n");
-        assertEnds(REFUSED, "it is armed already", "arm");
+        assertEnds(REFUSED, "the cluster is armed already", "arm");
         done("disarm", "--for", "2s", "--reason", "a moment");
         lab.awaitStatus("armed again by itself", answer -> answer.getHealth() == ClusterHealth.CLUSTER_HEALTH_HEALTHY);
     }

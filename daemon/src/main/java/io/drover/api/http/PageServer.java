@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Serves {@code /}, {@code /status.json}, {@code /metrics}, {@code /healthz} and {@code /readyz}. Threads, queued
+ * Serves {@code /}, the JSON pages, {@code /metrics}, {@code /healthz} and {@code /readyz}. Threads, queued
  * requests, connections and durations are limited, so flooding this port cannot harm the rest of the agent.
  */
 public final class PageServer implements AutoCloseable {

@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Turns messages into the documented, stable JSON of {@code docs/json.md}.
+ * Turns messages into the documented, stable JSON of {@code docs/reference/json.md}.
  *
  * <p>Names in lowerCamelCase; enums as their word in UpperCamelCase without the prefix; 64-bit integers as numbers;
  * times as RFC 3339 in UTC; durations as a number of seconds. Empty strings, lists and zeros are printed, so that the

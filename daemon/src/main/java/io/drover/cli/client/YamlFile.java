@@ -85,10 +85,6 @@ public final class YamlFile {
         return entry == null ? List.of() : entry.values;
     }
 
-    public boolean has(String key) {
-        return entries.containsKey(key);
-    }
-
     /** Returns an error about an existing key's value. */
     public CommandException wrong(String key, String what) {
         Entry entry = entries.get(key);

@@ -13,7 +13,7 @@ public enum Format {
     /** For people. */
     TABLE,
 
-    /** For programs; described in docs/json.md. */
+    /** For programs; described in docs/reference/json.md. */
     JSON,
 
     /** The same as JSON, written as YAML. */

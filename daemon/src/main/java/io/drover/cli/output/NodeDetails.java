@@ -48,7 +48,7 @@ public final class NodeDetails {
                 node.getDepartures() == 0
                         ? ""
                         : "was lost " + Quantities.count(Integer.toUnsignedLong(node.getDepartures()), "time")
-                                + " lately");
+                                + " recently");
         if (node.getMemoryTotal() > 0) {
             details.line(
                     "memory",

@@ -41,8 +41,6 @@ final class ActionResults {
         this.actions = actions;
     }
 
-    // ---- calls of the hypervisor
-
     void done(TrackedVm vm, long id) {
         PendingAction action = ended(vm, id);
         if (action == null) {
@@ -65,8 +63,7 @@ final class ActionResults {
     /** Reports a stale registration. Drover does not remove it, because the running VM may use its files. */
     private void tellIfStale(TrackedVm vm, String before) {
         if (vm.isStale()) {
-            vm.trouble =
-                    "it is registered here as well, and stale: see \"A registration that is left\" in docs/hyperv.md";
+            vm.trouble = "it is registered here as well, and stale: see \"Stale registrations\" in docs/hyperv.md";
             if (!before.equals(vm.trouble)) {
                 core.tell(Severity.WARNING, Topic.VM, vm.id, vm.trouble + " (" + core.self + ")");
             }
@@ -144,7 +141,7 @@ final class ActionResults {
                     action.isByLease() ? Severity.ERROR : Severity.WARNING,
                     Topic.VM,
                     vm.id,
-                    (what.isEmpty() ? "a deed" : what) + " failed on " + core.self + ": " + text
+                    (what.isEmpty() ? "an action" : what) + " failed on " + core.self + ": " + text
                             + (remedy.isEmpty() ? "" : "; " + remedy));
         }
         if (action.isByLease()) {
@@ -207,8 +204,6 @@ final class ActionResults {
             actions.store(vm, latest, store, "");
         }
     }
-
-    // ---- writes
 
     void committed(TrackedVm vm, long id, SeenVm written) {
         PendingAction action = vm.write;

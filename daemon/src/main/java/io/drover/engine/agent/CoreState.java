@@ -106,8 +106,6 @@ final class CoreState {
         return taken;
     }
 
-    // ---- the VMs
-
     @Nullable
     TrackedVm known(VmId vm) {
         return vms.get(vm);

@@ -185,8 +185,6 @@ public final class NodeCore {
         return Optional.ofNullable(core.vms.get(vm));
     }
 
-    // ---- the node
-
     private void start(NodeEvent.Started started) {
         core.lease.start(started.isHoldMarkSet(), started.inherited(), core.in(CALL_PATIENCE));
         core.clustered.start(started.clustered());
@@ -252,7 +250,7 @@ public final class NodeCore {
             core.lease.leave();
             core.decide(new NodeDecision.Rejoin(
                     isRevoked
-                            ? "the voters promise incarnation " + core.incarnation + " nothing any more"
+                            ? "the voters have revoked incarnation " + core.incarnation
                             : "the record says " + fencing + " of incarnation " + core.incarnation));
         }
     }
@@ -302,16 +300,9 @@ public final class NodeCore {
         core.changed(vm);
     }
 
-    // ---- what is known
-
     /** Returns when the next {@link NodeEvent.Tick} is due, or empty if no timer is pending. */
     public Optional<Instant> wakeAt() {
         return wakeAt.equals(Instant.MAX) ? Optional.empty() : Optional.of(wakeAt);
-    }
-
-    /** Returns the last reported lease state. */
-    public LeaseState lease() {
-        return core.lease.state();
     }
 
     /** Returns why the node cannot receive a guest now, or empty if it can. */

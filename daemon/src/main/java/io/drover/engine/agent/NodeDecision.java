@@ -20,8 +20,6 @@ import java.util.TreeSet;
  * {@link GuestControl#PAUSE}, and {@link Stop} without grace, may overlap another call for the same guest.
  */
 public sealed interface NodeDecision {
-    // ---- answered by what was read
-
     /** Read a record: {@link NodeEvent.AssignmentsRead} and so on, or {@link NodeEvent.NotRead}. */
     record Read(WatchedRecord subject, long id) implements NodeDecision {}
 
@@ -31,16 +29,12 @@ public sealed interface NodeDecision {
     /** Poll the hypervisor: {@link NodeEvent.Looked} or {@link NodeEvent.LookFailed}. Poll ids increase. */
     record Look(long id) implements NodeDecision {}
 
-    // ---- answered by Committed or NotCommitted
-
     /**
      * Write a VM's record, in one transaction with the assignments, if its version is unchanged.
      *
      * @param seen the core's newest copy of the record, {@link NodeCore#record}
      */
     record Commit(VmId vm, long id, SeenVm seen, VmRecord next) implements NodeDecision {}
-
-    // ---- answered by Done or Failed
 
     /**
      * Start a guest. Fails with {@link FailureKind#NO_LEASE} unless the lease was held continuously from the decision
@@ -78,8 +72,6 @@ public sealed interface NodeDecision {
 
     /** Abort an outgoing migration that an earlier process began. */
     record AbandonSending(VmId vm, long id) implements NodeDecision {}
-
-    // ---- not answered
 
     /**
      * Start a session that sends a guest. {@link NodeEvent.MigrationEnded} always follows eventually, even if the

@@ -39,8 +39,6 @@ public sealed interface NodeEvent {
     /** Time has passed. Due at {@link NodeCore#wakeAt}; an earlier tick is a no-op. */
     record Tick() implements NodeEvent {}
 
-    // ---- the lease: told in this order, and before any other event of the same moment
-
     /** The node's lease state has changed. The initial state is {@link LeaseState#NONE}. */
     record LeaseChanged(LeaseState state) implements NodeEvent {}
 
@@ -49,8 +47,6 @@ public sealed interface NodeEvent {
 
     /** The guard has set or cleared the hold mark. */
     record HoldMarkChanged(boolean isSet) implements NodeEvent {}
-
-    // ---- records
 
     /** A record may have changed. */
     record Hinted(WatchedRecord subject) implements NodeEvent {}
@@ -88,8 +84,6 @@ public sealed interface NodeEvent {
     /** A write failed, or its outcome is unknown. */
     record NotCommitted(VmId vm, long id, String text) implements NodeEvent {}
 
-    // ---- the hypervisor
-
     /** All guests on this host, as of some time after the poll was requested. */
     record Looked(long id, List<GuestStatus> guests) implements NodeEvent {
         public Looked {
@@ -109,8 +103,6 @@ public sealed interface NodeEvent {
      * @param remedy a suggested fix; empty if unknown
      */
     record Failed(VmId vm, long id, FailureKind kind, String text, String remedy) implements NodeEvent {}
-
-    // ---- migrations
 
     /** A source or target session now handles the VM. Delivered immediately, before any other decision. */
     record MigrationBegan(VmId vm) implements NodeEvent {}

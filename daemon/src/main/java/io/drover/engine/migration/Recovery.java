@@ -18,11 +18,11 @@ import java.util.Optional;
  * <table>
  *   <caption>Source</caption>
  *   <tr><th>guest here</th><th>verdict</th></tr>
- *   <tr><td>running, being sent</td><td>end the sending, ask again</td></tr>
+ *   <tr><td>running, being sent</td><td>cancel the transfer, ask again</td></tr>
  *   <tr><td>running</td><td>begin a session if the attempt is new to this agent; otherwise take back</td></tr>
  *   <tr><td>departed</td><td>wait: the HandOver may have been given. Take back and resume only by the target's
  *   note; if that says that the guest may have run there, give it up</td></tr>
- *   <tr><td>nothing, and the target's note</td><td>take back, as {@link MigrationResult.Outcome#LOST}: it starts anew
+ *   <tr><td>nothing, and the target's note</td><td>take back, as {@link MigrationResult.Outcome#LOST}: it restarts
  *   </td></tr>
  *   <tr><td>paused for the switch-over</td><td>wait</td></tr>
  *   <tr><td>anything else</td><td>wait for the record or the note; take back if the attempt is new</td></tr>
@@ -34,11 +34,11 @@ import java.util.Optional;
  *   <caption>Target</caption>
  *   <tr><th>guest here</th><th>verdict</th></tr>
  *   <tr><td>running, or paused</td><td>commit: it has the right, or it would not have begun to run</td></tr>
- *   <tr><td>incomplete, or complete</td><td>destroy it, ask again: the source may execute the guest. With an atomic
+ *   <tr><td>incomplete, or complete</td><td>destroy it, ask again: the source may run the guest. With an atomic
  *   hypervisor only after {@link #OFFER_PATIENCE}, as the guest may be about to run</td></tr>
  *   <tr><td>nothing</td><td>leave the note, but only when the attempt was there at this agent's start or no offer came
  *   for {@link #OFFER_PATIENCE}; in the first case, unless the copy was destroyed by this process, as {@link
- *   MigrationResult.Outcome#LOST}, for a host that was rebooted has lost what ran on it</td></tr>
+ *   MigrationResult.Outcome#LOST}, because a host that was rebooted has lost what ran on it</td></tr>
  * </table>
  */
 public final class Recovery {

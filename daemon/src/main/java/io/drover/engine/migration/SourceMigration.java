@@ -166,8 +166,6 @@ public final class SourceMigration extends SourceSettlement {
         }
     }
 
-    // ---- before the switch-over
-
     private void accepted(String endpoint) {
         if (state != State.OFFERED) {
             return;
@@ -288,8 +286,6 @@ public final class SourceMigration extends SourceSettlement {
                 .filter(since -> now.minus(since).compareTo(terms.copyTimeout()) >= 0)
                 .isPresent();
     }
-
-    // ---- the outcome of the copy
 
     private void departed(Duration hypervisorTime, long bytes) {
         if (state == State.SENDING || state == State.LOOKING) {

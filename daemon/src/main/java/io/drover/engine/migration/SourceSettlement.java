@@ -163,8 +163,6 @@ abstract sealed class SourceSettlement extends MigrationSide permits SourceMigra
         }
     }
 
-    // ---- readings and writes
-
     final void recordSeen(VmRecord seen) {
         boolean isNew = adopt(seen);
         switch (state) {
@@ -236,8 +234,6 @@ abstract sealed class SourceSettlement extends MigrationSide permits SourceMigra
             }
         }
     }
-
-    // ---- the end
 
     final void leave() {
         state = SourceMigration.State.LEAVING;

@@ -30,7 +30,7 @@ import java.util.Optional;
  *   <li>{@link State#NOTING}: to {@code FINISHED} once the record has the note or has moved past this attempt.
  * </ul>
  *
- * <p>No state from {@code DISCARDING} on leads to a commit of this attempt.
+ * <p>No state from {@code DISCARDING} on leads to a commit, unless a failed discard finds the guest running.
  */
 public final class TargetMigration extends TargetSettlement {
     /** The target's state. */
@@ -149,8 +149,6 @@ public final class TargetMigration extends TargetSettlement {
         }
     }
 
-    // ---- the stream
-
     private void prepared(String endpoint) {
         if (state != State.PREPARING) {
             return;
@@ -261,8 +259,6 @@ public final class TargetMigration extends TargetSettlement {
     private boolean isExpired() {
         return now.minus(heardAt).compareTo(terms.promiseExpiry()) >= 0;
     }
-
-    // ---- the guest
 
     @Override
     void look() {

@@ -38,8 +38,6 @@ abstract sealed class TargetSettlement extends MigrationSide permits TargetMigra
     /** Asks the hypervisor for the guest's state. */
     abstract void look();
 
-    // ---- the record
-
     final void decideCommitting() {
         if (isCommitting) {
             return;
@@ -146,8 +144,6 @@ abstract sealed class TargetSettlement extends MigrationSide permits TargetMigra
             }
         }
     }
-
-    // ---- the end
 
     final void finish(MigrationResult result) {
         state = TargetMigration.State.FINISHED;

@@ -22,7 +22,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes calls to one host. Reads are retried once after a broken response; methods never are. */
+/** Makes calls to one host. Enumerations are retried once after a broken response; methods never are. */
 final class HostCalls {
     private static final Logger LOG = LoggerFactory.getLogger(HostCalls.class);
     static final Duration CALL = Duration.ofSeconds(20);
@@ -76,8 +76,6 @@ final class HostCalls {
     private static CimReference system(String type, String guid) {
         return CimReference.of(type(type), Map.of("CreationClassName", type, "Name", guid));
     }
-
-    // ---- reading
 
     List<CimInstance> list(String what, CimQuery query) {
         try {
@@ -140,8 +138,6 @@ final class HostCalls {
         }
         return found;
     }
-
-    // ---- calling
 
     /** Invokes a method that responds immediately, accepting any return value. */
     CimResult call(String what, CimInvocation invocation) {
@@ -222,8 +218,6 @@ final class HostCalls {
             throw new HypervisorException(Kind.FAILED, what + ": interrupted", "try again");
         }
     }
-
-    // ---- jobs
 
     /** Polls a job. Broken responses are retried until the host has been silent for too long. */
     JobView look(CimReference job) {

@@ -280,8 +280,6 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
         }
     }
 
-    // ---- words
-
     /** Returns the failure reason if the move timed out, whatever the host reports. */
     final Optional<String> tooSlow() {
         return isTooLate ? Optional.of("not converged within " + timeout.toSeconds() + " s") : Optional.empty();

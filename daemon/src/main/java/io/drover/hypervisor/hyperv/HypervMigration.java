@@ -98,8 +98,6 @@ final class HypervMigration implements LiveMigration {
         awaited.remove(vm);
     }
 
-    // ---- target
-
     @Override
     public Incoming receive(VmSpec vm, StoragePlan plan) {
         if (!plan.isEmpty()) {
@@ -193,8 +191,6 @@ final class HypervMigration implements LiveMigration {
         }
         registration.connectPlanned(vm.id(), vm.hypervisorId());
     }
-
-    // ---- source
 
     @Override
     public boolean isHeld(VmSpec vm) {

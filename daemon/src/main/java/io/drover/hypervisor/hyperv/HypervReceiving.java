@@ -9,7 +9,7 @@ import io.drover.model.VmSpec;
 import java.time.Duration;
 import java.util.Optional;
 
-/** An incoming VM. The hosts resume it themselves; this class only observes. */
+/** An incoming VM. The hosts resume it themselves, so this class mostly waits for that. */
 final class HypervReceiving implements LiveMigration.Incoming {
     private static final Duration ARRIVAL = Duration.ofSeconds(60);
 

@@ -119,8 +119,6 @@ final class MoveCheck {
                 && StorageMoving.isFolderRight(source.registration(), guid, plan);
     }
 
-    // ---- the host's own check
-
     private List<Objection> ask(MoveRequest request) {
         CimResult result;
         try {
@@ -189,8 +187,6 @@ final class MoveCheck {
         return ErrorCodes.objection(isOff ? HypervProblem.MIGRATION_DISABLED : problem, error.text());
     }
 
-    // ---- switches
-
     /** The source host only compares names; a real move would connect a planned VM to a substitute switch. */
     private List<Objection> withSwitches(List<Objection> said, String guid) {
         Predicate<Objection> isSwitch = each -> each.problem().equals(HypervProblem.INCOMPATIBLE_SWITCH.name());
@@ -210,8 +206,6 @@ final class MoveCheck {
         return Stream.concat(said.stream().filter(isSwitch.negate()), Stream.of(mended))
                 .toList();
     }
-
-    // ---- processors that the hosts have not compared
 
     private List<Objection> withProcessors(List<Objection> said, String guid) {
         boolean isCompared = said.stream()

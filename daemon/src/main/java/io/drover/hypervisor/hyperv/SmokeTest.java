@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 
 /**
  * Sends a host every query this adapter uses, in exactly the same form, so that a recording shows whether real hosts
- * respond like the emulated ones. The groups and their letters follow {@code docs/windows.md}. Read-only unless asked
+ * respond like the emulated ones. The groups and their letters follow {@code docs/hyperv.md}. Read-only unless asked
  * to change settings, which it then restores.
  */
 public final class SmokeTest implements AutoCloseable {

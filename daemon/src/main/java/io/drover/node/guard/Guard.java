@@ -150,8 +150,6 @@ public final class Guard {
         log.tell(Reason.of(severity, Topic.NODE, "guard", text));
     }
 
-    // ---- guests
-
     private void list(boolean matters) {
         long number = ++lists;
         listing = number;

@@ -123,8 +123,6 @@ final class ActionRunner {
         }
     }
 
-    // ---- records
-
     private void read(WatchedRecord subject, long id) {
         switch (subject) {
             case ASSIGNMENTS ->
@@ -178,8 +176,6 @@ final class ActionRunner {
                             : new NodeEvent.NotCommitted(vm, commit.id(), String.valueOf(outcome)));
         });
     }
-
-    // ---- the hypervisor
 
     private void look(long id) {
         loop.when(guests.look(), (found, failure) -> {

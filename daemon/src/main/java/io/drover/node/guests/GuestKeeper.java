@@ -210,8 +210,6 @@ public final class GuestKeeper {
         }
     }
 
-    // ---- questions
-
     /** Returns whether the hypervisor has been polled. */
     public boolean hasLooked() {
         return core.hasLooked();

@@ -41,4 +41,9 @@ record GuardNotes(GuardPage page) {
     static long grace(LeaseTerms terms) {
         return terms.pauseBefore().toNanos() / 2;
     }
+
+    /** Returns the lease that an earlier agent last told the guard about. */
+    LeaseMoments inherited(LeaseTerms terms) {
+        return page.read().map(found -> LeaseMoments.of(found, terms)).orElse(LeaseMoments.NONE);
+    }
 }

@@ -105,9 +105,8 @@ public final class LeaseKeeper {
         this.terms = kept.terms();
         this.toldHoldMark = page.isHeld();
         guard.terms(kept.terms());
-        LeaseMoments left =
-                page.read().map(found -> LeaseMoments.of(found, kept.terms())).orElse(LeaseMoments.NONE);
-        this.count = new LeaseCount(holder.incarnation(), LeaseMoments.NONE, left, false);
+
+        this.count = new LeaseCount(holder.incarnation(), LeaseMoments.NONE, guard.inherited(kept.terms()), false);
     }
 
     /** Starts renewing. */

@@ -301,8 +301,6 @@ public final class LocalVoter {
         return keep();
     }
 
-    // ---- the disk
-
     private static final CompletionStage<Void> NOTHING_TO_KEEP = CompletableFuture.completedStage(null);
 
     private CompletionStage<Void> keepWhatIsNew() {
@@ -356,8 +354,6 @@ public final class LocalVoter {
             }
         });
     }
-
-    // ---- what is known
 
     /** Returns whether no write is in progress. */
     public synchronized boolean isIdle() {

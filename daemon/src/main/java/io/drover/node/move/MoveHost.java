@@ -5,7 +5,6 @@ import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.node.port.Permit;
-import java.util.Map;
 import java.util.Optional;
 
 /** Lets moves query and notify the node they run on. Called on the node's loop. */
@@ -28,9 +27,6 @@ public interface MoveHost {
 
     /** Issues a permit to run a guest, valid while the current lease is held without interruption. */
     Permit permit();
-
-    /** Returns each guest's memory on this host, in bytes. */
-    Map<VmId, Long> memoryTaken();
 
     /** Signals the start of a move. From now on only the move may touch the guest or its record's phase. */
     void began(VmId vm);

@@ -145,8 +145,6 @@ abstract class MoveSession {
         host.ended(vm);
     }
 
-    // ---- the record
-
     private void read() {
         var unused = ports.store().read(RecordKey.of(vm)).whenComplete((found, failure) -> {
             Duration at = elapsed();
@@ -197,8 +195,6 @@ abstract class MoveSession {
             latest = reading;
         }
     }
-
-    // ---- the hypervisor
 
     private Supplier<CompletionStage<MigrationEvent>> performing(GuestAct act) {
         return switch (act) {

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 
 /**
  * A smoke test that records each exchange as a JSON line of kind {@code wsman} in {@code records.jsonl}, with the same
- * keys as the PowerShell script ({@code docs/windows.md}). Names that identify the site are replaced. All exchanges are
+ * keys as the PowerShell script ({@code docs/hyperv.md}). Names that identify the site are replaced. All exchanges are
  * scanned before any is written, because a name may only become recognizable at the end.
  */
 final class RecordedSmokeTest {

@@ -216,7 +216,8 @@ class FailedMovesTest {
         OperationStep step = cluster.step(move, "vm1");
         assertThat(step.state()).isEqualTo(StepState.RUNNING);
         assertThat(step.message())
-                .isEqualTo("the hypervisors were to end it after 1800 s and do not; the VM stays on hv1 until they do");
+                .isEqualTo(
+                        "the hypervisors should have ended it after 1800 s but have not; the VM stays on hv1 until they do");
         assertThat(step.remedy()).startsWith("see what the hypervisor of hv1 is busy with");
         assertThat(VmStates.of(cluster.vm("vm1"), cluster.view()).message())
                 .isEqualTo("to hv2: " + step.message() + "; drover op show " + move);

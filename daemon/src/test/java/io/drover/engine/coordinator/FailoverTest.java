@@ -44,7 +44,7 @@ class FailoverTest extends FailoverFixture {
         assertThat(cluster.vm("vm1").phase()).isInstanceOf(Phase.Placed.class);
         assertThat(cluster.host(cluster.nodeOf("vm1")).guest("vm1")).contains(GuestState.RUNNING);
         assertThat(cluster.vm("vm1").generation()).isEqualTo(2);
-        assertThat(cluster.told()).contains("vm1 is nobody's: hv3 is gone");
+        assertThat(cluster.told()).contains("vm1 has no owner: hv3 is gone");
     }
 
     @Test

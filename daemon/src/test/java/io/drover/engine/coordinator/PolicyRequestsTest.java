@@ -165,7 +165,7 @@ class PolicyRequestsTest {
     void armingWhatIsArmedAndDisarmingForNoTimeAreRefused() {
         ClusterModel cluster = ClusterModel.of(1);
 
-        assertThat(cluster.refused(new Request.Arm(Requests.ADMIN)).why()).isEqualTo("it is armed already");
+        assertThat(cluster.refused(new Request.Arm(Requests.ADMIN)).why()).isEqualTo("the cluster is armed already");
         assertThat(cluster.refused(new Request.Disarm(Requests.ADMIN, Optional.of(Duration.ZERO)))
                         .why())
                 .isEqualTo("for: PT0S (expected: > PT0S)");

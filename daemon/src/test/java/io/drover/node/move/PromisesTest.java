@@ -201,11 +201,6 @@ class PromisesTest {
         }
 
         @Override
-        public Map<VmId, Long> memoryTaken() {
-            return Map.of();
-        }
-
-        @Override
         public void began(VmId vm) {
             told.add("began " + vm);
         }

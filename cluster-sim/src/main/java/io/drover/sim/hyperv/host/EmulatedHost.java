@@ -47,8 +47,6 @@ public final class EmulatedHost implements Repository, Methods {
         this.methods = new HostMethods(this);
     }
 
-    // ---- what it is
-
     public HostShape shape() {
         return shape;
     }
@@ -111,8 +109,6 @@ public final class EmulatedHost implements Repository, Methods {
     public Map<String, Object> invoke(CimObject target, Method method, Map<String, Object> inputs) {
         return methods.invoke(target, method, inputs);
     }
-
-    // ---- its VMs
 
     /** Returns the realised VM with this ID, if any. */
     public Optional<Vm> vm(String id) {
@@ -258,8 +254,6 @@ public final class EmulatedHost implements Repository, Methods {
                 .sum();
         return Math.max(0, shape.memoryMib() - HostShape.OWN_MEMORY_MIB - used);
     }
-
-    // ---- what happens to it
 
     /** Cuts the power. Running guests and jobs are lost, and files are closed. */
     public void powerOff() {

@@ -86,8 +86,6 @@ final class GuestDevices {
                 .toList();
     }
 
-    // ---- what a guest tells its host
-
     private List<CimObject> exchanges(SchemaClass type) {
         Map<String, Vm> up = guestsThatAreUp();
         List<CimObject> all = vms.components(type, COMPONENTS.getOrDefault(type.name(), ""));
@@ -124,8 +122,6 @@ final class GuestDevices {
                         .with("Source", 2L))));
         return texts;
     }
-
-    // ---- what it shows
 
     /** A VM boots with the simpler of its two controllers, and the guest OS switches to the other. */
     private List<CimObject> heads(SchemaClass type) {

@@ -63,8 +63,6 @@ final class HostMethods {
         }
     }
 
-    // ---- what handlers share
-
     /** Returns the VM that a reference points to, directly or through its settings. */
     static Optional<Vm> vmOf(EmulatedHost host, @Nullable Object reference) {
         if (!(reference instanceof Ref ref)) {

@@ -93,8 +93,6 @@ final class ServiceObjects {
                 .with("SynchronousMethodsSupported", List.of(1L, 2L));
     }
 
-    // ---- memory and processors
-
     private CimObject device(SchemaClass type, String id) {
         return new CimObject(type)
                 .with("CreationClassName", type.name())
@@ -151,8 +149,6 @@ final class ServiceObjects {
         }
         return processors;
     }
-
-    // ---- switches
 
     private List<CimObject> switches(SchemaClass type) {
         boolean isFailed = host.misbehaviours().has(Misbehaviour.SWITCHES_FAILED);

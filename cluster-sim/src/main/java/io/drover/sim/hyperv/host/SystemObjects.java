@@ -181,8 +181,6 @@ final class SystemObjects {
                 .with("VirtualizationBasedSecurityStatus", 0L));
     }
 
-    // ---- counters
-
     private CimObject counter(SchemaClass type, String name, long runTime) {
         long sinceBoot = hundredNanos(Duration.between(host.bootedAt(), host.now()));
         CimObject counter = new CimObject(type);

@@ -55,11 +55,6 @@ public final class Vm {
         return state;
     }
 
-    /** Returns whether the VM has only been prepared, by an import or a migration. */
-    public boolean isPlanned() {
-        return isPlanned;
-    }
-
     SchemaClass type(Schema schema) {
         return schema.get(Schema.VIRTUALIZATION, isPlanned ? "Msvm_PlannedComputerSystem" : "Msvm_ComputerSystem");
     }

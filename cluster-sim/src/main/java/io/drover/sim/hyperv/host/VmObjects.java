@@ -2,7 +2,6 @@ package io.drover.sim.hyperv.host;
 
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.sim.hyperv.repository.CimObject;
-import io.drover.sim.hyperv.schema.Schema;
 import io.drover.sim.hyperv.schema.SchemaClass;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,8 +25,6 @@ final class VmObjects {
     VmObjects(EmulatedHost host) {
         this.host = host;
     }
-
-    // ---- how a VM is
 
     static boolean isStorageGone(EmulatedHost host, Vm vm) {
         return vm.isBroken || host.misbehaviours().has(Misbehaviour.STORAGE_GONE);
@@ -81,8 +78,6 @@ final class VmObjects {
         Duration up = Duration.between(vm.guest.get().bootedAt, host.now());
         return up.compareTo(PowerMethods.HEARTBEAT_AFTER) < 0 ? HEARTBEAT_NO_CONTACT : HEARTBEAT_OK;
     }
-
-    // ---- objects
 
     List<CimObject> systems(SchemaClass type, boolean isPlanned) {
         List<CimObject> all = new ArrayList<>();
@@ -200,9 +195,5 @@ final class VmObjects {
 
     private long status(SchemaClass type, Vm vm) {
         return type.name().equals("Msvm_HeartbeatComponent") ? heartbeat(host, vm) : 2;
-    }
-
-    SchemaClass virtualization(String name) {
-        return host.schema().get(Schema.VIRTUALIZATION, name);
     }
 }

@@ -25,9 +25,4 @@ public final class Misbehaviours {
     public void clear() {
         on.clear();
     }
-
-    /** Returns the enabled misbehaviours. */
-    public Set<Misbehaviour> all() {
-        return Set.copyOf(on);
-    }
 }

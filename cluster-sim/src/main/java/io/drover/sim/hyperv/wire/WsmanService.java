@@ -201,8 +201,6 @@ public final class WsmanService {
                 request, request.action() + "Response", Parameters.write(type, method, outputs), language);
     }
 
-    // ---- enumerations
-
     private SoapResponse enumerate(SoapRequest request) {
         Element body = request.body()
                 .filter(each -> Xml.is(each, WsmanUris.ENUMERATION, "Enumerate"))

@@ -33,7 +33,7 @@ import java.util.TreeSet;
  * record for that same incarnation, and while the same voter set was stored. All times come from the coordinator's
  * monotonic clock. Not thread-safe.
  *
- * <p>Modelled by {@code io.drover.sim.model.CoordinatorRules}; docs/design/0009-formal-model.md explains what breaks
+ * <p>Modelled by {@code io.drover.sim.model.CoordinatorRules}; docs/reference/model.md explains what breaks
  * without each rule.
  */
 public final class EvidenceCollector {

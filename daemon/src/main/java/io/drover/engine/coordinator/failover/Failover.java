@@ -102,7 +102,7 @@ public final class Failover {
         boolean isManual = vm.spec().priority() == Priority.NO_AUTO_START;
         String what = vm.desired() == DesiredState.OFF
                 ? "is off"
-                : isManual ? "has no owner, and only an operator starts it" : "is nobody's";
+                : isManual ? "has no owner, and only an operator starts it" : "has no owner";
         round.put(free, standsOn, Reason.of(Severity.WARNING, Topic.VM, vm.id(), what + ": " + why));
     }
 }

@@ -97,7 +97,7 @@ public final class Fencing {
                         Severity.WARNING,
                         Topic.FENCING,
                         node.id(),
-                        "is fenced: incarnation " + node.incarnation() + " executes nothing: " + proof));
+                        "is fenced: incarnation " + node.incarnation() + " runs no VMs: " + proof));
     }
 
     /** Returns the node's record with its incarnation marked as proved gone. */

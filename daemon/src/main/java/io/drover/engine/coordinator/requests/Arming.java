@@ -67,7 +67,7 @@ public final class Arming {
 
     static Verdict arm(ClusterView view, Request.Arm request) {
         if (view.settings().failover().armed()) {
-            return Verdicts.refused("the cluster is not armed", "it is armed already", "drover status");
+            return Verdicts.refused("nothing is changed", "the cluster is armed already", "drover status");
         }
         FailoverPolicy next = view.settings().failover().rearmed().accepting(SafeMode.accepted(view));
         return changed(view, request.context(), next, Severity.INFO, "is armed again");

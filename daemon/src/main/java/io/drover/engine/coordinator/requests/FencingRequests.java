@@ -100,7 +100,7 @@ final class FencingRequests {
                         Severity.WARNING,
                         Topic.FENCING,
                         record.id(),
-                        "is fenced: incarnation " + record.incarnation() + " executes nothing: " + proof));
+                        "is fenced: incarnation " + record.incarnation() + " runs no VMs: " + proof));
     }
 
     private static Optional<Verdict> confirmRefusal(

@@ -238,8 +238,6 @@ final class Occupancy {
                 node, unused -> new Load(view.vms().node(node).records().keySet()));
     }
 
-    // ---- what one VM adds
-
     private void count(VmRecord vm, int sign) {
         Set<NodeId> destinations = destinations(vm);
         for (NodeId node : destinations) {

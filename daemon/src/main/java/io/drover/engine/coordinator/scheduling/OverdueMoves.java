@@ -28,7 +28,7 @@ public final class OverdueMoves {
             return step;
         }
         return step.saying(
-                "the hypervisors were to end it after " + limit.toSeconds() + " s and do not; the VM stays on "
+                "the hypervisors should have ended it after " + limit.toSeconds() + " s but have not; the VM stays on "
                         + migrating.source() + " until they do",
                 "see what the hypervisor of " + migrating.source() + " is busy with; nothing else is done with the VM"
                         + " before this move has ended");

@@ -224,8 +224,6 @@ public final class VmStates {
         return Starts.answer(round(), vm) instanceof Starts.Answer.Waits waits ? waits.why() : "waiting to be started";
     }
 
-    // ---- looked up once
-
     private Map<VmId, String> brokenRules() {
         if (brokenRules == null) {
             brokenRules = RuleStates.complaints(view);
