@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "scale",
         description =
-                "Processor time of a round of the coordinator in clusters of growing size, with simulated hosts: while 1 % of the"
+                "Processor time of a round of the coordinator in clusters of growing size, with simulated hosts: while 1 %% of the"
                         + " VMs crash and start again each second, at rest, and during a drain. Also the time until a request"
                         + " is accepted, the memory that records and reports take, and the writes to ZooKeeper.",
         mixinStandardHelpOptions = true)

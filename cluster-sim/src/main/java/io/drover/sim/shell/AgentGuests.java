@@ -118,7 +118,7 @@ final class AgentGuests implements Guests, GuestMoves {
             switch (action) {
                 case PAUSE -> hypervisor.pause(program, vm, done);
                 case RESUME -> hypervisor.resume(program, vm, at, done);
-                case SAVE -> hypervisor.saved().save(program, vm, done);
+                case SAVE -> hypervisor.saved().save(program, vm, at, done);
                 case RESTORE -> hypervisor.saved().restore(program, vm, at, done);
             }
         });
@@ -126,7 +126,9 @@ final class AgentGuests implements Guests, GuestMoves {
 
     @Override
     public CompletionStage<Void> stop(VmId vm, Duration grace, Permit permit) {
-        return call(done -> hypervisor.stop(program, vm, grace.toNanos(), permit::holds, done));
+        return call(
+                Permit.NOT_NEEDED,
+                (at, done) -> hypervisor.stop(program, vm, grace.toNanos(), permit::holds, at, done));
     }
 
     @Override

@@ -19,8 +19,7 @@ public final class SavedGuests {
     }
 
     /** Writes a guest's memory to disk and stops the guest. */
-    public void save(Program caller, VmId vm, Done done) {
-        long decidedAt = host.kernel.now();
+    public void save(Program caller, VmId vm, long decidedAt, Done done) {
         calls.callOn(vm, caller, calls.startTime(), done, () -> {
             Guest guest = host.guests.get(vm);
             if (guest == null || !guest.holdsDisks() || guest.sending != null) {

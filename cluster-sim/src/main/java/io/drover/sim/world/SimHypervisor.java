@@ -235,12 +235,11 @@ public final class SimHypervisor {
     }
 
     /** Asks a guest to shut down, and turns it off after the grace period if the stop is still wanted. */
-    public void stop(Program caller, VmId vm, long graceNanos, BooleanSupplier isWanted, Done done) {
+    public void stop(Program caller, VmId vm, long graceNanos, BooleanSupplier isWanted, long decidedAt, Done done) {
         long time = graceNanos == 0
                 ? calls.turningOffTime()
                 : Math.min(graceNanos, dice.between(SHUT_DOWN_FASTEST, SHUT_DOWN_SLOWEST));
         Guest meant = guests.get(vm);
-        long decidedAt = kernel.now();
         boolean wasWanted = isWanted.getAsBoolean();
         calls.call(caller, time, done, () -> {
             Guest guest = guests.get(vm);

@@ -88,7 +88,7 @@ final class WorldHypervisor implements Hypervisor {
             switch (action) {
                 case PAUSE -> hypervisor.pause(agent, vm, done);
                 case RESUME -> hypervisor.resume(agent, vm, now(), done);
-                case SAVE -> hypervisor.saved().save(agent, vm, done);
+                case SAVE -> hypervisor.saved().save(agent, vm, now(), done);
                 case RESTORE -> hypervisor.saved().restore(agent, vm, now(), done);
             }
         });
@@ -96,7 +96,7 @@ final class WorldHypervisor implements Hypervisor {
 
     @Override
     public void stop(VmId vm, Duration grace, BooleanSupplier isWanted) {
-        call(done -> hypervisor.stop(agent, vm, grace.toNanos(), isWanted, done));
+        call(done -> hypervisor.stop(agent, vm, grace.toNanos(), isWanted, now(), done));
     }
 
     @Override

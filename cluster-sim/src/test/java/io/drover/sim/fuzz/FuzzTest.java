@@ -62,4 +62,10 @@ class FuzzTest {
     void aGuestLeftPausedWhileNoAgentRanIsResumed() {
         play(6_400_008_211L, 1);
     }
+
+    /** An agent freezes just before it turns a VM off, and the operator calls the stop off meanwhile. */
+    @Test
+    void aStopThatAFrozenAgentDeliversLateCountsAsALateCall() {
+        play(6_500_019_319L, 1);
+    }
 }
