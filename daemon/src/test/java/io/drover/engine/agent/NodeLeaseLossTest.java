@@ -323,4 +323,20 @@ class NodeLeaseLossTest extends NodeCoreFixture {
 
         assertThat(world.guest(VM)).contains(GuestState.PAUSED);
     }
+
+    @Test
+    void noShutdownBeginsWhileAFailedPauseWaitsForItsNextTry() {
+        isRunningHere();
+        world.failing.put(GuestControl.PAUSE, 2);
+        world.become(LeaseState.ENDING);
+        world.settle();
+
+        world.change(record().withStopRequest(StopRequest.of(OPERATION, false)));
+        world.settle();
+        assertThat(world.guest(VM)).contains(GuestState.RUNNING);
+
+        world.now = world.now.plusMillis(200);
+        world.give(new NodeEvent.Tick());
+        assertThat(world.next(NodeDecision.Control.class).action()).isEqualTo(GuestControl.PAUSE);
+    }
 }

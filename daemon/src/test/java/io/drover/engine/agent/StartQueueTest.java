@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.model.GuestState;
 import io.drover.model.Phase;
 import io.drover.model.Priority;
+import io.drover.model.VmFailure;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpecBuilder;
@@ -126,5 +127,16 @@ class StartQueueTest {
         world.give(world.act(world.next(NodeDecision.Start.class)));
         begin();
         assertThat(starting()).contains(NodeWorld.vm(5));
+    }
+
+    @Test
+    void failuresFromBeforeTheStartFreeNoSlot() {
+        VmFailure earlier = new VmFailure(world.now.minusSeconds(600), NodeWorld.OTHER, "crashed");
+        List.copyOf(world.store.values())
+                .forEach(seen -> world.write(seen.record().withFailure(earlier)));
+
+        begin();
+
+        assertThat(starting()).hasSize(4);
     }
 }

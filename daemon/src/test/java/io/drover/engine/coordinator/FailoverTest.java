@@ -7,6 +7,7 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.status.VmStates;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.StartSlots;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
 import io.drover.model.FailoverPolicy;
@@ -323,5 +324,19 @@ class FailoverTest extends FailoverFixture {
         cluster.settings(settings);
         cluster.ticks(3);
         assertThat(cluster.nodeOf("vm1")).isNotEqualTo("hv3");
+    }
+
+    @Test
+    void aPlacedVmCountsAsStartingOnlyWhileItsGuestIsOffAndWanted() {
+        ClusterModel cluster = ClusterModel.of(3).running("vm1", "hv1", 1).ticks(1);
+        VmRecord vm = cluster.vm("vm1");
+        assertThat(StartSlots.isStarting(vm, cluster.view())).isFalse();
+
+        cluster.host("hv1").guest("vm1", GuestState.OFF, 1);
+        cluster.hear();
+
+        assertThat(StartSlots.isStarting(vm, cluster.view())).isTrue();
+        assertThat(StartSlots.isStarting(vm.withDesired(DesiredState.OFF), cluster.view()))
+                .isFalse();
     }
 }

@@ -236,4 +236,12 @@ class VotersKnownTest {
             takeovers.announced(voter, voters, voters.version());
         }
     }
+
+    @Test
+    void aLivingOldVoterThatLagsDoesNotHoldTheSetBack() {
+        reports(C, THREE.version());
+        List.of(A, B, D).forEach(voter -> takeovers.announced(voter, THREE.with(D), NEXT));
+
+        assertThat(isKnown(THREE.with(D))).isTrue();
+    }
 }

@@ -191,8 +191,10 @@ class RecoveryTest {
 
     @Test
     void aDepartedCopyIsDestroyedIfTheMoveThatFailedLastLeftFromAnotherNode() {
-        VmRecord placedOnB = Fixture.TAKEN_BACK.assignedTo(B).claimedBy(B, 7);
-        assertThat(placedOnB.lastMigration()).isPresent();
+        VmRecord placedOnB = TAKEN_BACK
+                .assignedTo(B)
+                .claimedBy(B, 7)
+                .withLastMigration(TAKEN_BACK.lastMigration().orElseThrow());
         assertThat(restarted(B, placedOnB, GuestState.DEPARTED, false)).isInstanceOf(Recovery.Destroy.class);
     }
 }

@@ -165,4 +165,17 @@ class LeaseAcrossRestartsTest extends LeaseKeeperFixture {
         loop.pass(TERMS.renewEvery());
         assertThat(requests.get(requests.size() - 1).isEarlierOver()).isTrue();
     }
+
+    @Test
+    void anIncarnationWithoutALeaseOfItsOwnKeepsCountingOnTheEarlierOne() {
+        LeaseKeeper keeper = held(1);
+        silent.addAll(List.of(B, C));
+        requests.clear();
+
+        keeper.joined(2);
+        loop.pass(TERMS.renewEvery());
+
+        assertThat(requests).isNotEmpty().noneMatch(VoterCalls.Request::isEarlierOver);
+        assertThat(keeper.inherited(2)).isPresent();
+    }
 }

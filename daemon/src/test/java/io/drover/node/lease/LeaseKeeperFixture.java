@@ -58,6 +58,7 @@ abstract class LeaseKeeperFixture {
     final Told told = new Told();
     final List<VoterCalls.Request> requests = new ArrayList<>();
     Duration othersBehind = Duration.ZERO;
+    Duration answerDelay = Duration.ZERO;
 
     @TempDir
     private Path folder;
@@ -137,13 +138,22 @@ abstract class LeaseKeeperFixture {
             return answer;
         }
 
+        private CompletionStage<Renewed> delayed(Renewed renewed) {
+            if (answerDelay.isZero()) {
+                return CompletableFuture.completedStage(renewed);
+            }
+            CompletableFuture<Renewed> answer = new CompletableFuture<>();
+            loop.after(answerDelay, () -> answer.complete(renewed));
+            return answer;
+        }
+
         @Override
         public CompletionStage<Renewed> renew(String address, Request request, Duration deadline) {
             requests.add(request);
             return ask(
                     address,
                     deadline,
-                    desk -> CompletableFuture.completedStage(
+                    desk -> delayed(
                             desk.renew(request).toRenewed().at(loop.instant().minus(othersBehind))));
         }
 

@@ -182,4 +182,26 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
         assertThat(heard).endsWith(LeaseState.GIVEN_UP);
         assertThat(deadlines()).isEqualTo(before.clearingLater(NodeCore.SAVING));
     }
+
+    @Test
+    void aSlowAnswerSaysNothingAboutClocks() {
+        LeaseKeeper keeper = held(1);
+        othersBehind = Duration.ofDays(1);
+        answerDelay = Duration.ofMillis(1_100);
+
+        loop.pass(Duration.ofSeconds(3));
+
+        assertThat(keeper.clockAhead()).isZero();
+    }
+
+    @Test
+    void aRenewalIsGivenUpBeforeTheNextIsDue() {
+        LeaseKeeper keeper = held(1);
+        silent.add(C);
+
+        keeper.renew();
+        loop.pass(TERMS.renewEvery());
+
+        assertThat(told.answers).contains("c SILENT");
+    }
 }

@@ -338,4 +338,12 @@ class LocalVoterTest {
 
         assertThat(desk.renew(B, 1, 1, Duration.ofHours(1)).promised()).isEqualTo(LEASE.plusMinutes(1));
     }
+
+    @Test
+    void whatIsOnTheDiskAlreadyIsAnsweredWithoutWriting() throws Exception {
+        LocalVoter desk = member();
+        breakDisk();
+
+        assertThat(desk.learn(desk.voters())).isCompleted();
+    }
 }
