@@ -100,7 +100,7 @@ class AdministrationLabTest {
     void disarmingIsShownAndEndsWhenAskedOrByItself() {
         assertEnds(USAGE, "needs a reason", "disarm");
         assertThat(done("disarm", "--reason", "switches"))
-                .contains("is disarmed: it fences nobody")
+                .contains("is disarmed: automatic fencing")
                 .contains("switches");
         Command.Result status = lab.drover("status");
         assertThat(status.code()).as(status.all()).isEqualTo(1);
@@ -138,7 +138,8 @@ class AdministrationLabTest {
             assertThat(done("rules", "list")).containsPattern("apart +Separate +vm1, vm2 +yes +yes +-");
             done("rules", "add", "near", "together", "vm1", "vm2");
             assertThat(done("rules", "list"))
-                    .containsPattern("near +Together +vm1, vm2 +no +no +vm. on node.; vm. on node.; it is a wish");
+                    .containsPattern(
+                            "near +Together +vm1, vm2 +no +no +vm. on node.; vm. on node.; it is not enforced");
             done("rules", "remove", "near");
             GetStatusResponse status = lab.status();
             String taken = Statuses.vm(status, "vm2").getNode();

@@ -24,14 +24,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Hosts as Debian's installer leaves them, each with its own name at 127.0.1.1, and a configuration that names hosts and
  * nothing else: every server has to listen where the others look for it.
  */
 @Tag("laboratory")
-@ResourceLock("network namespaces")
+@Isolated("it measures time")
 class OwnNameLabTest {
     private static final Set<String> ALL = Set.of("node1", "node2", "node3");
 
