@@ -52,9 +52,8 @@ final class LeaseWiring {
             HostTime time = new HostTime();
             LocalVoter desk = new LocalVoter(config.node(), kept.terms(), disk.voter(), disk, time);
             desk.open().toCompletableFuture().join();
-            // Dedicated channels keep other agent traffic from delaying a renewal.
-            Channels channels = closing.add("lease channels", new Channels());
-            VoterAccess access = new VoterAccess(config.node(), desk, new LeaseClient(channels), kept.addresses());
+            LeaseClient client = closing.add("lease channels", new LeaseClient(Channels::new));
+            VoterAccess access = new VoterAccess(config.node(), desk, client, kept.addresses());
             EventLoop loop = closing.add("lease loop", new EventLoop("drover-lease", clock, time, Thread.MAX_PRIORITY));
             LeaseKeeper keeper = new LeaseKeeper(
                     loop,

@@ -154,8 +154,7 @@ class ReplacedJarTest {
 
         public static void main(String[] arguments) throws Exception {
             CodeInMemory.ofLease();
-            try (Channels channels = new Channels()) {
-                LeaseClient client = new LeaseClient(channels);
+            try (LeaseClient client = new LeaseClient(Channels::new)) {
                 System.out.println("ready");
                 int unusedWord = System.in.read();
                 try {

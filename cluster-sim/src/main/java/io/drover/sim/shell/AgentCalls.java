@@ -42,7 +42,7 @@ final class AgentCalls implements VoterCalls, ReportLine {
 
     /** An unanswered renewal never completes, since the next one follows anyway. */
     @Override
-    public CompletionStage<Renewed> renew(String address, Request request, Duration deadline) {
+    public CompletionStage<Renewed> renew(String address, Request request, Duration expected) {
         long version = defects.has(Defect.COUNT_BY_OLD_VOTERS) ? Long.MAX_VALUE : request.votersVersion();
         Request sent = new Request(
                 request.node(),

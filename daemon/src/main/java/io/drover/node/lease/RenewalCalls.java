@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 
 /** Sends renewals to voters, counts their answers and compares their clocks. Runs on the lease's loop. */
 final class RenewalCalls {
-    /** The call timeout as a share of the renewal interval. A late answer is of no use. */
+    /** An answer is overdue after this share of the renewal interval, just before the next renewal. */
     private static final double CALL_SHARE = 0.9;
 
     private final VoterClocks clocks = new VoterClocks();
@@ -43,9 +43,9 @@ final class RenewalCalls {
 
     /** Asks one voter for a promise. The listener gets the answer and the time of asking, in nanoseconds, unless the voter is silent. */
     void ask(NodeId voter, LeaseHolder asking, boolean isEarlierOver, ObjLongConsumer<VoterCalls.Renewed> listener) {
-        Duration deadline = Duration.ofNanos((long) (asking.terms().renewEvery().toNanos() * CALL_SHARE));
+        Duration expected = Duration.ofNanos((long) (asking.terms().renewEvery().toNanos() * CALL_SHARE));
         long sentAt = loop.nanos();
-        CompletionStage<VoterCalls.Renewed> answer = access.renew(voter, request(asking, isEarlierOver), deadline);
+        CompletionStage<VoterCalls.Renewed> answer = access.renew(voter, request(asking, isEarlierOver), expected);
         loop.when(answer, (renewed, failure) -> {
             if (failure != null) {
                 log.detail(() -> "voter " + voter + " did not answer: " + failure);

@@ -44,10 +44,10 @@ public final class VoterAccess {
     }
 
     /** Asks a voter for a promise; see {@link VoterCalls#renew}. */
-    CompletionStage<VoterCalls.Renewed> renew(NodeId voter, VoterCalls.Request request, Duration deadline) {
+    CompletionStage<VoterCalls.Renewed> renew(NodeId voter, VoterCalls.Request request, Duration expected) {
         return isSelf(voter)
                 ? CompletableFuture.completedStage(own.renew(request).toRenewed())
-                : at(voter, address -> others.renew(address, request, deadline));
+                : at(voter, address -> others.renew(address, request, expected));
     }
 
     /** Asks a voter to revoke an incarnation; see {@link VoterCalls#revoke}. */

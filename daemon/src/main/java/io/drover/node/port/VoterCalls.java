@@ -14,8 +14,9 @@ public interface VoterCalls {
      * Asks a voter for a promise. Take the send time before this call.
      *
      * @param address host:port of the voter's agent
+     * @param expected how soon a healthy voter answers; a later answer is still delivered, because its promise counts
      */
-    CompletionStage<Renewed> renew(String address, Request request, Duration deadline);
+    CompletionStage<Renewed> renew(String address, Request request, Duration expected);
 
     /**
      * A renewal request.

@@ -3,6 +3,7 @@ package io.drover.transport.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.drover.coordination.ensemble.TestPorts;
 import io.drover.disk.BootMark;
 import io.drover.disk.NodeDisk;
 import io.drover.model.LeaseTerms;
@@ -17,14 +18,18 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,11 +40,12 @@ class LeaseServiceTest {
     private static final NodeId B = new NodeId("b");
     private static final VoterSet FIRST = VoterSet.NONE.with(A);
     private static final Duration DEADLINE = Duration.ofSeconds(10);
+    private static final VoterCalls.Request REQUEST =
+            new VoterCalls.Request(B, 1, 1, Duration.ZERO, false, Optional.empty());
 
     private static final Instant NOON = Instant.parse("2026-01-01T12:00:00.5Z");
 
-    private final Channels channels = new Channels();
-    private final LeaseClient client = new LeaseClient(channels);
+    private final LeaseClient client = new LeaseClient(Channels::new);
 
     @TempDir
     private Path folder;
@@ -61,8 +67,13 @@ class LeaseServiceTest {
     }
 
     private Server serve(int port) throws IOException {
+        return serve(port, Runnable::run);
+    }
+
+    private Server serve(int port, Executor executor) throws IOException {
         return Channels.accept(
                         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)))
+                .executor(executor)
                 .addService(new LeaseServer(desk, InstantSource.fixed(NOON)))
                 .build()
                 .start();
@@ -70,7 +81,7 @@ class LeaseServiceTest {
 
     @AfterEach
     void end() {
-        channels.close();
+        client.close();
         server.shutdownNow();
         disk.close();
     }
@@ -135,10 +146,7 @@ class LeaseServiceTest {
             // The first may still go by the connection that is being closed, which says so in several ways.
             String failure = "DEADLINE|UNAVAILABLE";
             for (int i = 0; i < 3; i++) {
-                assertThatThrownBy(() -> get(client.renew(
-                                "127.0.0.1:" + port,
-                                new VoterCalls.Request(B, 1, 1, Duration.ZERO, false, Optional.empty()),
-                                Duration.ofMillis(200))))
+                assertThatThrownBy(() -> get(client.renew("127.0.0.1:" + port, REQUEST, Duration.ofMillis(200))))
                         .message()
                         .containsPattern(failure);
                 failure = "DEADLINE";
@@ -146,12 +154,38 @@ class LeaseServiceTest {
         }
         server = serve(port);
 
-        assertThat(get(client.renew(
-                                address(),
-                                new VoterCalls.Request(B, 1, 1, Duration.ZERO, false, Optional.empty()),
-                                Duration.ofSeconds(2)))
-                        .granted())
+        assertThat(get(client.renew(address(), REQUEST, Duration.ofSeconds(2))).granted())
                 .as("no wait for the next try to connect")
                 .isTrue();
+    }
+
+    @Test
+    void promiseOfABusyVoterCountsAlthoughItIsLate() throws Exception {
+        get(client.announce(address(), FIRST, Map.of(), 1, DEADLINE));
+        server.shutdownNow().awaitTermination();
+        Duration expected = Duration.ofSeconds(1);
+        server = serve(0, CompletableFuture.delayedExecutor(expected.toMillis() + 100, TimeUnit.MILLISECONDS));
+
+        assertThat(get(client.renew(address(), REQUEST, expected)).granted()).isTrue();
+    }
+
+    @Test
+    void renewalDoesNotWaitForAConnectionThatIsStuck() throws Exception {
+        get(client.announce(address(), FIRST, Map.of(), 1, DEADLINE));
+        server.shutdownNow().awaitTermination();
+        ServerSocket silent = new ServerSocket(TestPorts.of(1)[0], 5, InetAddress.getLoopbackAddress());
+        Duration expected = Duration.ofSeconds(2);
+        var stuck = client.renew("127.0.0.1:" + silent.getLocalPort(), REQUEST, expected)
+                .toCompletableFuture();
+        try (Socket held = silent.accept()) {
+            silent.close();
+            server = serve(held.getLocalPort());
+            assertThatThrownBy(() -> stuck.get(expected.toNanos(), TimeUnit.NANOSECONDS))
+                    .isInstanceOf(TimeoutException.class);
+
+            assertThat(get(client.renew(address(), REQUEST, expected)).granted())
+                    .isTrue();
+            assertThat(stuck).isNotDone();
+        }
     }
 }
