@@ -56,8 +56,10 @@ final class HypervCluster implements AutoCloseable {
         arguments.addAll(List.of("--hypervisor", "hyperv-emulated", "--base-port", "0"));
         arguments.addAll(List.of("--directory", directory.toString()));
         arguments.addAll(List.of(more));
-        Command.Result up = droverProcess(arguments.toArray(String[]::new));
-        assertThat(up.code()).as(up.all()).isZero();
+        synchronized (Lab.STARTING) {
+            Command.Result up = droverProcess(arguments.toArray(String[]::new));
+            assertThat(up.code()).as(up.all()).isZero();
+        }
     }
 
     /** A command that ends with 0. */
@@ -112,11 +114,20 @@ final class HypervCluster implements AutoCloseable {
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
     }
 
+    /** Returns the process of a node's agent. */
+    ProcessHandle agent(String node) throws IOException {
+        String written = Files.readString(directory.resolve(node + ".pid"));
+        return ProcessHandle.of(Long.parseLong(written.substring(0, written.indexOf(' '))))
+                .orElseThrow();
+    }
+
+    String log(String node) throws IOException {
+        return Files.readString(directory.resolve(node + ".log"));
+    }
+
     /** A node goes, from one moment to the next: its agent, its ZooKeeper server, and its host with the guests. */
     void crash(String node) throws IOException, InterruptedException {
-        String written = Files.readString(directory.resolve(node + ".pid"));
-        ProcessHandle agent = ProcessHandle.of(Long.parseLong(written.substring(0, written.indexOf(' '))))
-                .orElseThrow();
+        ProcessHandle agent = agent(node);
         List<ProcessHandle> children = agent.descendants().toList();
         agent.destroyForcibly();
         children.forEach(ProcessHandle::destroyForcibly);

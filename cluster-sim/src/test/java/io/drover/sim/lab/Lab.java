@@ -56,6 +56,9 @@ final class Lab implements AutoCloseable {
     /** A lease that ends when a test has it end and waits for that, and not because the machine is busy. */
     static final Duration SHORT_LEASE = Duration.ofSeconds(7);
 
+    /** Clusters start one at a time: nine starting JVMs are all that two processors can take. */
+    static final Object STARTING = new Object();
+
     private static final Duration STATUS_LIMIT = Duration.ofSeconds(10);
     private static final int LINES = 40;
 
@@ -103,8 +106,10 @@ final class Lab implements AutoCloseable {
         try {
             lab = new Lab(Files.createTempDirectory("drover-lab"));
             LabConfiguration.write(lab.root, lab.agents, probed, proxied, memoryMiB);
-            lab.nodes().forEach(LabNode::startAgent);
-            lab.awaitAllUp();
+            synchronized (STARTING) {
+                lab.nodes().forEach(LabNode::startAgent);
+                lab.awaitAllUp();
+            }
             return lab;
         } catch (IOException e) {
             close(lab);
@@ -288,7 +293,12 @@ final class Lab implements AutoCloseable {
                     .setNode(node)
                     .setDesired(DesiredState.DESIRED_STATE_RUNNING)
                     .build();
-            var unused = ask(stub -> stub.addVm(request));
+            await("a node that takes " + name)
+                    .atMost(LIMIT)
+                    .ignoreExceptionsMatching(
+                            refusal -> String.valueOf(refusal.getMessage()).contains("no node can take it"))
+                    .untilAsserted(() ->
+                            assertThat(ask(stub -> stub.addVm(request)).hasVm()).isTrue());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -254,12 +254,13 @@ final class HostCalls {
      */
     boolean endJob(CimReference job, int requestedState) {
         try {
-            session.invoke(
-                    CimInvocation.of(job, "RequestStateChange")
-                            .number("RequestedState", requestedState)
-                            .build(),
-                    CALL);
-            return true;
+            long answer = session.invoke(
+                            CimInvocation.of(job, "RequestStateChange")
+                                    .number("RequestedState", requestedState)
+                                    .build(),
+                            CALL)
+                    .returnValue();
+            return answer == DONE || answer == JOB_STARTED;
         } catch (CimException e) {
             LOG.debug("a job of the host cannot be ended now: {}", e.getMessage());
             return e.kind() == CimException.Kind.NOT_FOUND || e.isOutcomeUnknown();

@@ -2,6 +2,7 @@ package io.drover.hypervisor.hyperv;
 
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.model.GuestState;
 import io.drover.model.VmId;
 import io.drover.wsman.CimException;
 import io.drover.wsman.CimInstance;
@@ -67,6 +68,9 @@ final class Inventory {
 
     /** Identifiers of the VMs present at the last poll. */
     private final Set<String> seen = ConcurrentHashMap.newKeySet();
+
+    /** Identifiers of the VMs that were paused when last read. */
+    private final Set<String> paused = ConcurrentHashMap.newKeySet();
 
     private volatile Way way = Way.CALL;
     private volatile boolean isQueryProven;
@@ -159,15 +163,18 @@ final class Inventory {
         List<CimInstance> rows = result.embedded("SummaryInformation");
         boolean isOther =
                 rows.stream().anyMatch(row -> row.uint16("EnabledState").orElse(0) == SystemState.OTHER);
-        // This response does not include OtherEnabledState.
-        Map<String, String> words = isOther ? words() : Map.of();
-        return summarised(rows, row -> words.getOrDefault(nameOf(row), ""));
+        // This response does not include OtherEnabledState. Both values are read again, as the state may have changed.
+        Map<String, CimInstance> states = new HashMap<>();
+        if (isOther) {
+            computers().forEach(row -> states.put(nameOf(row), row));
+        }
+        return summarised(rows, row -> states.getOrDefault(nameOf(row), row));
     }
 
     /** Converts summaries. Returns nothing if any lacks a name, so that the computer systems are used. */
-    private List<SystemFacts> summarised(List<CimInstance> rows, Function<CimInstance, String> word) {
+    private List<SystemFacts> summarised(List<CimInstance> rows, Function<CimInstance, CimInstance> state) {
         List<SystemFacts> all = new ArrayList<>();
-        rows.forEach(row -> add(all, row, memoryUsed(row), word.apply(row)));
+        rows.forEach(row -> add(all, row, memoryUsed(row), state.apply(row)));
         return rows.stream().map(Inventory::nameOf).anyMatch(String::isBlank) ? List.of() : all;
     }
 
@@ -179,19 +186,9 @@ final class Inventory {
         return row.count("MemoryUsage").orElse(0) << MEBI;
     }
 
-    private Map<String, String> words() {
-        Map<String, String> words = new HashMap<>();
-        for (CimInstance row : computers()) {
-            words.put(nameOf(row), row.text("OtherEnabledState").orElse(""));
-        }
-        return words;
-    }
-
     private List<SystemFacts> byQuery() {
         try {
-            List<SystemFacts> all = summarised(
-                    calls.listOrThrow(SUMMARIES),
-                    row -> row.text("OtherEnabledState").orElse(""));
+            List<SystemFacts> all = summarised(calls.listOrThrow(SUMMARIES), Function.identity());
             isQueryProven |= !all.isEmpty();
             return all;
         } catch (CimException e) {
@@ -231,7 +228,7 @@ final class Inventory {
 
     private void addSystem(List<SystemFacts> all, CimInstance row) {
         long memory = memoryByGuid.getOrDefault(nameOf(row), 0L);
-        add(all, row, memory, row.text("OtherEnabledState").orElse(""));
+        add(all, row, memory, row);
     }
 
     /** Returns the facts available from each VM's computer system, by identifier. */
@@ -266,17 +263,20 @@ final class Inventory {
         }
     }
 
-    private void add(List<SystemFacts> all, CimProperties row, long memory, String word) {
+    private void add(List<SystemFacts> all, CimProperties row, long memory, CimProperties state) {
         String guid = nameOf(row);
         if (!isGuid(guid)) {
             return;
         }
+        int enabledState = state.uint16("EnabledState").orElse(0);
+        String word = state.text("OtherEnabledState").orElse("");
         all.add(new SystemFacts(
                 guid,
                 names.getOrDefault(
                         guid.toUpperCase(Locale.ROOT), row.text("ElementName").orElse("")),
-                row.uint16("EnabledState").orElse(0),
+                enabledState,
                 word,
+                trackPaused(guid, enabledState, word),
                 memory,
                 row.sint64("MemoryAvailable"),
                 row.uint16s("OperationalStatus"),
@@ -284,6 +284,20 @@ final class Inventory {
                 row.uint16("Heartbeat").orElse(0),
                 row.uint16("ProcessorLoad").orElse(0),
                 row.uint16("NumberOfProcessors").orElse(1)));
+    }
+
+    /** The host does not say whether a VM that it is saving or turning off was paused, so that is remembered here. */
+    private boolean trackPaused(String guid, int enabledState, String word) {
+        if (SystemState.isLeavingMemory(enabledState, word)) {
+            return paused.contains(guid);
+        }
+        boolean isPaused = SystemState.of(enabledState, word) == GuestState.PAUSED;
+        if (isPaused) {
+            paused.add(guid);
+        } else {
+            paused.remove(guid);
+        }
+        return isPaused;
     }
 
     /** Finds a VM by identifier if one is given, otherwise by name. */

@@ -11,6 +11,7 @@ import java.util.OptionalLong;
  * @param name ElementName
  * @param enabledState EnabledState
  * @param word OtherEnabledState
+ * @param isPaused whether it is paused, or was paused when its current save or turn-off began
  * @param memory bytes assigned while it runs
  * @param available the percentage of its memory the guest does not need, negative if it needs more; empty unless memory
  *     is dynamic
@@ -25,6 +26,7 @@ record SystemFacts(
         String name,
         int enabledState,
         String word,
+        boolean isPaused,
         long memory,
         OptionalLong available,
         List<Integer> status,
@@ -44,7 +46,8 @@ record SystemFacts(
     }
 
     SystemFacts withMemory(long bytes) {
-        return new SystemFacts(guid, name, enabledState, word, bytes, available, status, health, heartbeat, load, cpus);
+        return new SystemFacts(
+                guid, name, enabledState, word, isPaused, bytes, available, status, health, heartbeat, load, cpus);
     }
 
     /** Returns the bytes the guest needs: the host's figure for dynamic memory, otherwise the assigned memory. */
@@ -54,7 +57,7 @@ record SystemFacts(
     }
 
     GuestState state() {
-        return SystemState.of(enabledState, word);
+        return isPaused ? GuestState.PAUSED : SystemState.of(enabledState, word);
     }
 
     boolean isPassing() {

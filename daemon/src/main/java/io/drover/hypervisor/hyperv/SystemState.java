@@ -17,6 +17,9 @@ final class SystemState {
     private static final Set<Integer> OFF_NUMBERS = Set.of(DISABLED);
     private static final Set<Integer> SAVED_NUMBERS = Set.of(SAVED, 32769);
     private static final Set<Integer> PAUSED_NUMBERS = Set.of(PAUSED, 32768);
+    private static final Set<Integer> LEAVING_NUMBERS = Set.of(4, 32773, 32774);
+    private static final Set<String> LEAVING_WORDS =
+            Set.of("saving", "savingcritical", "fastsaving", "fastsavingcritical", "stopping", "stoppingcritical");
 
     private SystemState() {}
 
@@ -44,6 +47,12 @@ final class SystemState {
             case "paused", "pausedcritical" -> GuestState.PAUSED;
             default -> GuestState.RUNNING;
         };
+    }
+
+    /** Returns whether the VM is being saved or turned off. Neither resumes a VM that was paused. */
+    static boolean isLeavingMemory(int enabledState, String other) {
+        return LEAVING_NUMBERS.contains(enabledState)
+                || (enabledState == OTHER && LEAVING_WORDS.contains(other.toLowerCase(Locale.ROOT)));
     }
 
     /** Returns whether a state is transitional. */

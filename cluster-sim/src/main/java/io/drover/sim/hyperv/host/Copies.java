@@ -14,6 +14,7 @@ final class Copies {
         Vm copy = new Vm(id, rewritten(vm.settings, vm.id(), id));
         vm.resources.forEach(each -> copy.resources.add(rewritten(each, vm.id(), id)));
         copy.state = vm.state;
+        copy.isExecuting = vm.isExecuting;
         copy.guest = vm.guest;
         return copy;
     }

@@ -229,10 +229,7 @@ public final class EmulatedHost implements Repository, Methods {
 
     void tick() {
         for (Vm vm : vms.values()) {
-            boolean executes = vm.state == EnabledState.RUNNING
-                    || vm.state == EnabledState.STOPPING
-                    || vm.state == EnabledState.PAUSING;
-            if (executes && !vm.isPlanned && vm.guest.isPresent()) {
+            if (vm.isExecuting && !vm.isPlanned && vm.guest.isPresent()) {
                 GuestMemory guest = vm.guest.get();
                 Tick tick = new Tick(vm.id(), guest.boot, guest.counter++, shape.name(), now());
                 vm.diskPaths().stream().findFirst().ifPresent(each -> GuestTicks.write(file(each), tick));

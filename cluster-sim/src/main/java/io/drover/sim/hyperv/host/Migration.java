@@ -267,6 +267,7 @@ final class Migration {
         target.remove(arrived);
         arrived.isPlanned = false;
         arrived.state = vm.state;
+        arrived.isExecuting = vm.isExecuting;
         arrived.stateSince = vm.stateSince;
         arrived.features = vm.features;
         arrived.isLocked = vm.isLocked;

@@ -30,6 +30,9 @@ public final class Vm {
     /** The file the VM was imported from; empty if it was not imported. */
     String importedFrom = "";
 
+    /** Whether its processors run. They go on until a pause or turn-off is complete. */
+    boolean isExecuting;
+
     boolean isShuttingDown;
     boolean isLocked;
     long processId;
@@ -102,6 +105,8 @@ public final class Vm {
     }
 
     void become(EnabledState next, Instant now) {
+        isExecuting = next == EnabledState.RUNNING
+                || (isExecuting && (next == EnabledState.PAUSING || next == EnabledState.STOPPING));
         state = next;
         stateSince = now;
         settings.with("IsSaved", next == EnabledState.SAVED);
