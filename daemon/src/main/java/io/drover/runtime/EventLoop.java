@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // tasks go through run(), which catches failures
 public final class EventLoop implements Loop, AutoCloseable {
-    /** The maximum queue length. More means the agent is being flooded, and new tasks are rejected. */
+    /** A longer queue means the agent is being flooded. Callers are then refused, but the node's own work is not. */
     public static final int QUEUE_LIMIT = 10_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(EventLoop.class);
@@ -69,16 +69,8 @@ public final class EventLoop implements Loop, AutoCloseable {
         return nanos.getAsLong();
     }
 
-    /**
-     * Runs a task on the loop, after those already queued.
-     *
-     * @throws RejectedExecutionException if {@link #QUEUE_LIMIT} tasks are queued
-     */
     @Override
     public void execute(Runnable task) {
-        if (queueLength() > QUEUE_LIMIT) {
-            throw new RejectedExecutionException("event loop: " + QUEUE_LIMIT + " tasks wait");
-        }
         unlessClosed(() -> executor.execute(() -> run(task)));
     }
 
@@ -116,8 +108,15 @@ public final class EventLoop implements Loop, AutoCloseable {
         }
     }
 
-    /** Runs a task on the loop and completes the returned future there, even if the task throws. */
+    /**
+     * Runs a caller's task on the loop and completes the returned future there, even if the task throws.
+     *
+     * @throws RejectedExecutionException if {@link #QUEUE_LIMIT} tasks are queued
+     */
     public <T> CompletableFuture<T> ask(Supplier<CompletionStage<T>> task) {
+        if (queueLength() > QUEUE_LIMIT) {
+            throw new RejectedExecutionException("event loop: " + QUEUE_LIMIT + " tasks wait");
+        }
         CompletableFuture<T> answer = new CompletableFuture<>();
         execute(() -> {
             try {
