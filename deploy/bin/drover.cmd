@@ -1,8 +1,8 @@
 @echo off
-rem Runs Drover: the command, and the services (drover agent, drover zookeeper). See drover --help.
-rem The same rules as in the launcher for other systems, "drover": Java from JAVA_HOME, else from the PATH, 17 or newer;
-rem the archive from a package (..\lib), else from a checkout after "mvn -q -DskipTests package".
-rem drover-sim.cmd calls this one with the names of the other program.
+rem Runs the Drover CLI and services (drover agent, drover zookeeper). See drover --help.
+rem Like the Unix launcher, it takes Java 17 or newer from JAVA_HOME, then the PATH, and takes the jar from a package
+rem (..\lib), then from a checkout built with "mvn -q -DskipTests package".
+rem drover-sim.cmd calls this script with the simulator's names.
 setlocal EnableExtensions DisableDelayedExpansion
 if not defined DROVER_PROGRAM (
     set "DROVER_PROGRAM=drover"
@@ -22,7 +22,7 @@ if not defined java goto no_java
 if not exist "%java%" goto wrong_home
 if not defined home for %%i in ("%java%") do for %%j in ("%%~dpi..") do set "home=%%~fj"
 
-rem Every JDK says in this file which one it is; without it, Java itself is asked.
+rem A JDK records its version in this file. If it is missing, ask Java.
 set "version="
 if exist "%home%\release" (
     for /f "usebackq tokens=1,2 delims==" %%a in ("%home%\release") do (
@@ -55,15 +55,15 @@ if %major% GEQ 24 set "flags=%flags% --enable-native-access=ALL-UNNAMED --sun-mi
 set "service_flags=-XX:+ExitOnOutOfMemoryError -Xms5m -Xmx512m -XX:NewSize=1m -XX:NewRatio=8 -XX:MaxNewSize=64m -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=30 -XX:CompileThresholdScaling=8"
 set "memory=%service_flags%"
 if "%service%"=="command" set "memory=-Xms8m -Xmx256m"
-rem The virtual machine itself refuses an archive that is older than the jars.
+rem The JVM itself rejects an archive that is older than the jars.
 set "archives=%jar:~0,-4%-%version%"
 set "use_archive="
 if exist "%archives%-%service%.jsa" set use_archive="-XX:SharedArchiveFile=%archives%-%service%.jsa"
 set "passed_on=%flags% %service_flags%"
-rem Flags are passed on separated by spaces: an archive whose path has one cannot be among them.
+rem Flags are passed on as a space-separated list, which cannot hold an archive path with a space.
 if exist "%archives%-agent.jsa" if "%archives: =%"=="%archives%" set "passed_on=%passed_on% -XX:SharedArchiveFile=%archives%-{service}.jsa"
 
-rem The simulator computes for minutes, which is worth the second compiler.
+rem The simulator runs for minutes, so the optimizing compiler pays off.
 if "%DROVER_PROGRAM%"=="drover-sim" set "flags=%flags% -XX:TieredStopAtLevel=4"
 "%java%" %flags% %memory% %DROVER_JAVA_OPTS% %use_archive% "-Ddrover.jvm.flags=%passed_on%" -jar "%jar%" %*
 exit /b %ERRORLEVEL%

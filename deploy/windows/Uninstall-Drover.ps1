@@ -3,13 +3,13 @@
 Removes Drover's service and firewall rules from this host. Data stays unless -RemoveData is given.
 
 .DESCRIPTION
-VMs run on: Hyper-V holds them, not Drover. Empty the host first (drover node drain), or its VMs are without protection.
-What other programs may use by now stays: the WinRM listener, the settings of live migrations, the rights of the account.
-May be run again at any time.
+VMs keep running under Hyper-V. Drain the host first (drover node drain), or its VMs are left unprotected.
+The WinRM listener, live migration settings and account rights stay, because other programs may now rely on them.
+Safe to run again.
 
 .PARAMETER RemoveData
-Deletes the folder of data and logs, ProgramData\Drover, as well: the configuration, what the node has promised to its
-cluster, and a ZooKeeper server's records. Only for a node that its cluster has forgotten (drover node remove).
+Also deletes ProgramData\Drover, which holds the logs, the configuration, the node's promises to its cluster and any
+ZooKeeper data. Use it only after removing the node from its cluster (drover node remove).
 
 .EXAMPLE
 .\Uninstall-Drover.ps1 -WhatIf
@@ -20,28 +20,27 @@ cluster, and a ZooKeeper server's records. Only for a node that its cluster has 
 param([switch] $RemoveData)
 Set-StrictMode -Version 3.0
 $ErrorActionPreference = 'Stop'
-$root = Split-Path -Path $PSScriptRoot -Parent
-$name = 'drover-agent'
 
-$service = Get-Service -Name $name -ErrorAction SilentlyContinue
-if ($null -ne $service -and $PSCmdlet.ShouldProcess("service $name", 'stop and remove')) {
+. (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Layout.ps1')
+
+$service = Get-Service -Name $serviceName -ErrorAction SilentlyContinue
+if ($null -ne $service -and $PSCmdlet.ShouldProcess("service $serviceName", 'stop and remove')) {
     if ($service.Status.ToString() -ne 'Stopped') {
-        Stop-Service -Name $name
+        Stop-Service -Name $serviceName
     }
-    & (Join-Path -Path $root -ChildPath 'bin\prunsrv.exe') "//DS//$name"
+    & $procrun "//DS//$serviceName"
     if ($LASTEXITCODE -ne 0) {
-        throw "The service $name could not be removed (prunsrv.exe ended with $LASTEXITCODE). Close the Services console, then run this script again."
+        throw "The service $serviceName could not be removed (prunsrv.exe exited with $LASTEXITCODE). Close the Services console, then run this script again."
     }
 }
-foreach ($rule in @('Drover-Agent', 'Drover-WinRM-HTTPS', 'Drover-Migration')) {
+foreach ($rule in $firewallRules.Values) {
     if ($null -ne (Get-NetFirewallRule -Name $rule -ErrorAction SilentlyContinue) -and
         $PSCmdlet.ShouldProcess("firewall rule $rule", 'remove')) {
         Remove-NetFirewallRule -Name $rule
     }
 }
-$data = Join-Path -Path $env:ProgramData -ChildPath 'Drover'
-if ($RemoveData -and (Test-Path -LiteralPath $data) -and $PSCmdlet.ShouldProcess($data, 'delete all data of this node')) {
-    Remove-Item -LiteralPath $data -Recurse -Force
-} elseif (Test-Path -LiteralPath $data) {
-    Write-Output "Data and logs were left in $data."
+if ($RemoveData -and (Test-Path -LiteralPath $dataFolder) -and $PSCmdlet.ShouldProcess($dataFolder, 'delete all node data')) {
+    Remove-Item -LiteralPath $dataFolder -Recurse -Force
+} elseif (Test-Path -LiteralPath $dataFolder) {
+    Write-Output "Data and logs were left in $dataFolder."
 }

@@ -1,27 +1,27 @@
-# The service of the agent, as Apache Commons Daemon (procrun) runs it: Install-Drover.ps1 reads this and fills in {...}.
+# The agent's service definition for Apache Commons Daemon (procrun). Install-Drover.ps1 reads it and fills in {...}.
 # A guard needs no service: the agent starts it, and it outlives the agent.
 @{
     Name        = 'drover-agent'
     DisplayName = 'Drover agent'
     Description = 'Keeps the virtual machines of this host running as part of its cluster.'
-    # Delayed: after all that starts at once, so that the network and Hyper-V have had their turn.
+    # Delayed so that the network and Hyper-V start first.
     Startup     = 'delayed'
-    # Tcpip and Afd would be added by procrun only when it installs, not when it updates.
-    # Not vmms and winrm: the agent waits for them itself, and Windows would never start it if one of them was slow once.
+    # Procrun adds Tcpip and Afd on install but not on update.
+    # The agent waits for vmms and winrm itself. As dependencies, one slow start would keep Windows from starting it.
     DependsOn   = @('Tcpip', 'Afd')
-    # Milliseconds until it is started again after it has ended by itself: the first time, the second, and each time after.
+    # Restart delays in milliseconds after the first, second and later failures.
     RestartAfter = @(2000, 2000, 10000)
 
     StartClass  = 'io.drover.cli.Drover'
     StartParams = @('agent', '--config', '{config}')
-    # Procrun knows this class, and calls exit(0) of it: the agent then does what it does when told to end.
+    # Procrun special-cases this class and calls exit(0), which triggers the agent's normal shutdown.
     StopClass   = 'java.lang.System'
     StopMethod  = 'exit'
-    # Seconds. As in the unit of systemd.
+    # In seconds. Matches the systemd unit.
     StopTimeout = 90
 
     # The same flags as in bin\drover.cmd; deploy/check-windows-package compares them. -Xrs is procrun's own default:
-    # without it, the JVM would end when the administrator signs out.
+    # without it, the JVM would exit when the administrator signs out.
     JvmOptions  = @(
         '-Xrs'
         '-XX:+IgnoreUnrecognizedVMOptions'
@@ -49,7 +49,7 @@
         '-XX:MaxHeapFreeRatio=30'
         '-XX:CompileThresholdScaling=8'
     )
-    # From Java 24 on, in addition.
+    # Added on Java 24 and newer.
     JvmOptions24 = @(
         '--enable-native-access=ALL-UNNAMED'
         '--sun-misc-unsafe-memory-access=allow'

@@ -1,24 +1,24 @@
-// Checks PowerShell scripts without a PowerShell: node powershell.mjs [--parse-only] FILE...
+// Checks PowerShell scripts without PowerShell: node powershell.mjs [--parse-only] FILE...
 //
-// Each file is parsed with tree-sitter's grammar; what does not parse is reported. Then the parameters of each command
-// are held against cmdlets.json, or, for functions of the same file, against their own parameters. A command that neither
-// knows is reported as well: a misspelt cmdlet is found nowhere else before a Windows host runs it.
+// Parses each file with tree-sitter, then checks each command's parameters against cmdlets.json or the script's own
+// functions. Unknown commands are reported too, because nothing else catches a misspelt cmdlet before Windows runs it.
+// A dot-sourced file is checked as part of each script that loads it.
 //
-// Exit 0: nothing found; 1: something found, one line each; 2: could not check.
-import { readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+// Exit codes: 0 no problems; 1 problems, one per line; 2 the check could not run.
+import { existsSync, readFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import { Language, Parser } from 'web-tree-sitter';
 
-// The grammar is a large program, of which a check runs little: the quick compiler makes it in half a second, the good one
-// in ten. An engine that does not know the flag says so on standard error and goes on.
+// The grammar is large and little of it runs. The baseline compiler takes half a second, the optimizing one ten.
+// An engine without this flag warns on standard error and continues.
 setFlagsFromString('--liftoff-only');
 
 const here = dirname(fileURLToPath(import.meta.url));
 const table = JSON.parse(readFileSync(join(here, 'cmdlets.json'), 'utf8'));
 
-/** All nodes below a node, itself included, in the order of the text. */
+/** Yields a node and its descendants in source order. */
 function* walk(node) {
     yield node;
     for (const child of node.children) {
@@ -30,7 +30,7 @@ function ofType(node, type) {
     return [...walk(node)].filter(each => each.type === type);
 }
 
-/** Cmdlet in lower case to {name, parameters in lower case}. */
+/** Maps each lower-case cmdlet name to {name, lower-case parameters}. */
 function known() {
     const cmdlets = new Map();
     for (const module of Object.values(table.modules)) {
@@ -59,7 +59,7 @@ function addFunctions(root, cmdlets) {
     }
 }
 
-/** What the grammar could not make sense of: the innermost places, since the outer ones say nothing more. */
+/** Finds the innermost syntax errors. The enclosing ones add no information. */
 function syntaxProblems(root) {
     return [...walk(root)]
         .filter(node => node.isMissing || (node.isError && !node.children.some(child => child.hasError)))
@@ -69,7 +69,7 @@ function syntaxProblems(root) {
         }));
 }
 
-function commandProblems(root, cmdlets) {
+function commandProblems(root, cmdlets, scope) {
     const problems = [];
     for (const command of ofType(root, 'command')) {
         const nameNode = command.childForFieldName('command_name');
@@ -92,23 +92,24 @@ function commandProblems(root, cmdlets) {
                 problems.push({ node: parameter, text: `${entry.name} has no parameter -${name}` });
             }
         }
-        problems.push(...splattedProblems(root, command, entry));
+        problems.push(...splattedProblems(root, command, entry, scope));
     }
     return problems;
 }
 
 /**
- * Keys of a hash table that is given to a command as @name, if it is written out as $name = @{...} in the same file. What a
- * block among its arguments gives to commands of its own is theirs.
+ * Checks the keys of a hash table splatted as @name, if a file in scope defines it as $name = @{...}. Splats inside a
+ * script block argument belong to the commands in that block.
  */
-function splattedProblems(root, command, entry) {
+function splattedProblems(root, command, entry, scope) {
     const problems = [];
     const elements = command.childForFieldName('command_elements');
     const names = (elements?.namedChildren ?? [])
         .map(each => each.text)
         .filter(each => /^@[A-Za-z]\w*$/.test(each))
         .map(each => each.slice(1).toLowerCase());
-    for (const assignment of names.length === 0 ? [] : ofType(root, 'assignment_expression')) {
+    const assignments = names.length === 0 ? [] : scope.flatMap(script => ofType(script.root, 'assignment_expression'));
+    for (const assignment of assignments) {
         const [left] = assignment.text.split('=', 1);
         if (!names.includes(left.trim().replace(/^\$/, '').toLowerCase())) {
             continue;
@@ -117,14 +118,15 @@ function splattedProblems(root, command, entry) {
         for (const pair of literal?.namedChildren.filter(each => each.type === 'hash_entry') ?? []) {
             const key = pair.namedChildren[0].text.trim();
             if (!entry.parameters.has(key.toLowerCase())) {
-                problems.push({ node: pair, text: `${entry.name} has no parameter -${key} (given by @${names[0]})` });
+                const node = pair.tree === root.tree ? pair : command;
+                problems.push({ node, text: `${entry.name} has no parameter -${key} (given by @${names[0]})` });
             }
         }
     }
     return problems;
 }
 
-/** What would work in one language or console only. */
+/** Finds text that depends on the host's language or console. */
 function textProblems(source, file) {
     const problems = [];
     const row = source.split('\n').findIndex(line => /[^\x00-\x7f]/.test(line));
@@ -133,6 +135,54 @@ function textProblems(source, file) {
         problems.push(`${file}:${row + 1}: a character outside of ASCII`);
     }
     return problems;
+}
+
+function format(file, { node, text }) {
+    return `${file}:${node.startPosition.row + 1}:${node.startPosition.column + 1}: ${text}`;
+}
+
+/** Parses a file and the files it dot-sources, caching each in scripts by absolute path. */
+function load(file, parser, scripts) {
+    if (scripts.has(resolve(file))) {
+        return scripts.get(resolve(file));
+    }
+    const source = readFileSync(file, 'utf8').replace(/\r\n/g, '\n');
+    const root = parser.parse(source).rootNode;
+    const lines = [...textProblems(source, file), ...syntaxProblems(root).map(problem => format(file, problem))];
+    if (root.hasError && lines.length === 0) {
+        lines.push(`${file}: does not parse`);
+    }
+    const libraries = [];
+    for (const node of ofType(root, 'command')) {
+        const path = /^\. \(Join-Path -Path \$PSScriptRoot -ChildPath '([^']+)'\)/.exec(node.text)?.[1];
+        if (path === undefined) {
+            continue;
+        }
+        const library = join(dirname(file), ...path.split('\\'));
+        if (existsSync(library)) {
+            libraries.push(load(library, parser, scripts));
+        } else {
+            lines.push(format(file, { node, text: `${path} does not exist` }));
+        }
+    }
+    const script = { file, root, lines, libraries };
+    scripts.set(resolve(file), script);
+    return script;
+}
+
+function scopeOf(script) {
+    return [...script.libraries.flatMap(scopeOf), script];
+}
+
+/** Checks the commands in a script and its dot-sourced files, which all see each other's functions. */
+function scopeProblems(script) {
+    const scope = scopeOf(script);
+    if (scope.some(({ root }) => root.hasError)) {
+        return [];
+    }
+    const cmdlets = known();
+    scope.forEach(({ root }) => addFunctions(root, cmdlets));
+    return scope.flatMap(({ file, root }) => commandProblems(root, cmdlets, scope).map(each => format(file, each)));
 }
 
 async function main(args) {
@@ -146,27 +196,15 @@ async function main(args) {
     const grammar = join(here, 'node_modules/tree-sitter-powershell/tree-sitter-powershell.wasm');
     const parser = new Parser();
     parser.setLanguage(await Language.load(grammar));
-    let found = 0;
-    for (const file of files) {
-        const source = readFileSync(file, 'utf8').replace(/\r\n/g, '\n');
-        const root = parser.parse(source).rootNode;
-        const problems = syntaxProblems(root);
-        const lines = textProblems(source, file);
-        if (problems.length === 0 && !parseOnly) {
-            const cmdlets = known();
-            addFunctions(root, cmdlets);
-            problems.push(...commandProblems(root, cmdlets));
-        }
-        for (const { node, text } of problems) {
-            lines.push(`${file}:${node.startPosition.row + 1}:${node.startPosition.column + 1}: ${text}`);
-        }
-        if (root.hasError && lines.length === 0) {
-            lines.push(`${file}: does not parse`);
-        }
-        lines.forEach(line => console.log(line));
-        found += lines.length;
+    const scripts = new Map();
+    const given = files.map(file => load(file, parser, scripts));
+    const libraries = new Set([...scripts.values()].flatMap(script => script.libraries));
+    const lines = new Set([...scripts.values()].flatMap(script => script.lines));
+    if (!parseOnly) {
+        given.filter(script => !libraries.has(script)).flatMap(scopeProblems).forEach(line => lines.add(line));
     }
-    return found === 0 ? 0 : 1;
+    lines.forEach(line => console.log(line));
+    return lines.size === 0 ? 0 : 1;
 }
 
 process.exitCode = await main(process.argv.slice(2)).catch(error => {

@@ -1,0 +1,92 @@
+# Part of Install-Drover.ps1: grants the service account's rights and protects the data folder.
+
+# Use well-known SIDs because Windows localizes group names.
+$groupSids = @{ Administrators = 'S-1-5-32-544'; HyperVAdministrators = 'S-1-5-32-578' }
+
+function Grant-ServiceLogon {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([string] $Sid)
+
+    $folder = Join-Path -Path ([System.IO.Path]::GetTempPath()) -ChildPath ([System.Guid]::NewGuid().ToString())
+    $secedit = Join-Path -Path $env:SystemRoot -ChildPath 'System32\secedit.exe'
+    if (-not $PSCmdlet.ShouldProcess($ServiceAccount, 'grant the right to log on as a service')) {
+        return
+    }
+    New-Item -Path $folder -ItemType 'Directory' | Out-Null
+    try {
+        $exported = Join-Path -Path $folder -ChildPath 'now.inf'
+        & $secedit '/export' '/cfg' $exported '/areas' 'USER_RIGHTS' | Out-Null
+        if ($LASTEXITCODE -ne 0) {
+            throw "Could not read user rights (secedit exited with $LASTEXITCODE). Grant $ServiceAccount 'Log on as a service' by policy."
+        }
+        $line = @(Get-Content -LiteralPath $exported | Where-Object { $_ -match '^SeServiceLogonRight\s*=' })
+        $holders = @()
+        if ($line.Count -gt 0) {
+            $holders = @(($line[0] -split '=', 2)[1].Trim() -split '\s*,\s*' | Where-Object { $_ })
+        }
+        if ("*$Sid" -in $holders) {
+            return
+        }
+        $wanted = Join-Path -Path $folder -ChildPath 'wanted.inf'
+        $text = @(
+            '[Unicode]'
+            'Unicode=yes'
+            '[Version]'
+            'signature="$CHICAGO$"'
+            'Revision=1'
+            '[Privilege Rights]'
+            "SeServiceLogonRight = $(($holders + "*$Sid") -join ',')"
+        )
+        Set-Content -LiteralPath $wanted -Value $text -Encoding 'Unicode'
+        $database = Join-Path -Path $folder -ChildPath 'rights.sdb'
+        & $secedit '/configure' '/db' $database '/cfg' $wanted '/areas' 'USER_RIGHTS' | Out-Null
+        if ($LASTEXITCODE -ne 0) {
+            throw "Could not grant the logon right (secedit exited with $LASTEXITCODE). Grant $ServiceAccount 'Log on as a service' by policy."
+        }
+    } finally {
+        Remove-Item -LiteralPath $folder -Recurse -Force
+    }
+}
+
+function Add-ToGroup {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([string] $Sid)
+
+    $localGroup = Get-LocalGroup -SID $groupSids[$Group]
+    try {
+        $members = @(Get-LocalGroupMember -SID $groupSids[$Group] | ForEach-Object { $_.SID.Value })
+    } catch {
+        # Listing fails if any member no longer exists. Add-LocalGroupMember detects an existing member anyway.
+        $members = @()
+    }
+    if ($Sid -in $members -or -not $PSCmdlet.ShouldProcess($localGroup.Name, "add $ServiceAccount")) {
+        return
+    }
+    try {
+        Add-LocalGroupMember -SID $groupSids[$Group] -Member $Sid
+    } catch {
+        if ($_.FullyQualifiedErrorId -notlike 'MemberExists*') {
+            throw
+        }
+    }
+}
+
+# The folder holds the node's promises and a configuration that points to key files. No one else needs to read it.
+function Protect-DataFolder {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([string] $Sid)
+
+    if (-not $PSCmdlet.ShouldProcess($dataFolder, "restrict to SYSTEM, Administrators and $ServiceAccount")) {
+        return
+    }
+    New-Item -Path $dataFolder -ItemType 'Directory' -Force | Out-Null
+    $security = [System.Security.AccessControl.DirectorySecurity]::new()
+    # Stop inheriting the access that the parent folder grants to all users.
+    $security.SetAccessRuleProtection($true, $false)
+    foreach ($identity in @('S-1-5-18', 'S-1-5-32-544', $Sid)) {
+        $security.AddAccessRule([System.Security.AccessControl.FileSystemAccessRule]::new(
+                [System.Security.Principal.SecurityIdentifier]::new($identity),
+                'FullControl', 'ContainerInherit, ObjectInherit', 'None', 'Allow'))
+    }
+    Set-Acl -LiteralPath $dataFolder -AclObject $security
+}

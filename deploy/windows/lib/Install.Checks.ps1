@@ -1,0 +1,109 @@
+# Part of Install-Drover.ps1: read-only checks of the host, Java, account, certificate and delegation.
+
+function Get-FullName {
+    $name = $computer.DNSHostName
+    if ($isInDomain) {
+        $name = "$name.$($computer.Domain)"
+    }
+    $name.ToLowerInvariant()
+}
+
+# Workgroups have no managed accounts, so their hosts identify the agent by certificate.
+function Assert-Login {
+    if ($isInDomain) {
+        if ($ClientCertificateIssuer -or $ClientCertificateSubject) {
+            throw 'This host is in a domain, so the agent uses Kerberos. WinRM accepts client certificates only for local users. Omit -ClientCertificateIssuer and -ClientCertificateSubject.'
+        }
+        return
+    }
+    if (-not $ClientCertificateIssuer -or -not $ClientCertificateSubject) {
+        throw "This host is not in a domain. Live migration needs Kerberos, so join it to the other hosts' domain first. To install without live migration, pass -ClientCertificateIssuer and -ClientCertificateSubject for the agent's client certificate."
+    }
+    if ($null -eq $ServicePassword) {
+        throw "WinRM needs a local user's password to map a client certificate to that user. Pass the password of $ServiceAccount with -ServicePassword."
+    }
+    $stores = @('Root', 'CA' | Where-Object { Test-Path -LiteralPath "Cert:\LocalMachine\$_\$ClientCertificateIssuer" })
+    if ($stores.Count -eq 0) {
+        throw "Certificate $ClientCertificateIssuer is not in LocalMachine\Root or LocalMachine\CA. Import the certificate that signed the agent's client certificate, or pass another thumbprint."
+    }
+}
+
+function Assert-System {
+    $windows = Get-CimInstance -ClassName 'Win32_OperatingSystem'
+    if ([version] $windows.Version -lt [version] '10.0.14393') {
+        throw "Windows $($windows.Version) is too old. Drover needs Windows Server 2016 (10.0.14393) or newer."
+    }
+    if ($null -eq (Get-Service -Name 'vmms' -ErrorAction SilentlyContinue)) {
+        throw 'The Hyper-V role is missing (no vmms service). Install it (Install-WindowsFeature Hyper-V -IncludeManagementTools -Restart), then run this script again.'
+    }
+    if ($null -eq (Get-Command -Name 'Get-VMHost' -ErrorAction SilentlyContinue)) {
+        throw 'The Hyper-V PowerShell module is missing. Install it (Install-WindowsFeature Hyper-V-PowerShell), then run this script again.'
+    }
+}
+
+function Get-JavaMajor {
+    if (-not $JavaHome) {
+        throw 'JAVA_HOME is not set. Install a 64-bit Java 17 or newer and pass its folder with -JavaHome.'
+    }
+    $release = Join-Path -Path $JavaHome -ChildPath 'release'
+    if (-not (Test-Path -LiteralPath (Join-Path -Path $JavaHome -ChildPath 'bin\server\jvm.dll')) -or
+        -not (Test-Path -LiteralPath $release)) {
+        throw "No Java found in ${JavaHome}: bin\server\jvm.dll or the release file is missing. Pass the folder of a 64-bit Java 17 or newer with -JavaHome."
+    }
+    $found = [regex]::Match((Get-Content -LiteralPath $release -Raw), 'JAVA_VERSION="(?:1\.)?(\d+)')
+    if (-not $found.Success -or [int] $found.Groups[1].Value -lt 17) {
+        throw "The Java in $JavaHome is too old or its version is unknown. Pass the folder of a 64-bit Java 17 or newer with -JavaHome."
+    }
+    [int] $found.Groups[1].Value
+}
+
+function Get-AccountSid {
+    try {
+        $account = [System.Security.Principal.NTAccount]::new($ServiceAccount)
+        $account.Translate([System.Security.Principal.SecurityIdentifier]).Value
+    } catch [System.Security.Principal.IdentityNotMappedException] {
+        throw "The account $ServiceAccount was not found. Check the name (DOMAIN\name; a group managed service account ends in `$), and that a domain controller can be reached."
+    }
+}
+
+function Assert-Certificate {
+    param([string] $FullName)
+
+    $path = "Cert:\LocalMachine\My\$CertificateThumbprint"
+    if (-not (Test-Path -LiteralPath $path)) {
+        throw "Certificate $CertificateThumbprint is not in LocalMachine\My. Import it with its private key, or pass another thumbprint."
+    }
+    $certificate = Get-Item -LiteralPath $path
+    $names = @($certificate.DnsNameList | ForEach-Object { $_.Unicode.ToLowerInvariant() })
+    if ($FullName -notin $names) {
+        throw "Certificate $CertificateThumbprint is for $($names -join ', '), but the other hosts connect to $FullName. Get a certificate with that subject alternative name."
+    }
+    if (-not $certificate.HasPrivateKey) {
+        throw "Certificate $CertificateThumbprint has no private key here. Import it with its key (a .pfx file)."
+    }
+    if ($certificate.NotAfter -lt (Get-Date)) {
+        throw "Certificate $CertificateThumbprint has expired. Get a new one and pass its thumbprint."
+    }
+}
+
+function Test-Delegation {
+    param([string] $FullName)
+
+    $found = Find-ComputerAccount -Filter "dNSHostName=$FullName"
+    if ($null -eq $found) {
+        Write-Warning "Delegation was not checked: no computer named $FullName was found in the domain."
+        return
+    }
+    $granted = @($found.Properties['msds-allowedtodelegateto'])
+    $wanted = @(foreach ($other in $OtherHosts) {
+            foreach ($service in @('Microsoft Virtual System Migration Service', 'cifs')) {
+                "$service/$other"
+                "$service/$(($other -split '\.')[0])"
+            }
+        })
+    $missing = @($wanted | Where-Object { $_ -notin $granted })
+    $anyProtocol = Test-ProtocolTransition -Account $found
+    if ($missing.Count -gt 0 -or -not $anyProtocol) {
+        Write-Warning "VMs cannot be moved from here yet: a domain administrator must run the delegation script. Missing: $($missing -join ', ')$(if (-not $anyProtocol) { ' (and: use any authentication protocol)' })"
+    }
+}
