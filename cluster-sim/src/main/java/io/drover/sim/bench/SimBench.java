@@ -102,7 +102,8 @@ final class SimBench extends Bench {
                         broken);
     }
 
-    private static long cpu() {
+    /** Returns this thread's processor time, in nanoseconds. */
+    static long cpu() {
         return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
     }
 }

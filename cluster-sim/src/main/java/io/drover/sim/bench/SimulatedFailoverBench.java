@@ -58,8 +58,16 @@ final class SimulatedFailoverBench extends Bench {
         require(runs > 0, "--runs", runs, "> 0");
         require(vms > 0 && vms <= 200, "--vms", vms, "1 to 200");
         out().printf(
-                        "%-12s %-7s %6s %10s %10s %10s %12s %12s%n",
-                        "VICTIM", "FENCING", "RUNS", "DETECTION", "PROOF", "START", "FIRST P50", "LAST P50");
+                        "%-12s %-7s %6s %10s %10s %10s %12s %12s %12s%n",
+                        "VICTIM",
+                        "FENCING",
+                        "RUNS",
+                        "DETECTION",
+                        "PROOF",
+                        "START",
+                        "FIRST P50",
+                        "LAST P50",
+                        "CPU MAX s");
         for (boolean isFenced : new boolean[] {false, true}) {
             kind(isFenced, false, figures);
             kind(isFenced, true, figures);
@@ -72,12 +80,15 @@ final class SimulatedFailoverBench extends Bench {
         Sample start = new Sample();
         Sample first = new Sample();
         Sample last = new Sample();
+        Sample cpu = new Sample();
         // The seed decides which node coordinates.
         for (long seed = 1; first.size() < runs; seed++) {
+            long cpuBefore = SimBench.cpu();
             Optional<Moments> found = crash(seed, hasDevices, ofCoordinator);
             if (found.isEmpty()) {
                 continue;
             }
+            cpu.add(millis(SimBench.cpu() - cpuBefore));
             Moments moments = found.get();
             double suspected = millis(moments.suspected.orElseThrow());
             double fenced = millis(moments.fenced.orElseThrow());
@@ -99,7 +110,7 @@ final class SimulatedFailoverBench extends Bench {
         }
         out().printf(
                         Locale.ROOT,
-                        "%-12s %-7s %6d %10.2f %10.2f %10.2f %12.2f %12.2f%n",
+                        "%-12s %-7s %6d %10.2f %10.2f %10.2f %12.2f %12.2f %12.2f%n",
                         ofCoordinator ? "coordinator" : "other",
                         hasDevices ? "device" : "leases",
                         first.size(),
@@ -107,7 +118,8 @@ final class SimulatedFailoverBench extends Bench {
                         proof.median() / 1e3,
                         start.median() / 1e3,
                         first.median() / 1e3,
-                        last.median() / 1e3);
+                        last.median() / 1e3,
+                        cpu.max() / 1e3);
     }
 
     private static double millis(long nanos) {

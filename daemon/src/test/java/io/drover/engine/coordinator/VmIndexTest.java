@@ -67,6 +67,10 @@ class VmIndexTest {
             assertThat(List.copyOf(index.misplaced()))
                     .isEqualTo(scan(vm -> vm.phase() instanceof Phase.Placed placed
                             && !vm.spec().preferredOwners().contains(placed.owner())));
+            assertThat(List.copyOf(index.displaced()))
+                    .isEqualTo(scan(vm -> vm.drainedFrom().isPresent()
+                            || vm.phase() instanceof Phase.Migrating
+                            || index.misplaced().contains(vm)));
             for (OperationId move : MOVES) {
                 assertThat(List.copyOf(index.movedBy(move).values()))
                         .isEqualTo(scan(vm -> vm.phase() instanceof Phase.Migrating migrating

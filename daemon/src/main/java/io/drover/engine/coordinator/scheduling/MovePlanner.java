@@ -31,6 +31,9 @@ import java.util.stream.Stream;
 /**
  * Decides which VMs an operation moves, in what order, and where each one goes. A dry run and the operation itself use the
  * same steps and the same choice of target. Only the operation waits for migration slots.
+ *
+ * <p>The order is priority, then largest memory, then name. Members of a group stay adjacent, and late arrivals come last.
+ * Each round, {@link MoveSteps} begins the steps in that order and skips those that are blocked or wait for a retry.
  */
 public final class MovePlanner {
     private MovePlanner() {}
@@ -173,7 +176,7 @@ public final class MovePlanner {
         return groups.values().stream().flatMap(List::stream).toList();
     }
 
-    /** Sorts VMs into move order: by priority, then longest move first, then by name. */
+    /** Sorts VMs into move order: by priority, then largest memory first, then by name. */
     public static List<VmRecord> inOrder(List<VmRecord> vms) {
         List<VmRecord> sorted = new ArrayList<>(vms);
         sorted.sort(Comparator.comparing(VmRecord::spec, VmSpec.MOST_IMPORTANT_FIRST));
@@ -232,7 +235,7 @@ public final class MovePlanner {
 
     /** Returns the steps for the VMs that fail back to a node, in order. */
     public static List<OperationStep> returning(Round round, NodeId node, FailbackMode mode) {
-        List<VmRecord> back = round.vms().values().stream()
+        List<VmRecord> back = round.vms().displaced().stream()
                 .filter(vm -> returns(vm, node, mode))
                 .filter(vm -> round.operationOn(vm.id())
                         .filter(operation -> !operation.node().equals(Optional.of(node)))

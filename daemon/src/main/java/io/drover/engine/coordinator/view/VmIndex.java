@@ -31,11 +31,13 @@ public final class VmIndex extends AbstractMap<VmId, VmRecord> {
             PersistentMap.empty(),
             PersistentMap.empty(),
             PersistentMap.empty(),
+            PersistentMap.empty(),
             PersistentMap.empty());
 
     private final PersistentMap<VmId, VmRecord> all;
     private final PersistentMap<VmId, VmRecord> unsettled;
     private final PersistentMap<VmId, VmRecord> misplaced;
+    private final PersistentMap<VmId, VmRecord> displaced;
     private final PersistentMap<NodeId, NodeVms> byNode;
     private final PersistentMap<OperationId, PersistentMap<VmId, VmRecord>> byMove;
 
@@ -43,11 +45,13 @@ public final class VmIndex extends AbstractMap<VmId, VmRecord> {
             PersistentMap<VmId, VmRecord> all,
             PersistentMap<VmId, VmRecord> unsettled,
             PersistentMap<VmId, VmRecord> misplaced,
+            PersistentMap<VmId, VmRecord> displaced,
             PersistentMap<NodeId, NodeVms> byNode,
             PersistentMap<OperationId, PersistentMap<VmId, VmRecord>> byMove) {
         this.all = all;
         this.unsettled = unsettled;
         this.misplaced = misplaced;
+        this.displaced = displaced;
         this.byNode = byNode;
         this.byMove = byMove;
     }
@@ -75,6 +79,7 @@ public final class VmIndex extends AbstractMap<VmId, VmRecord> {
                 all.with(id, vm),
                 isSettled(vm) ? unsettled.without(id) : unsettled.with(id, vm),
                 isMisplaced(vm) ? misplaced.with(id, vm) : misplaced.without(id),
+                isDisplaced(vm) ? displaced.with(id, vm) : displaced.without(id),
                 nodes,
                 lastMove(vm)
                         .map(move -> movesWithout(id).with(move, movedBy(move).with(id, vm)))
@@ -84,7 +89,12 @@ public final class VmIndex extends AbstractMap<VmId, VmRecord> {
     /** Returns this index without a VM. */
     public VmIndex without(VmId vm) {
         return new VmIndex(
-                all.without(vm), unsettled.without(vm), misplaced.without(vm), nodesWithout(vm), movesWithout(vm));
+                all.without(vm),
+                unsettled.without(vm),
+                misplaced.without(vm),
+                displaced.without(vm),
+                nodesWithout(vm),
+                movesWithout(vm));
     }
 
     private PersistentMap<NodeId, NodeVms> nodesWithout(VmId vm) {
@@ -127,7 +137,7 @@ public final class VmIndex extends AbstractMap<VmId, VmRecord> {
                 }
             }
         }
-        return new VmIndex(all, unsettled, misplaced, next, byMove);
+        return new VmIndex(all, unsettled, misplaced, displaced, next, byMove);
     }
 
     private static boolean isSettled(VmRecord vm) {
@@ -135,6 +145,10 @@ public final class VmIndex extends AbstractMap<VmId, VmRecord> {
                 ? vm.phase() instanceof Phase.Placed
                 : vm.phase() instanceof Phase.Stopped;
         return isAsDesired && !vm.failed() && vm.stopRequest().isEmpty();
+    }
+
+    private static boolean isDisplaced(VmRecord vm) {
+        return vm.drainedFrom().isPresent() || vm.phase() instanceof Phase.Migrating || isMisplaced(vm);
     }
 
     private static boolean isMisplaced(VmRecord vm) {
@@ -150,6 +164,11 @@ public final class VmIndex extends AbstractMap<VmId, VmRecord> {
     /** Returns the placed VMs whose owner is not a possible owner, or is not the one that they prefer most. */
     public Collection<VmRecord> misplaced() {
         return misplaced.values();
+    }
+
+    /** Returns the candidates for a failback: the VMs that a drain moved, that are migrating, or are misplaced. */
+    public Collection<VmRecord> displaced() {
+        return displaced.values();
     }
 
     /** Returns the VMs that are assigned to a node, are placed on it, or migrate from or to it. */
