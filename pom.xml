@@ -27,27 +27,13 @@
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
     <grpc.version>1.83.1</grpc.version>
     <protobuf.version>4.33.5</protobuf.version>
-    <curator.version>5.9.0</curator.version>
     <!-- Never lower: 3.9.3, which Curator 5.9.0 brings along, loses committed data (ZOOKEEPER-4925). -->
     <zookeeper.version>3.9.5</zookeeper.version>
     <!-- The Netty that this ZooKeeper was released with. -->
     <zookeeper.netty.version>4.1.130.Final</zookeeper.netty.version>
-    <snappy.version>1.1.10.8</snappy.version>
-    <guava.version>33.6.0-jre</guava.version>
-    <gson.version>2.14.0</gson.version>
     <metrics.version>4.2.39</metrics.version>
     <prometheus.version>1.4.3</prometheus.version>
-    <picocli.version>4.7.7</picocli.version>
-    <jackson.version>2.22.1</jackson.version>
-    <slf4j.version>2.0.17</slf4j.version>
     <logback.version>1.5.36</logback.version>
-    <jspecify.version>1.0.0</jspecify.version>
-    <junit.version>5.14.4</junit.version>
-    <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <archunit.version>1.5.0</archunit.version>
-    <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
     <record-builder.version>52</record-builder.version>
     <!-- For each test; the longest takes two minutes, and a busy machine several times as long. -->
     <test.limit>10 m</test.limit>
@@ -73,31 +59,16 @@
       <dependency>
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
-        <version>${junit.version}</version>
+        <version>5.14.4</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
-        <version>${jackson.version}</version>
+        <version>2.22.1</version>
         <type>pom</type>
         <scope>import</scope>
-      </dependency>
-      <dependency>
-        <groupId>io.drover</groupId>
-        <artifactId>drover-proto</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.drover</groupId>
-        <artifactId>drover-daemon</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.curator</groupId>
-        <artifactId>curator-recipes</artifactId>
-        <version>${curator.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.zookeeper</groupId>
@@ -122,21 +93,10 @@
         </exclusions>
       </dependency>
       <dependency>
-        <!-- ZooKeeper's NettyUtils asks this class whether epoll is there; without it TLS would fail to link. -->
-        <groupId>io.netty</groupId>
-        <artifactId>netty-transport-classes-epoll</artifactId>
-        <version>${zookeeper.netty.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.xerial.snappy</groupId>
-        <artifactId>snappy-java</artifactId>
-        <version>${snappy.version}</version>
-      </dependency>
-      <dependency>
         <!-- One guava for all: half of what brings it along asks for the Android edition of the same version. -->
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
-        <version>${guava.version}</version>
+        <version>33.6.0-jre</version>
         <exclusions>
           <!-- An empty archive that only exists to outrank an old one. -->
           <exclusion>
@@ -149,7 +109,7 @@
       <dependency>
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
-        <version>${gson.version}</version>
+        <version>2.14.0</version>
       </dependency>
 
       <!-- Annotations only: the compiler wants them (a missing one is a warning, and so an error), nothing at run
@@ -157,7 +117,7 @@
       <dependency>
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
-        <version>${jspecify.version}</version>
+        <version>1.0.0</version>
         <scope>provided</scope>
       </dependency>
       <dependency>
@@ -209,29 +169,9 @@
         <version>${metrics.version}</version>
       </dependency>
       <dependency>
-        <groupId>io.dropwizard.metrics</groupId>
-        <artifactId>metrics-jvm</artifactId>
-        <version>${metrics.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.prometheus</groupId>
-        <artifactId>prometheus-metrics-instrumentation-dropwizard</artifactId>
-        <version>${prometheus.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.prometheus</groupId>
-        <artifactId>prometheus-metrics-exposition-textformats</artifactId>
-        <version>${prometheus.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>info.picocli</groupId>
-        <artifactId>picocli</artifactId>
-        <version>${picocli.version}</version>
-      </dependency>
-      <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
-        <version>${slf4j.version}</version>
+        <version>2.0.17</version>
       </dependency>
       <dependency>
         <groupId>ch.qos.logback</groupId>
@@ -246,17 +186,17 @@
       <dependency>
         <groupId>org.assertj</groupId>
         <artifactId>assertj-core</artifactId>
-        <version>${assertj.version}</version>
+        <version>3.27.7</version>
       </dependency>
       <dependency>
         <groupId>org.awaitility</groupId>
         <artifactId>awaitility</artifactId>
-        <version>${awaitility.version}</version>
+        <version>4.3.0</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit-junit5</artifactId>
-        <version>${archunit.version}</version>
+        <version>1.5.0</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -265,7 +205,6 @@
     <pluginManagement>
       <plugins>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.14.1</version>
           <configuration>
@@ -286,12 +225,12 @@
               <path>
                 <groupId>com.google.errorprone</groupId>
                 <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
+                <version>2.42.0</version>
               </path>
               <path>
                 <groupId>com.uber.nullaway</groupId>
                 <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
+                <version>0.14.3</version>
               </path>
               <path>
                 <groupId>io.soabase.record-builder</groupId>
@@ -316,7 +255,6 @@
           </executions>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
@@ -340,66 +278,29 @@
           </configuration>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.4.2</version>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
           <version>3.3.1</version>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.8.1</version>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-clean-plugin</artifactId>
           <version>3.5.0</version>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
           <version>3.1.4</version>
-        </plugin>
-        <plugin>
-          <!-- Only deploy/mutation-test runs it, which says what is changed. -->
-          <groupId>org.pitest</groupId>
-          <artifactId>pitest-maven</artifactId>
-          <version>1.30.2</version>
-          <configuration>
-            <!-- The quick tests: a change that survives is tried with every one of them that comes past it. -->
-            <excludedGroups>
-              <excludedGroup>integration</excludedGroup>
-            </excludedGroups>
-            <excludedTestClasses>
-              <excludedTestClass>*.Random*Test</excludedTestClass>
-              <excludedTestClass>*.NodeFaultsTest</excludedTestClass>
-              <excludedTestClass>*.TakeoverRaceTest</excludedTestClass>
-            </excludedTestClasses>
-            <avoidCallsTo>
-              <avoidCallsTo>io.drover.node.port.Log</avoidCallsTo>
-            </avoidCallsTo>
-            <outputFormats>
-              <outputFormat>XML</outputFormat>
-              <outputFormat>HTML</outputFormat>
-            </outputFormats>
-          </configuration>
-          <dependencies>
-            <dependency>
-              <groupId>org.pitest</groupId>
-              <artifactId>pitest-junit5-plugin</artifactId>
-              <version>1.2.3</version>
-            </dependency>
-          </dependencies>
         </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
         <version>3.6.1</version>
         <executions>
@@ -462,7 +363,6 @@
         <pluginManagement>
           <plugins>
             <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration combine.self="override">
                 <parameters>true</parameters>

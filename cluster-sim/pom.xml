@@ -14,6 +14,7 @@
     <dependency>
       <groupId>io.drover</groupId>
       <artifactId>drover-daemon</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.drover</groupId>

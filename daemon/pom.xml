@@ -14,6 +14,7 @@
     <dependency>
       <groupId>io.drover</groupId>
       <artifactId>drover-proto</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
@@ -26,6 +27,7 @@
     <dependency>
       <groupId>org.apache.curator</groupId>
       <artifactId>curator-recipes</artifactId>
+      <version>5.9.0</version>
     </dependency>
     <dependency>
       <groupId>org.apache.zookeeper</groupId>
@@ -35,10 +37,13 @@
       <!-- Needed by the ZooKeeper server to read snapshots; it declares the library as provided. -->
       <groupId>org.xerial.snappy</groupId>
       <artifactId>snappy-java</artifactId>
+      <version>1.1.10.8</version>
     </dependency>
     <dependency>
+      <!-- ZooKeeper's NettyUtils asks this class whether epoll is there; without it TLS would fail to link. -->
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-classes-epoll</artifactId>
+      <version>${zookeeper.netty.version}</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -48,18 +53,22 @@
     <dependency>
       <groupId>io.dropwizard.metrics</groupId>
       <artifactId>metrics-jvm</artifactId>
+      <version>${metrics.version}</version>
     </dependency>
     <dependency>
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-instrumentation-dropwizard</artifactId>
+      <version>${prometheus.version}</version>
     </dependency>
     <dependency>
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+      <version>${prometheus.version}</version>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
+      <version>4.7.7</version>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -139,7 +148,6 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
@@ -162,7 +170,6 @@
         </configuration>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
@@ -176,6 +183,41 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <!-- Only deploy/mutation-test runs it, and names the classes to mutate. -->
+        <groupId>org.pitest</groupId>
+        <artifactId>pitest-maven</artifactId>
+        <version>1.30.2</version>
+        <configuration>
+          <!-- Only quick tests: each mutant is tried with every test that covers it. -->
+          <excludedGroups>
+            <excludedGroup>integration</excludedGroup>
+          </excludedGroups>
+          <excludedTestClasses>
+            <excludedTestClass>*.Random*Test</excludedTestClass>
+            <excludedTestClass>*.NodeFaultsTest</excludedTestClass>
+            <excludedTestClass>*.TakeoverRaceTest</excludedTestClass>
+          </excludedTestClasses>
+          <avoidCallsTo>
+            <avoidCallsTo>io.drover.node.port.Log</avoidCallsTo>
+          </avoidCallsTo>
+          <jvmArgs>
+            <jvmArg>-XX:TieredStopAtLevel=1</jvmArg>
+            <jvmArg>-XX:+UseSerialGC</jvmArg>
+          </jvmArgs>
+          <outputFormats>
+            <outputFormat>XML</outputFormat>
+            <outputFormat>HTML</outputFormat>
+          </outputFormats>
+        </configuration>
+        <dependencies>
+          <dependency>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-junit5-plugin</artifactId>
+            <version>1.2.3</version>
+          </dependency>
+        </dependencies>
       </plugin>
     </plugins>
   </build>

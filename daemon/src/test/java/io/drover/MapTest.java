@@ -28,6 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MapTest {
     private static final String COORDINATOR = "io.drover.engine.coordinator.";
     private static final int LINES_MAX = 400;
+    private static final long WORDS_MAX = 12_000;
+    private static final Pattern WORD = Pattern.compile("\\S*\\w\\S*");
     private static final Pattern PICTURE = Pattern.compile("(?s)flowchart TD\\R(.*?)```");
     private static final Pattern LAYER = Pattern.compile("(?m)^\\| (\\w+) \\| (`.*)$");
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
@@ -71,7 +73,36 @@ class MapTest {
     @ParameterizedTest
     @ValueSource(strings = {"main", "test"})
     void noJavaFileIsTooLong(String kind) throws IOException {
-        for (Path file : sources(kind)) {
+        assertShort(sources(kind));
+    }
+
+    /** The two long protos are exempt: moving a message to another file changes the stubs that users generate. */
+    @Test
+    void noScriptOrBuildFileIsTooLong() throws IOException {
+        try (Stream<Path> files = Files.walk(Documentation.ROOT.resolve("deploy"))) {
+            Stream<Path> scripts = files.filter(Files::isRegularFile)
+                    .filter(file -> !file.toString().matches(".*(node_modules.*|\\.json)"));
+            Stream<Path> poms = Stream.of(".", "proto", "daemon", "cluster-sim")
+                    .map(module -> Documentation.ROOT.resolve(module + "/pom.xml"));
+            assertShort(Stream.concat(scripts, poms).toList());
+        }
+    }
+
+    @Test
+    void theHandWrittenManualIsShort() throws IOException {
+        long words = 0;
+        for (Path file : Documentation.pages()
+                .filter(each -> !each.startsWith("docs/reference"))
+                .toList()) {
+            words += WORD.matcher(Files.readString(Documentation.ROOT.resolve(file)))
+                    .results()
+                    .count();
+        }
+        assertThat(words).isBetween(1L, WORDS_MAX);
+    }
+
+    private static void assertShort(List<Path> files) throws IOException {
+        for (Path file : files) {
             assertThat(Files.readAllLines(file).size()).as("lines of %s", file).isLessThanOrEqualTo(LINES_MAX);
         }
     }
