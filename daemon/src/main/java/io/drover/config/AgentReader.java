@@ -163,7 +163,8 @@ final class AgentReader {
         HypervisorConfig hypervisor = switch (type.get()) {
             case "simulated" -> simulated(section);
             case "hyperv" -> new HypervReader(section, folder, hostName).read();
-            default -> qemu(section, advertisedHost);
+            case "qemu" -> qemu(section, advertisedHost);
+            default -> throw new AssertionError("unhandled type " + type.get());
         };
         section.finish();
         return hypervisor;

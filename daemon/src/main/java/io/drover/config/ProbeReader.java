@@ -3,6 +3,7 @@ package io.drover.config;
 import io.drover.config.ProbeConfig.Check;
 import io.drover.model.HealthLevel;
 import io.drover.model.HostAspect;
+import io.drover.model.TimeOrder;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -183,7 +184,7 @@ final class ProbeReader {
 
     /** The next check must not start before the previous one has finished or timed out. */
     private static Duration timeout(Section section, Duration interval, Duration usual) {
-        Duration fallback = interval.compareTo(usual) < 0 ? interval : usual;
+        Duration fallback = TimeOrder.shorter(interval, usual);
         Duration timeout = section.optional("timeout", TIMEOUT, fallback);
         if (timeout.compareTo(interval) > 0) {
             String text = DurationText.format(timeout) + " is longer than the interval";
@@ -213,7 +214,8 @@ final class ProbeReader {
             case "settings" -> host(HostAspect.SETTINGS, HealthLevel.WARNING);
             case "switches" -> host(HostAspect.SWITCHES, worst(section));
             case "command" -> new Check.Command(section.requiredCommand("command"));
-            default -> new Check.HypervisorAnswers();
+            case "hypervisor" -> new Check.HypervisorAnswers();
+            default -> throw new AssertionError("unhandled type " + type);
         };
     }
 

@@ -19,6 +19,6 @@ public record BackOff(Duration first, Duration longest) {
      */
     public Duration after(int tries) {
         Duration wait = first.multipliedBy(1L << Math.min(DOUBLINGS_MAX, Math.max(0, tries - 1)));
-        return wait.compareTo(longest) < 0 ? wait : longest;
+        return TimeOrder.shorter(wait, longest);
     }
 }

@@ -113,7 +113,7 @@ public record LeaseTerms(
         if (value.compareTo(least) < 0) {
             return least;
         }
-        return value.compareTo(most) > 0 ? most : value;
+        return TimeOrder.shorter(value, most);
     }
 
     private static void check(String name, Duration value, Duration least, Duration most) {

@@ -277,14 +277,13 @@ final class AgentAccess implements ClusterAccess {
 
     @Override
     public CompletionStage<Optional<VmStatus>> vm(String name) {
-        return here(view -> Optional.ofNullable(view.vms().get(new VmId(name)))
-                .map(vm -> StatusResponses.vm(vm, view).build()));
+        return here(view ->
+                view.vm(new VmId(name)).map(vm -> StatusResponses.vm(vm, view).build()));
     }
 
     @Override
     public CompletionStage<ExplainVmResponse> explain(String name) {
-        return here(view -> Optional.ofNullable(view.vms().get(new VmId(name)))
-                        .map(vm -> StatusResponses.explanation(vm, view)))
+        return here(view -> view.vm(new VmId(name)).map(vm -> StatusResponses.explanation(vm, view)))
                 .thenApply(found -> found.orElseThrow(() -> new ProblemException(Problem.of(
                         ProblemKind.USAGE,
                         "there is no VM '" + name + "'",

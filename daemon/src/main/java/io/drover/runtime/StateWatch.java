@@ -80,7 +80,7 @@ final class StateWatch {
         String why = switch (state) {
             case UP -> "reports and takes VMs";
             case PAUSED -> "takes no VMs until it is resumed";
-            case JOINING -> "has a session, no report yet";
+            case JOINING -> node.report().isPresent() ? "holds no lease" : "has a session, no report yet";
             case ISOLATED ->
                 node.heard()
                         .map(heard -> "no report for "

@@ -1,6 +1,7 @@
 package io.drover.supervision;
 
 import io.drover.files.SharedFiles;
+import io.drover.model.TimeOrder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -214,7 +215,7 @@ public final class Supervisor implements AutoCloseable {
             failing = true;
         }
         restart = executor.schedule(this::launch, delay.toMillis(), TimeUnit.MILLISECONDS);
-        delay = delay.multipliedBy(2).compareTo(RESTART_MOST) < 0 ? delay.multipliedBy(2) : RESTART_MOST;
+        delay = TimeOrder.shorter(delay.multipliedBy(2), RESTART_MOST);
     }
 
     /** Rotates the log and keeps one old file. The process cannot start a new log while it runs. */

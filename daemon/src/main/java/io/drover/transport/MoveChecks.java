@@ -11,6 +11,7 @@ import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.Reception;
 import io.drover.model.NodeId;
 import io.drover.model.StoragePlan;
+import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
@@ -81,7 +82,7 @@ final class MoveChecks {
         Duration left = deadline == null
                 ? LONGEST
                 : Duration.ofNanos(deadline.timeRemaining(TimeUnit.NANOSECONDS)).minus(WAY_BACK);
-        return left.compareTo(LONGEST) > 0 ? LONGEST : left;
+        return TimeOrder.shorter(left, LONGEST);
     }
 
     private List<Objection> objections(TargetInquiries.Question question, Optional<Versioned<VmRecord>> found) {

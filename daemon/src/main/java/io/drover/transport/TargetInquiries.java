@@ -10,6 +10,7 @@ import io.drover.hypervisor.Reception;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.StoragePlan;
+import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import io.drover.proto.v1.CheckGuestRequest;
@@ -46,7 +47,7 @@ public final class TargetInquiries {
     record Question(VmId vm, NodeId target, StoragePlan plan, Step step, long endNanos) {
         Duration left() {
             Duration left = Duration.ofNanos(endNanos - System.nanoTime());
-            return left.compareTo(SHORTEST) < 0 ? SHORTEST : left;
+            return TimeOrder.longer(left, SHORTEST);
         }
     }
 
@@ -93,7 +94,7 @@ public final class TargetInquiries {
     }
 
     private static Duration within(Question question) {
-        return question.left().compareTo(TARGET) < 0 ? question.left() : TARGET;
+        return TimeOrder.shorter(question.left(), TARGET);
     }
 
     /** Returns the target's answer. A failure to answer becomes an objection. */

@@ -108,7 +108,8 @@ final class Acts {
             case SERVER -> chance.pair(at, new Act.Server(server, false), new Act.Server(server, true));
             case ENSEMBLE -> chance.pair(at, new Act.Coordination(false), new Act.Coordination(true));
             case LEADER_CHANGE -> List.of(at(at, new Act.LeaderChange()));
-            default -> List.of(at(at, new Act.ExpireSession(node)));
+            case EXPIRE_SESSION -> List.of(at(at, new Act.ExpireSession(node)));
+            default -> throw new AssertionError("not a fault of ZooKeeper: " + trouble);
         };
     }
 

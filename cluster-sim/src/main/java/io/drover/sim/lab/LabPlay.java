@@ -4,6 +4,7 @@ import io.drover.api.SettingNames;
 import io.drover.coordination.codec.PolicyCodec;
 import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
+import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
 import io.drover.proto.v1.AddRuleRequest;
 import io.drover.proto.v1.DesiredState;
@@ -183,7 +184,7 @@ final class LabPlay {
             if (left.compareTo(LOOK_EVERY.multipliedBy(20)) > 0) {
                 look();
             }
-            Duration pause = left.compareTo(LOOK_EVERY) < 0 ? left : LOOK_EVERY;
+            Duration pause = TimeOrder.shorter(left, LOOK_EVERY);
             Waits.pass(pause.isNegative() ? Duration.ZERO : pause);
         }
     }

@@ -1,5 +1,6 @@
 package io.drover.sim.lab;
 
+import io.drover.model.TimeOrder;
 import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.OperationStep;
 import io.drover.proto.v1.StepState;
@@ -90,7 +91,7 @@ public record ReportVerification(List<Row> rows) {
         Duration tolerance = Duration.ofNanos(guest.longestElsewhereNanos());
         for (int i = 0; i < Math.min(steps.size(), guest.moves().size()); i++) {
             Duration blackout = duration(steps.get(i));
-            reported = reported.compareTo(blackout) >= 0 ? reported : blackout;
+            reported = TimeOrder.longer(reported, blackout);
             TickObservation.Move move = guest.moves().get(i);
             if (move.after() - move.before() > 2) {
                 faults.add("ticks " + (move.before() + 1) + " to " + (move.after() - 1) + " are missing");

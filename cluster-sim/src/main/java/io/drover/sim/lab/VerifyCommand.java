@@ -1,6 +1,7 @@
 package io.drover.sim.lab;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.drover.model.TimeOrder;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.ListOperationsRequest;
 import io.drover.proto.v1.OperationRecord;
@@ -92,9 +93,8 @@ public final class VerifyCommand implements Callable<Integer> {
                     ReportVerification.millis(row.tolerance()),
                     row.faults().isEmpty() ? "ran on" : String.join("; ", row.faults()));
         }
-        Duration worst = result.rows().stream()
-                .map(ReportVerification.Row::measured)
-                .reduce(Duration.ZERO, (one, other) -> one.compareTo(other) >= 0 ? one : other);
+        Duration worst =
+                result.rows().stream().map(ReportVerification.Row::measured).reduce(Duration.ZERO, TimeOrder::longer);
         int moves =
                 result.rows().stream().mapToInt(ReportVerification.Row::moves).sum();
         out.printf(

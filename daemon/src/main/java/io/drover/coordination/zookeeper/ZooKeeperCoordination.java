@@ -5,6 +5,7 @@ import io.drover.coordination.Election;
 import io.drover.coordination.Membership;
 import io.drover.coordination.RecordStore;
 import io.drover.model.NodeId;
+import io.drover.model.TimeOrder;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.function.Consumer;
@@ -109,8 +110,7 @@ public final class ZooKeeperCoordination implements Coordination {
     }
 
     private static CuratorFramework framework(String connect, Duration sessionTimeout, Access access) {
-        Duration connectionTimeout =
-                sessionTimeout.compareTo(CONNECTION_TIMEOUT_MAX) < 0 ? sessionTimeout : CONNECTION_TIMEOUT_MAX;
+        Duration connectionTimeout = TimeOrder.shorter(sessionTimeout, CONNECTION_TIMEOUT_MAX);
         return CuratorFrameworkFactory.builder()
                 // Use our own server list: the ensemble may publish addresses that clients cannot reach.
                 .ensembleProvider(new FixedEnsembleProvider(connect, false))

@@ -1,6 +1,7 @@
 package io.drover.engine.agent;
 
 import io.drover.model.LeaseState;
+import io.drover.model.TimeOrder;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -120,7 +121,7 @@ final class LeaseHold {
 
     /** Keeps a set mark until at least this time, because a self-fencing pause may still take effect. */
     void keepMark(Instant until) {
-        markStaysUntil = until.isAfter(markStaysUntil) ? until : markStaysUntil;
+        markStaysUntil = TimeOrder.later(until, markStaysUntil);
     }
 
     /** Returns whether a poll can justify clearing the mark: it began with the mark set and the lease held. */

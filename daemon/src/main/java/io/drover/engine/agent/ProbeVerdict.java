@@ -2,6 +2,7 @@ package io.drover.engine.agent;
 
 import io.drover.model.HealthLevel;
 import io.drover.model.ProbeStatus;
+import io.drover.model.TimeOrder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -72,7 +73,7 @@ public final class ProbeVerdict {
     private record BetterRun(Instant since, HealthLevel worst, String evidence) {
         BetterRun and(HealthLevel observed, String newEvidence, Instant at) {
             // A clock that was set back must not make the run look longer than it is.
-            Instant begin = at.isBefore(since) ? at : since;
+            Instant begin = TimeOrder.earlier(at, since);
             return observed.compareTo(worst) >= 0
                     ? new BetterRun(begin, observed, newEvidence)
                     : new BetterRun(begin, worst, evidence);

@@ -3,6 +3,7 @@ package io.drover.engine.lease;
 import io.drover.model.LeaseState;
 import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
+import io.drover.model.TimeOrder;
 import io.drover.model.VoterSet;
 import java.time.Duration;
 import java.util.Arrays;
@@ -76,7 +77,7 @@ public final class LeaseHolder {
         terms = next;
         Duration wanted = wanted();
         lengthNanos = lengthOf(wanted);
-        longestWanted = longestWanted.compareTo(wanted) > 0 ? longestWanted : wanted;
+        longestWanted = TimeOrder.longer(longestWanted, wanted);
         count();
     }
 
@@ -99,7 +100,7 @@ public final class LeaseHolder {
     /** Returns the promise length to request from the voters. */
     public Duration wanted() {
         Duration needed = release.lease(terms);
-        return absence.compareTo(needed) > 0 ? absence : needed;
+        return TimeOrder.longer(absence, needed);
     }
 
     /** Returns an upper bound on how long this node has ever relied on a promise. */

@@ -3,6 +3,7 @@ package io.drover.engine.lease;
 import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
 import io.drover.model.RenewalSeen;
+import io.drover.model.TimeOrder;
 import io.drover.model.VoterSet;
 import java.time.Duration;
 import java.time.Instant;
@@ -89,7 +90,7 @@ public final class LeaseVoter {
         this.self = self;
         this.length = terms.duration();
         this.memory = memory;
-        Duration longest = inherited.compareTo(length) > 0 ? inherited : length;
+        Duration longest = TimeOrder.longer(inherited, length);
         this.startedAt = now;
         this.inheritedLonger = new TreeMap<>(memory.longer());
         inherits(longest);
@@ -112,7 +113,7 @@ public final class LeaseVoter {
 
     /** Returns the promise length for a node that needs at least {@code least}. */
     public Duration lengthFor(Duration least) {
-        return least.compareTo(length) > 0 ? least : length;
+        return TimeOrder.longer(least, length);
     }
 
     /**
@@ -253,7 +254,7 @@ public final class LeaseVoter {
             return inheritedUntil;
         }
         Duration usual = usualBefore.get();
-        Duration longest = usual.compareTo(most.length()) > 0 ? usual : most.length();
+        Duration longest = TimeOrder.longer(usual, most.length());
         long heldUntil = startedAt + longest.toNanos();
         return inheritedUntil - heldUntil > 0 ? heldUntil : inheritedUntil;
     }

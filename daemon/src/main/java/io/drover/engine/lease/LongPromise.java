@@ -1,5 +1,6 @@
 package io.drover.engine.lease;
 
+import io.drover.model.TimeOrder;
 import java.time.Duration;
 
 /**
@@ -11,7 +12,6 @@ import java.time.Duration;
 public record LongPromise(long incarnation, Duration length) {
     /** Returns a promise that covers both. */
     LongPromise and(LongPromise other) {
-        return new LongPromise(
-                Math.max(incarnation, other.incarnation), length.compareTo(other.length) > 0 ? length : other.length);
+        return new LongPromise(Math.max(incarnation, other.incarnation), TimeOrder.longer(length, other.length));
     }
 }

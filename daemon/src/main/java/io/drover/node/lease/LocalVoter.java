@@ -88,7 +88,7 @@ public final class LocalVoter {
         this.disk = disk;
         this.written = kept;
         Duration now = terms.duration();
-        this.longest = kept.longestPromise().compareTo(now) > 0 ? kept.longestPromise() : now;
+        this.longest = TimeOrder.longer(kept.longestPromise(), now);
         this.longestSince = nanoTime.getAsLong();
         this.startedAt = longestSince;
         this.voter = new LeaseVoter(self, terms, kept.memory(), longest, longestSince);
@@ -264,7 +264,7 @@ public final class LocalVoter {
             if (voter.length().equals(next)) {
                 return NOTHING_TO_KEEP;
             }
-            longest = longest.compareTo(next) > 0 ? longest : next;
+            longest = TimeOrder.longer(longest, next);
             longestSince = nanoTime.getAsLong();
         }
         // After a restart the voter would have to wait out its longest promise.

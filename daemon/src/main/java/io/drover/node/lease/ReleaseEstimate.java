@@ -2,6 +2,7 @@ package io.drover.node.lease;
 
 import io.drover.engine.lease.ReleaseTime;
 import io.drover.model.LeaseTerms;
+import io.drover.model.TimeOrder;
 import io.drover.node.guard.GuardPage;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +39,7 @@ public final class ReleaseEstimate {
         guests = number;
         // A slow poll fades gradually, because more may follow.
         Duration faded = slowestLook.multipliedBy(7).dividedBy(8);
-        slowestLook = look.compareTo(faded) > 0 ? look : faded;
+        slowestLook = TimeOrder.longer(look, faded);
     }
 
     /** Records the time taken to pause a batch of guests. */
