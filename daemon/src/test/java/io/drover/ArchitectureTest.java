@@ -69,18 +69,20 @@ class ArchitectureTest {
         return Stream.of(
                 room("model.."),
                 room("engine..", "model.."),
-                room("config..", "hostsetup..", "model.."),
+                room("config..", "tls", "hostsetup..", "model.."),
                 room("coordination", "model.."),
                 room("coordination.codec..", "coordination", "model..", "proto.."),
                 room(
                         "coordination.zookeeper..",
+                        "tls",
                         "coordination",
                         "coordination.codec..",
                         "model..",
                         "config",
                         "proto.."),
-                room("coordination.ensemble..", "coordination", "model..", "config"),
+                room("coordination.ensemble..", "tls", "coordination", "model..", "config"),
                 room("files.."),
+                room("tls..", "files"),
                 room("supervision..", "files"),
                 room("answer.."),
                 room("wsman..", "answer"),
@@ -91,7 +93,7 @@ class ArchitectureTest {
                 room("hypervisor", "model.."),
                 room("hypervisor.absent..", "hypervisor", "model.."),
                 room("hypervisor.hyperv..", "hypervisor", "hostsetup..", "model..", "config", "wsman"),
-                room("hypervisor.qemu..", "hypervisor", "model..", "config"),
+                room("hypervisor.qemu..", "tls", "files", "hypervisor", "model..", "config"),
                 room("hypervisor.simulated..", "hypervisor", "model..", "config"),
                 room("node..", "coordination", "hypervisor", "engine..", "model.."),
                 room(
@@ -105,6 +107,7 @@ class ArchitectureTest {
                         "proto.."),
                 room(
                         "transport..",
+                        "tls",
                         "node..",
                         "coordination",
                         "coordination.codec..",
@@ -118,6 +121,7 @@ class ArchitectureTest {
                 room("metrics..", "coordination", "hypervisor", "model..", "proto.."),
                 room(
                         "api..",
+                        "tls",
                         "files",
                         "node.port..",
                         "coordination",
@@ -128,7 +132,7 @@ class ArchitectureTest {
                         "config",
                         "proto.."),
                 room("api.json..", "proto.."),
-                room("cli..", "api.json..", "proto.."));
+                room("cli..", "tls", "files", "api.json..", "proto.."));
     }
 
     @ParameterizedTest(name = "{0} knows only {1}")

@@ -21,6 +21,7 @@ import java.util.Set;
  * @param probes the node's health probes, including the built-in ones
  * @param fencing which devices can power off which node
  * @param watchdog the timer that resets the host when its guard hangs, if any
+ * @param tls empty if the node is open to everybody who can reach it
  */
 public record AgentConfig(
         String cluster,
@@ -35,7 +36,8 @@ public record AgentConfig(
         long memoryReserve,
         List<ProbeConfig> probes,
         FencingConfig fencing,
-        Optional<WatchdogConfig> watchdog) {
+        Optional<WatchdogConfig> watchdog,
+        Optional<TlsConfig> tls) {
     /** Wildcard listen addresses, which others cannot connect to. */
     public static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::", "0:0:0:0:0:0:0:0");
 

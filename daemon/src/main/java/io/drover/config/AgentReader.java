@@ -2,9 +2,12 @@ package io.drover.config;
 
 import io.drover.config.ZooKeeperConfig.ServerAddress;
 import io.drover.model.NodeId;
+import io.drover.tls.TlsFolder;
+import io.drover.tls.TlsMode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -61,6 +64,7 @@ final class AgentReader {
         boolean isWitness = role.equals(Optional.of("witness"));
         Host host = host(role, advertisedGrpc.host());
         List<ProbeConfig> probes = new ProbeReader(root, folder, host.hypervisor, isWitness).read(dataDirectory);
+        Optional<TlsConfig> tls = root.section("tls").map(section -> tls(section, dataDirectory));
         root.finish();
         return new AgentConfig(
                 cluster,
@@ -75,7 +79,8 @@ final class AgentReader {
                 host.memoryReserve,
                 probes,
                 host.fencing,
-                host.watchdog);
+                host.watchdog,
+                tls);
     }
 
     /** The settings that concern the VMs on this host and on others. */
@@ -106,6 +111,13 @@ final class AgentReader {
             }
         }
         return new Host(new HypervisorConfig.Absent(), 0, FencingReader.NONE, Optional.empty());
+    }
+
+    private TlsConfig tls(Section section, Path dataDirectory) {
+        Path directory = section.optional("directory", ValueKind.path(folder), dataDirectory.resolve("tls"));
+        String mode = section.optional("mode", ValueKind.oneOf("require", "prefer", "allow"), "require");
+        section.finish();
+        return new TlsConfig(new TlsFolder(directory), TlsMode.valueOf(mode.toUpperCase(Locale.ROOT)));
     }
 
     private WatchdogConfig watchdog(Section section) {

@@ -172,7 +172,8 @@ final class DataDirectory implements AutoCloseable {
                 config.memoryReserve(),
                 config.probes(),
                 config.fencing(),
-                config.watchdog());
+                config.watchdog(),
+                config.tls());
     }
 
     /** Returns the node's configured name if it differs from the folder's. */

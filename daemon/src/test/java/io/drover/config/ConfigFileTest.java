@@ -53,6 +53,7 @@ class ConfigFileTest {
                                 probe("memory", new Check.FreeMemory(0.05, 0.02)),
                                 probe("disk", new Check.Disk(path("/var/lib/drover"), 0.10, 0.05))),
                         new FencingConfig(Duration.ofSeconds(30), new TreeMap<>()),
+                        Optional.empty(),
                         Optional.empty()));
     }
 
@@ -142,7 +143,8 @@ class ConfigFileTest {
                                 new TreeMap<>(Map.of(
                                         new NodeId("n2"), List.of(controller(), outlet()),
                                         new NodeId("n3"), List.of(pinnedController())))),
-                        Optional.of(new WatchdogConfig(path("/dev/watchdog1"), Duration.ofSeconds(2)))));
+                        Optional.of(new WatchdogConfig(path("/dev/watchdog1"), Duration.ofSeconds(2))),
+                        Optional.empty()));
     }
 
     @Test

@@ -1,0 +1,128 @@
+package io.drover.tls;
+
+import java.io.IOException;
+import java.math.BigInteger;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.security.spec.ECGenParameterSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Date;
+import java.util.List;
+import javax.naming.ldap.Rdn;
+import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.util.IPAddress;
+
+/** A cluster's own certificate authority. Keys are ECDSA P-256. Thread-safe. */
+public record CertificateAuthority(CertifiedKey root) {
+    /** How long the certificates of nodes last, and by default those of people. */
+    public static final Duration LIFETIME = Duration.ofDays(365);
+
+    private static final Duration ROOT_LIFETIME = LIFETIME.multipliedBy(30);
+
+    /** Certificates are backdated, so that a host whose clock is days behind still accepts them. */
+    private static final Duration BACKDATING = Duration.ofDays(30);
+
+    private static final int SERIAL_BITS = 96;
+
+    /** Creates the authority of a new cluster. */
+    public static CertificateAuthority create(String cluster, Instant now) {
+        X500Principal name = new X500Principal("CN=Drover authority,O=" + Rdn.escapeValue(cluster));
+        try {
+            KeyPair pair = newKeyPair();
+            X509v3CertificateBuilder builder = builder(name, name, pair, now, ROOT_LIFETIME)
+                    .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
+                    .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
+            X509Certificate signed = sign(builder, new CertifiedKey(pair.getPrivate(), List.of()));
+            return new CertificateAuthority(new CertifiedKey(pair.getPrivate(), List.of(signed)));
+        } catch (GeneralSecurityException | IOException | OperatorCreationException e) {
+            throw new IllegalStateException("this Java cannot create certificates", e);
+        }
+    }
+
+    /**
+     * Creates a key and certifies it.
+     *
+     * @param hosts the names and addresses under which the holder serves; empty for a client
+     */
+    public CertifiedKey issue(CertificateSubject subject, Collection<String> hosts, Instant now, Duration lifetime) {
+        X509Certificate issuer = root.certificate();
+        try {
+            KeyPair pair = newKeyPair();
+            KeyPurposeId[] purposes = hosts.isEmpty()
+                    ? new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth}
+                    : new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth, KeyPurposeId.id_kp_serverAuth};
+            X509v3CertificateBuilder builder = builder(
+                            issuer.getSubjectX500Principal(), subject.toPrincipal(), pair, now, lifetime)
+                    .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
+                    // QEMU refuses a critical key usage without key encipherment, which EC keys cannot have.
+                    .addExtension(Extension.keyUsage, false, new KeyUsage(KeyUsage.digitalSignature))
+                    .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes))
+                    .addExtension(
+                            Extension.authorityKeyIdentifier,
+                            false,
+                            new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(issuer.getPublicKey()));
+            if (!hosts.isEmpty()) {
+                builder.addExtension(
+                        Extension.subjectAlternativeName,
+                        false,
+                        new GeneralNames(hosts.stream()
+                                .map(CertificateAuthority::alternativeName)
+                                .toArray(GeneralName[]::new)));
+            }
+            return new CertifiedKey(pair.getPrivate(), List.of(sign(builder, root), issuer));
+        } catch (GeneralSecurityException | IOException | OperatorCreationException e) {
+            throw new IllegalStateException("no certificate can be issued to " + subject.name(), e);
+        }
+    }
+
+    private static GeneralName alternativeName(String host) {
+        return new GeneralName(IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host);
+    }
+
+    private static KeyPair newKeyPair() throws GeneralSecurityException {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(new ECGenParameterSpec("secp256r1"));
+        return generator.generateKeyPair();
+    }
+
+    private static X509v3CertificateBuilder builder(
+            X500Principal issuer, X500Principal subject, KeyPair pair, Instant now, Duration lifetime)
+            throws GeneralSecurityException, IOException {
+        return new JcaX509v3CertificateBuilder(
+                        issuer,
+                        new BigInteger(SERIAL_BITS, new SecureRandom()).setBit(SERIAL_BITS - 1),
+                        Date.from(now.minus(BACKDATING)),
+                        Date.from(now.plus(lifetime)),
+                        subject,
+                        pair.getPublic())
+                .addExtension(
+                        Extension.subjectKeyIdentifier,
+                        false,
+                        new JcaX509ExtensionUtils().createSubjectKeyIdentifier(pair.getPublic()));
+    }
+
+    private static X509Certificate sign(X509v3CertificateBuilder builder, CertifiedKey signer)
+            throws GeneralSecurityException, OperatorCreationException {
+        return new JcaX509CertificateConverter()
+                .getCertificate(
+                        builder.build(new JcaContentSignerBuilder(signer.signatureAlgorithm()).build(signer.key())));
+    }
+}

@@ -1,0 +1,137 @@
+package io.drover.tls;
+
+import io.drover.files.SharedFiles;
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The certificates that a cluster has issued or revoked, by serial number. Agents merge their ledgers in any order with
+ * the same result, so a revocation needs no quorum and survives the loss of all records. Immutable.
+ */
+public record CertificateLedger(SortedMap<String, CertificateLedger.Line> lines) {
+    public static final CertificateLedger EMPTY = new CertificateLedger(new TreeMap<>());
+
+    /** Nothing more is issued to people once the ledger is this long. */
+    public static final int LINES_MAX = 10_000;
+
+    /** An expired certificate stays listed for a while, because another node's clock may be behind. */
+    private static final Duration KEPT = Duration.ofDays(90);
+
+    private static final Pattern LINE = Pattern.compile("([0-9a-f]{1,40}) (valid|revoked) (\\S+) (\\S+) (.+)");
+
+    /** Of two lines for one certificate, the greater wins. */
+    private static final Comparator<Line> PRECEDENCE =
+            Comparator.comparing(Line::isRevoked).thenComparing(Line::toString);
+
+    public CertificateLedger {
+        lines = Collections.unmodifiableSortedMap(new TreeMap<>(lines));
+    }
+
+    /**
+     * One certificate.
+     *
+     * @param serial lower-case hexadecimal without leading zeros
+     */
+    public record Line(String serial, boolean isRevoked, Instant expires, String role, String name) {
+        public static Line of(X509Certificate certificate, CertificateSubject subject) {
+            return new Line(
+                    serialOf(certificate),
+                    false,
+                    certificate.getNotAfter().toInstant(),
+                    subject.role().toString(),
+                    subject.name());
+        }
+
+        public Line revoked() {
+            return new Line(serial, true, expires, role, name);
+        }
+
+        @Override
+        public String toString() {
+            return serial + (isRevoked ? " revoked " : " valid ") + expires + " " + role + " " + name;
+        }
+    }
+
+    public static String serialOf(X509Certificate certificate) {
+        return certificate.getSerialNumber().abs().toString(16);
+    }
+
+    /** Reads a file; a missing one is empty. A damaged one fails, because it may hide a revocation. */
+    public static CertificateLedger read(Path file) throws IOException {
+        try {
+            return parse(SharedFiles.patiently(() -> Files.readString(file)));
+        } catch (NoSuchFileException e) {
+            return EMPTY;
+        } catch (IllegalArgumentException | CharacterCodingException e) {
+            throw new IOException(file + " is damaged; copy it from another node (" + e.getMessage() + ")", e);
+        }
+    }
+
+    /**
+     * Parses the text of {@link #format}.
+     *
+     * @throws IllegalArgumentException if a line is malformed
+     */
+    public static CertificateLedger parse(String text) {
+        return EMPTY.with(text.lines()
+                .filter(line -> !line.isBlank())
+                .map(CertificateLedger::parseLine)
+                .toList());
+    }
+
+    private static Line parseLine(String text) {
+        Matcher line = LINE.matcher(text);
+        if (!line.matches()) {
+            throw new IllegalArgumentException("expected: SERIAL valid|revoked EXPIRY ROLE NAME");
+        }
+        try {
+            return new Line(
+                    line.group(1),
+                    line.group(2).equals("revoked"),
+                    Instant.parse(line.group(3)),
+                    line.group(4),
+                    line.group(5));
+        } catch (DateTimeException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    public String format() {
+        return lines.values().stream().map(line -> line + "\n").collect(Collectors.joining());
+    }
+
+    /** Adds lines. A revocation is never undone. */
+    public CertificateLedger with(Collection<Line> more) {
+        SortedMap<String, Line> all = new TreeMap<>(lines);
+        more.forEach(line -> all.merge(line.serial(), line, BinaryOperator.maxBy(PRECEDENCE)));
+        return new CertificateLedger(all);
+    }
+
+    /** Drops the certificates that expired long ago. */
+    public CertificateLedger pruned(Instant now) {
+        return EMPTY.with(lines.values().stream()
+                .filter(line -> line.expires().isAfter(now.minus(KEPT)))
+                .toList());
+    }
+
+    public boolean isRevoked(X509Certificate certificate) {
+        Line line = lines.get(serialOf(certificate));
+        return line != null && line.isRevoked();
+    }
+}

@@ -1,0 +1,242 @@
+package io.drover.tls;
+
+import io.grpc.util.AdvancedTlsX509KeyManager;
+import io.grpc.util.AdvancedTlsX509TrustManager;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertPathValidator;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.PKIXParameters;
+import java.security.cert.TrustAnchor;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Date;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509ExtendedKeyManager;
+import javax.net.ssl.X509ExtendedTrustManager;
+
+/**
+ * A process's own certificate and its rules for those of its peers. A peer belongs to the same cluster, and a server is
+ * an agent. Host names are not checked, because hosts are renamed and have several addresses. Thread-safe.
+ */
+public final class TlsKeys {
+    private final Path identityFile;
+    private final Path trustedFile;
+    private final Optional<Path> ledgerFile;
+    private final InstantSource clock;
+    private final AdvancedTlsX509KeyManager keyManager = new AdvancedTlsX509KeyManager();
+    private final Map<AccessRole, AdvancedTlsX509TrustManager> trustManagers = new EnumMap<>(AccessRole.class);
+    private volatile Loaded loaded;
+    private volatile CertificateLedger ledger = CertificateLedger.EMPTY;
+
+    private record Loaded(
+            int textHash, CertifiedKey identity, CertificateSubject subject, List<X509Certificate> trusted) {}
+
+    private TlsKeys(Path identityFile, Path trustedFile, Optional<Path> ledgerFile, InstantSource clock)
+            throws IOException {
+        this.identityFile = identityFile;
+        this.trustedFile = trustedFile;
+        this.ledgerFile = ledgerFile;
+        this.clock = clock;
+        this.loaded = load(Pem.read(identityFile), Pem.read(trustedFile));
+        apply();
+        reloadLedger();
+    }
+
+    /** Loads a node's keys. The message of a failure names the file and the cause. */
+    public static TlsKeys ofNode(TlsFolder folder, InstantSource clock) throws IOException {
+        return new TlsKeys(folder.identity(), folder.trusted(), Optional.of(folder.ledger()), clock);
+    }
+
+    /** Loads a person's credentials: one file with the key, its certificate and those of the authorities. */
+    public static TlsKeys ofClient(Path file, InstantSource clock) throws IOException {
+        return new TlsKeys(file, file, Optional.empty(), clock);
+    }
+
+    /**
+     * Reads the files again. New connections use what they now hold.
+     *
+     * @return whether the certificate or the trusted authorities have changed
+     * @throws IOException if the files are unusable or name another holder; the previous keys stay in use
+     */
+    public synchronized boolean reload() throws IOException {
+        reloadLedger();
+        String identity = Pem.read(identityFile);
+        String trusted = Pem.read(trustedFile);
+        if (Objects.hash(identity, trusted) == loaded.textHash) {
+            return false;
+        }
+        Loaded next = load(identity, trusted);
+        if (!next.subject.equals(subject())) {
+            throw new IOException(identityFile + " is for " + next.identity + " (expected: " + identity() + ")");
+        }
+        loaded = next;
+        apply();
+        return true;
+    }
+
+    /** Reads only the revocations again. */
+    public synchronized void reloadLedger() throws IOException {
+        if (ledgerFile.isPresent()) {
+            ledger = CertificateLedger.read(ledgerFile.get());
+        }
+    }
+
+    private Loaded load(String identityText, String trustedText) throws IOException {
+        Path failing = trustedFile;
+        try {
+            List<X509Certificate> trusted = Pem.certificates(trustedText).stream()
+                    .filter(each -> each.getBasicConstraints() >= 0)
+                    .toList();
+            if (trusted.isEmpty()) {
+                throw new CertificateException("the authority's certificate is missing");
+            }
+            failing = identityFile;
+            CertifiedKey identity = CertifiedKey.parse(identityText);
+            checkExpiry(identity.certificate());
+            checkIssuer(identity, trusted);
+            return new Loaded(
+                    Objects.hash(identityText, trustedText),
+                    identity,
+                    CertificateSubject.of(identity.certificate()),
+                    trusted);
+        } catch (GeneralSecurityException e) {
+            throw new IOException(failing + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** A node that used a certificate of the wrong authority would be shut out by its peers, and lose its lease. */
+    private void checkIssuer(CertifiedKey identity, List<X509Certificate> trusted) throws GeneralSecurityException {
+        PKIXParameters rules = new PKIXParameters(
+                trusted.stream().map(each -> new TrustAnchor(each, null)).collect(Collectors.toSet()));
+        rules.setRevocationEnabled(false);
+        rules.setDate(Date.from(clock.instant()));
+        List<X509Certificate> path = identity.chain().stream()
+                .takeWhile(each -> !trusted.contains(each))
+                .toList();
+        CertPathValidator.getInstance("PKIX")
+                .validate(CertificateFactory.getInstance("X.509").generateCertPath(path), rules);
+    }
+
+    private void apply() throws IOException {
+        keyManager.updateIdentityCredentials(
+                identity().chain().toArray(X509Certificate[]::new), identity().key());
+        try {
+            for (AccessRole least : AccessRole.values()) {
+                AdvancedTlsX509TrustManager manager = trustManagers.get(least);
+                if (manager == null) {
+                    manager = AdvancedTlsX509TrustManager.newBuilder()
+                            .setVerification(AdvancedTlsX509TrustManager.Verification.CERTIFICATE_ONLY_VERIFICATION)
+                            .setSslSocketAndEnginePeerVerifier(new RoleVerifier(least))
+                            .build();
+                    trustManagers.put(least, manager);
+                }
+                manager.updateTrustCredentials(trusted().toArray(X509Certificate[]::new));
+            }
+        } catch (GeneralSecurityException e) {
+            throw new IOException(trustedFile + ": " + e.getMessage(), e);
+        }
+    }
+
+    public CertifiedKey identity() {
+        return loaded.identity;
+    }
+
+    public CertificateSubject subject() {
+        return loaded.subject;
+    }
+
+    public List<X509Certificate> trusted() {
+        return loaded.trusted;
+    }
+
+    public CertificateLedger ledger() {
+        return ledger;
+    }
+
+    /**
+     * Identifies a peer whose chain a handshake has verified. Open connections and resumed sessions outlive that check,
+     * so call this for each request.
+     *
+     * @throws CertificateException if the certificate is revoked, has expired, or is for another cluster
+     */
+    public CertificateSubject identify(X509Certificate peer) throws CertificateException {
+        CertificateSubject holder = CertificateSubject.of(peer);
+        if (!holder.cluster().equals(subject().cluster())) {
+            throw new CertificateException(
+                    "the certificate of " + holder.name() + " is for cluster " + holder.cluster());
+        } else if (ledger.isRevoked(peer)) {
+            throw new CertificateException("the certificate of " + holder.name() + " is revoked");
+        }
+        checkExpiry(peer);
+        return holder;
+    }
+
+    private void checkExpiry(X509Certificate certificate) throws CertificateException {
+        Instant expiry = certificate.getNotAfter().toInstant();
+        if (expiry.isBefore(clock.instant())) {
+            throw new CertificateException("the certificate expired at " + expiry);
+        }
+    }
+
+    public X509ExtendedKeyManager keyManager() {
+        return keyManager;
+    }
+
+    /** Returns a trust manager for peers with at least this role. Clients ask for {@link AccessRole#AGENT}. */
+    public X509ExtendedTrustManager trustManager(AccessRole least) {
+        return Objects.requireNonNull(trustManagers.get(least));
+    }
+
+    /** Returns a JDK context for peers with at least this role. It follows later reloads. */
+    public SSLContext context(AccessRole least) {
+        try {
+            SSLContext context = SSLContext.getInstance("TLSv1.3");
+            context.init(new KeyManager[] {keyManager}, new TrustManager[] {trustManager(least)}, null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new AssertionError("Java 17 has TLS 1.3", e);
+        }
+    }
+
+    private final class RoleVerifier implements AdvancedTlsX509TrustManager.SslSocketAndEnginePeerVerifier {
+        private final AccessRole least;
+
+        RoleVerifier(AccessRole least) {
+            this.least = least;
+        }
+
+        @Override
+        public void verifyPeerCertificate(X509Certificate[] chain, String type, Socket socket)
+                throws CertificateException {
+            verify(chain[0]);
+        }
+
+        @Override
+        public void verifyPeerCertificate(X509Certificate[] chain, String type, SSLEngine engine)
+                throws CertificateException {
+            verify(chain[0]);
+        }
+
+        private void verify(X509Certificate peer) throws CertificateException {
+            CertificateSubject holder = identify(peer);
+            if (!holder.role().includes(least)) {
+                throw new CertificateException(
+                        holder.name() + " has the role " + holder.role() + " (expected: " + least + ")");
+            }
+        }
+    }
+}
