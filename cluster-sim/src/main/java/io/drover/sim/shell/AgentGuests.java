@@ -126,9 +126,9 @@ final class AgentGuests implements Guests, GuestMoves {
 
     @Override
     public CompletionStage<Void> stop(VmId vm, Duration grace, Permit permit) {
-        return call(
-                Permit.NOT_NEEDED,
-                (at, done) -> hypervisor.stop(program, vm, grace.toNanos(), permit::holds, at, done));
+        // A frozen agent learns that a stop was called off only after it has read the record again.
+        long decidedAt = cluster.world().kernel().now();
+        return call(done -> hypervisor.stop(program, vm, grace.toNanos(), permit::holds, decidedAt, done));
     }
 
     @Override

@@ -342,9 +342,8 @@ public final class SimCluster {
     /** Replaces a host's local disk with an empty one, if no agent is running. */
     public void wipeDisk(NodeId node) {
         Machine machine = machine(node);
-        // A guard that is started on an empty disk knows of no deadlines.
-        boolean isGuardToCome = machine.isGuardLost() && machine.hypervisor().isExecutingAny();
-        if (!machine.agent().isRunning() && !isGuardToCome) {
+        // Without agent, guard and deadlines, nothing could stop a guest that runs or that a late call starts.
+        if (!machine.agent().isRunning() && !machine.isGuardLost()) {
             machine.disk().wipe();
             emptied.merge(node, 1, Integer::sum);
         }

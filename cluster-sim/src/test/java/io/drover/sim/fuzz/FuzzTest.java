@@ -67,5 +67,12 @@ class FuzzTest {
     @Test
     void aStopThatAFrozenAgentDeliversLateCountsAsALateCall() {
         play(6_500_019_319L, 1);
+        play(6_600_004_525L, 1);
+    }
+
+    /** A VM is removed and added again while its owner starts it, before the coordinator has read that it rejoined. */
+    @Test
+    void anOutdatedNodeRecordIsNoProofThatARemovedVmIsOff() {
+        play(6_600_008_377L, 1);
     }
 }

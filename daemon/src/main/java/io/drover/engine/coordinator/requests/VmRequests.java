@@ -18,7 +18,6 @@ import io.drover.model.GuestState;
 import io.drover.model.LeaseState;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
 import io.drover.model.Operation;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationStep;
@@ -64,7 +63,7 @@ final class VmRequests {
             return new Verdict.Planned(Plan.EMPTY);
         }
         List<Proposal.Put> puts = new ArrayList<>(List.of(new Proposal.Put.ForgetVm(request.vm())));
-        runsOnAsStranger(view, found.get()).ifPresent(node -> puts.add(new Proposal.Put.Node(node)));
+        ofOwner(view, found.get()).ifPresent(puts::add);
         return new Verdict.Accepted(
                 new Proposal(
                         Optional.empty(),
@@ -109,13 +108,18 @@ final class VmRequests {
                         : "it is being started or stopped on node " + owner.id());
     }
 
-    /** Returns the owner's record with the removed VM noted as unmanaged: it may keep running without a lease. */
-    private static Optional<NodeRecord> runsOnAsStranger(ClusterView view, VmRecord vm) {
+    /**
+     * Notes the removed VM as unmanaged in its owner's record, because it may keep running without a lease. An owner that
+     * seems gone may have rejoined and be starting the VM, so its record must be unchanged.
+     */
+    private static Optional<Proposal.Put> ofOwner(ClusterView view, VmRecord vm) {
         return vm.phase() instanceof Phase.Placed placed
                 ? view.node(placed.owner())
                         .map(NodeView::record)
-                        .filter(node -> !NodeStates.isGone(node))
-                        .map(node -> node.withStrangers(node.strangers().with(vm.id())))
+                        .map(node -> NodeStates.isGone(node)
+                                ? new Proposal.Put.Unchanged(node.id())
+                                : new Proposal.Put.Node(
+                                        node.withStrangers(node.strangers().with(vm.id()))))
                 : Optional.empty();
     }
 
