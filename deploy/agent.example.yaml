@@ -24,11 +24,18 @@ grpc: 0.0.0.0:7443
 # The gRPC address others connect to. Default: the value of grpc, with the machine's name in place of a wildcard.
 advertisedGrpc: hv1.example:7443
 
-# Serves the web page, /metrics, /healthz, /readyz and the JSON pages, without a password. Default: 127.0.0.1:7480
+# Serves the web page, /metrics, /healthz, /readyz and the JSON pages. Default: 127.0.0.1:7480
 http: 127.0.0.1:7480
 
 # The HTTP address others connect to. Default: derived from http, as advertisedGrpc is from grpc.
 advertisedHttp: 127.0.0.1:7480
+
+# Mutual TLS on all ports; see SECURITY.md. Without it, everybody who reaches this node controls the cluster.
+# tls:
+#   # require, or allow and prefer while an open cluster is being closed. Default: require
+#   mode: require
+#   # The folder of the keys. The agent writes to it. Default: tls in dataDirectory
+#   directory: /var/lib/drover/tls
 
 # The coordination service. Either connect or embedded is required.
 zookeeper:

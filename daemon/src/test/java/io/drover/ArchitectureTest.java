@@ -80,7 +80,7 @@ class ArchitectureTest {
                         "model..",
                         "config",
                         "proto.."),
-                room("coordination.ensemble..", "tls", "coordination", "model..", "config"),
+                room("coordination.ensemble..", "coordination.zookeeper", "tls", "coordination", "model..", "config"),
                 room("files.."),
                 room("tls..", "files"),
                 room("supervision..", "files"),

@@ -31,12 +31,14 @@ final class CommandTree {
     private static Map<String, Supplier<Object>> commands() {
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
         commands.put("status", StatusCommand::new);
+        commands.put("cluster", ClusterCommand::new);
         commands.put("node", NodeCommand::new);
         commands.put("vm", VmCommand::new);
         commands.put("op", OpCommand::new);
         commands.put("quorum", QuorumCommand::new);
         commands.put("rules", RulesCommand::new);
         commands.put("config", ConfigCommand::new);
+        commands.put("certs", CertsCommand::new);
         commands.put("host", HostCommand::new);
         commands.put("arm", ArmCommand::new);
         commands.put("disarm", DisarmCommand::new);

@@ -1,5 +1,6 @@
 package io.drover.cli;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.drover.api.json.ProtoJson;
 import io.drover.cli.client.ClusterClient;
 import io.drover.cli.output.ConfigView;
@@ -11,6 +12,7 @@ import io.drover.proto.v1.GetConfigResponse;
 import io.drover.proto.v1.SetConfigRequest;
 import io.drover.proto.v1.SetConfigResponse;
 import io.drover.proto.v1.Setting;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -22,7 +24,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "config",
         description = "Shows and changes the settings of the whole cluster.",
-        subcommands = {ConfigCommand.Get.class, ConfigCommand.Set.class})
+        subcommands = {ConfigCommand.Get.class, ConfigCommand.Set.class, ConfigCommand.CheckFile.class})
 final class ConfigCommand {
     /** {@code drover config get}. */
     @Command(name = "get", description = "Shows all settings, or one with what it means.")
@@ -81,6 +83,35 @@ final class ConfigCommand {
                             .putAllValues(values)
                             .build()),
                     SetConfigResponse::getEffectsList);
+        }
+    }
+
+    /** {@code drover config check}. */
+    @Command(
+            name = "check",
+            description = {
+                "Checks an agent's configuration file and its keys, without asking the cluster.",
+                "Exit code 2: they have errors."
+            })
+    static final class CheckFile extends BaseCommand {
+        @Parameters(paramLabel = "FILE", description = "The configuration file.")
+        private @Nullable Path file;
+
+        @Override
+        ExitCode run() {
+            AgentFile checked = AgentFile.read(RequiredPath.of(file));
+            checked.checkKeys(program().surroundings().clock());
+            boolean hasTls = checked.content().tls().isPresent();
+            program()
+                    .printer()
+                    .print(
+                            () -> JsonNodeFactory.instance
+                                    .objectNode()
+                                    .put("file", checked.file().toString())
+                                    .put("tls", hasTls),
+                            () -> List.of(checked.file() + " is valid"
+                                    + (hasTls ? "" : "; without 'tls' the node is open to everybody who reaches it")));
+            return ExitCode.DONE;
         }
     }
 }

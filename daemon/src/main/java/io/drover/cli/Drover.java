@@ -44,7 +44,8 @@ public final class Drover {
             paramLabel = "HOST:PORT,...",
             description = "Agents to ask, in this order. Default: $DROVER_AGENTS, or the file named by"
                     + " $DROVER_CLIENT_CONFIG, or .drover/client.yaml in the home folder, or the cluster of"
-                    + " 'drover local up', or this host.")
+                    + " 'drover local up', or this host. A closed cluster also needs the file named by"
+                    + " $DROVER_CREDENTIALS, or by 'credentials' in the client file.")
     private @Nullable String agents;
 
     @Option(

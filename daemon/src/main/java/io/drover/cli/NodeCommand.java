@@ -23,13 +23,15 @@ import picocli.CommandLine.Parameters;
 /** {@code drover node}. */
 @Command(
         name = "node",
-        description = "Lists, drains, resumes, fences and removes nodes.",
+        description = "Lists, adds, drains, resumes, fences and removes nodes.",
         subcommands = {
             NodeCommand.ListNodes.class,
             NodeCommand.Show.class,
             NodeCommand.Drain.class,
             NodeCommand.Resume.class,
             NodeCommand.Evacuate.class,
+            ClusterCommand.Token.class,
+            ClusterCommand.Join.class,
             NodeLeaveCommand.class,
             FencingCommands.Fence.class,
             FencingCommands.ConfirmDead.class,

@@ -1,6 +1,5 @@
 package io.drover.cli;
 
-import io.drover.cli.client.AgentList;
 import io.drover.cli.client.ClusterClient;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.Durations;
@@ -51,23 +50,10 @@ final class NodeLeaveCommand extends BaseCommand {
     @Override
     ExitCode run() {
         Quiet.libraries(program().surroundings());
-        try (ClusterClient client = client()) {
+        try (ClusterClient client = program()
+                .client(AgentFile.read(RequiredPath.of(config))
+                        .agent(program().surroundings().clock()))) {
             return stay ? stay(client) : leave(client);
-        }
-    }
-
-    private ClusterClient client() {
-        Path file = RequiredPath.of(config);
-        try {
-            String address = Drover.services().agentAddress(file);
-            return program()
-                    .client(AgentList.find(Optional.of(address), program().surroundings()));
-        } catch (IllegalArgumentException e) {
-            throw CommandException.of(
-                    ExitCode.USAGE,
-                    "the configuration is not accepted",
-                    String.valueOf(e.getMessage()),
-                    "name the file that the agent of this host was started with");
         }
     }
 

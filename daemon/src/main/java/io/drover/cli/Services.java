@@ -1,7 +1,9 @@
 package io.drover.cli;
 
+import io.drover.tls.TlsFolder;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * The program's functions other than calling agents. Loaded through {@link java.util.ServiceLoader}, so that the CLI
@@ -25,12 +27,19 @@ public interface Services {
     int zookeeper(Path config);
 
     /**
-     * Reads the address of this host's agent from its configuration file.
+     * What commands need from an agent's configuration.
      *
-     * @return host:port, with an IPv6 address in brackets
+     * @param address host:port of the agent from its own host, with an IPv6 address in brackets
+     * @param tls the folder of its keys; empty if it is open
+     */
+    record LocalAgent(String address, Optional<TlsFolder> tls) {}
+
+    /**
+     * Reads an agent's configuration file.
+     *
      * @throws IllegalArgumentException if the file is invalid; the message says why
      */
-    String agentAddress(Path config);
+    LocalAgent readAgent(Path config);
 
     /**
      * Writes the boot image for a small demo guest and returns its path.

@@ -11,6 +11,6 @@ import java.time.InstantSource;
 public record TlsConfig(TlsFolder folder, TlsMode mode) {
     /** Loads the keys. The message of a failure names the file and the cause. */
     public NodeTls load(InstantSource clock) throws IOException {
-        return new NodeTls(TlsKeys.ofNode(folder, clock), mode);
+        return new NodeTls(folder, TlsKeys.ofNode(folder, clock), mode);
     }
 }

@@ -1,15 +1,12 @@
 package io.drover.runtime;
 
-import io.drover.api.Callers;
 import io.drover.api.ClusterServiceServer;
 import io.drover.api.EventFeed;
-import io.drover.api.Forwarding;
 import io.drover.api.HostServer;
 import io.drover.api.ReportServer;
 import io.drover.api.events.EventJournal;
 import io.drover.config.AgentConfig;
 import io.drover.config.HypervisorConfig;
-import io.drover.config.OwnName;
 import io.drover.coordination.ensemble.EnsembleServer;
 import io.drover.coordination.zookeeper.ZooKeeperCoordination;
 import io.drover.fencing.FencingDevices;
@@ -31,24 +28,22 @@ import io.drover.node.LeaseParts;
 import io.drover.node.guard.GuardCheck;
 import io.drover.supervision.JavaCommand;
 import io.drover.supervision.Supervisor;
+import io.drover.tls.NodeTls;
 import io.drover.transport.Channels;
 import io.drover.transport.lease.LeaseServer;
-import io.grpc.Server;
-import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
-import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
-import io.grpc.protobuf.services.HealthStatusManager;
-import io.grpc.protobuf.services.ProtoReflectionServiceV1;
+import io.grpc.BindableService;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.nio.channels.UnresolvedAddressException;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -91,12 +86,18 @@ final class Agent implements AutoCloseable {
         data.otherName(written).ifPresent(reasons::tell);
         DroverMetrics metrics = new DroverMetrics(Version.text());
         NodeMeter meter = new NodeMeter(metrics);
-        LeaseParts lease = LeaseWiring.open(config, clock, reasons, meter, metrics.lease(), closing);
+        Optional<AgentTls> security = config.tls()
+                .map(settings ->
+                        closing.add("certificates", new AgentTls(config, settings, InstantSource.system(), reasons)));
+        Optional<NodeTls> tls = security.map(AgentTls::tls);
+        Supplier<Channels> newChannels =
+                () -> security.map(AgentTls::newChannels).orElseGet(Channels::new);
+        LeaseParts lease = LeaseWiring.open(config, clock, newChannels, reasons, meter, metrics.lease(), closing);
         EventLoop loop = closing.add("event loop", new EventLoop("drover-loop", clock, Thread.NORM_PRIORITY));
         metrics.queueLengthFrom(loop::queueLength);
         Workers workers = closing.add("workers", new Workers("drover-worker"));
-        Hypervisor hypervisor = closing.add("hypervisor", hypervisor(config, clock));
-        Channels channels = closing.add("channels", new Channels());
+        Hypervisor hypervisor = closing.add("hypervisor", hypervisor(config, clock, tls));
+        Channels channels = closing.add("channels", newChannels.get());
         ZooKeeperCoordination coordination = closing.add(
                 "coordination",
                 new ZooKeeperCoordination(
@@ -104,7 +105,8 @@ final class Agent implements AutoCloseable {
                         config.cluster(),
                         config.node(),
                         config.zookeeper().sessionTimeout(),
-                        clock));
+                        clock,
+                        tls));
         Workers fencers = closing.add("fencing workers", new Workers("drover-fencing"));
         FencingDevices fencing = closing.add(
                 "fencing",
@@ -127,6 +129,7 @@ final class Agent implements AutoCloseable {
                 lease,
                 clock,
                 folder,
+                () -> security.map(AgentTls::probe),
                 new End());
         AgentAccess access = new AgentAccess(
                 config.cluster(),
@@ -137,8 +140,17 @@ final class Agent implements AutoCloseable {
                 coordination.records(),
                 channels::to);
         ClusterServiceServer service = new ClusterServiceServer(access, new EventFeed(config.node(), journal, clock));
-        serve(config, service, node, lease);
-        closing.add("http", StatusPages.open(config, access, service, metrics, loop, node));
+        List<BindableService> services = new ArrayList<>(List.of(
+                service,
+                new ReportServer(node),
+                new LeaseServer(lease.desk(), InstantSource.system()),
+                new HostServer(node)));
+        if (!config.isWitness()) {
+            services.add(node.migrationService());
+        }
+        security.ifPresent(own -> services.add(own.start(access, coordination)));
+        closing.add("grpc", GrpcPort.open(config.grpc(), tls, services));
+        closing.add("http", StatusPages.open(config, tls, access, service, metrics, loop, node));
         supervise(config, configFile, data, clock, node);
         coordination.start();
         closing.add("node", node);
@@ -149,13 +161,13 @@ final class Agent implements AutoCloseable {
         return EventJournal.open(config.dataDirectory().resolve("events"), config.node(), clock);
     }
 
-    private static Hypervisor hypervisor(AgentConfig config, InstantSource clock) {
+    private static Hypervisor hypervisor(AgentConfig config, InstantSource clock, Optional<NodeTls> tls) {
         if (config.isWitness()) {
             return new AbsentHypervisor();
         }
         try {
             if (config.hypervisor() instanceof HypervisorConfig.Qemu qemu) {
-                return new QemuHypervisor(qemu, config.node(), clock);
+                return new QemuHypervisor(qemu, config.node(), clock, tls);
             } else if (config.hypervisor() instanceof HypervisorConfig.Simulated simulated) {
                 return new SimulatedHypervisor(simulated, config.node(), clock);
             } else if (config.hypervisor() instanceof HypervisorConfig.Hyperv hyperv) {
@@ -175,53 +187,6 @@ final class Agent implements AutoCloseable {
                     "correct the hypervisor section of the configuration"));
         }
         throw new AssertionError("unhandled hypervisor: " + config.hypervisor());
-    }
-
-    private void serve(AgentConfig config, ClusterServiceServer operators, AgentNode node, LeaseParts lease) {
-        HealthStatusManager health = new HealthStatusManager();
-        NettyServerBuilder builder = Channels.accept(NettyServerBuilder.forAddress(new InetSocketAddress(
-                OwnName.listeningFor(config.grpc().host()), config.grpc().port())));
-        if (!config.isWitness()) {
-            builder.addService(node.migrationService());
-        }
-        Server server = builder.intercept(Forwarding.noticing())
-                .intercept(Callers.noticing())
-                .addService(operators)
-                .addService(new ReportServer(node))
-                .addService(new LeaseServer(lease.desk(), InstantSource.system()))
-                .addService(new HostServer(node))
-                .addService(health.getHealthService())
-                .addService(ProtoReflectionServiceV1.newInstance())
-                .build();
-        server.getServices()
-                .forEach(service ->
-                        health.setStatus(service.getServiceDescriptor().getName(), ServingStatus.SERVING));
-        try {
-            server.start();
-        } catch (IOException e) {
-            throw new ProblemException(Problem.of(
-                    ProblemKind.FAILED,
-                    "the agent does not start",
-                    "it cannot listen on " + config.grpc() + ": " + why(e),
-                    "stop whatever uses the port, or set another 'grpc' in the configuration"));
-        }
-        closing.add("grpc", () -> {
-            health.enterTerminalState();
-            server.shutdown();
-            if (!server.awaitTermination(1, TimeUnit.SECONDS)) {
-                server.shutdownNow();
-            }
-        });
-    }
-
-    private static String why(Throwable failure) {
-        Throwable cause = failure;
-        while (cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        return cause instanceof UnresolvedAddressException
-                ? "the name has no address"
-                : String.valueOf(cause.getMessage());
     }
 
     private void supervise(

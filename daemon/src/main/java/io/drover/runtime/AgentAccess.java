@@ -3,6 +3,7 @@ package io.drover.runtime;
 import io.drover.api.ClusterAccess;
 import io.drover.api.ConfigResponses;
 import io.drover.api.StatusResponses;
+import io.drover.api.access.TlsProbe;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.coordination.RecordStore;
@@ -152,6 +153,7 @@ final class AgentAccess implements ClusterAccess {
         return StatusResponses.of(view, states::since)
                 .setCluster(cluster)
                 .setCoordinator(self.value())
+                .addAllOpenNodes(TlsProbe.openNodes(view))
                 .setAnsweredBy(self.value())
                 .build();
     }

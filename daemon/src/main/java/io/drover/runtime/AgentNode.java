@@ -45,6 +45,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Wires this process's node to its ports and to the services that expose it. Thread-safe. */
 final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Receiver, MovePlace.Knowledge {
@@ -79,6 +81,7 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
             LeaseParts lease,
             InstantSource clock,
             Folder folder,
+            Supplier<Optional<ProbeStatus>> tlsProbe,
             ExitListener ending) {
         this.config = config;
         this.loop = loop;
@@ -93,6 +96,8 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
                 new HostMemory(),
                 clock,
                 (before, after) -> probeChanged(after));
+        Supplier<List<ProbeStatus>> statuses = () -> Stream.concat(probes.statuses().stream(), tlsProbe.get().stream())
+                .toList();
         MovePlace place = new MovePlace(coordination.records(), hypervisor, workers, this);
         TargetInquiries targets = new TargetInquiries(place, channels);
         HostGuests guests = new HostGuests(hypervisor, targets, workers, urgent);
@@ -110,10 +115,10 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
                         observer),
                 lease,
                 Coordinator::decide,
-                probes::statuses,
+                statuses,
                 ending);
         this.migrations = new MigrationServer(node.moves(), place, targets);
-        metrics.probesFrom(probes::statuses);
+        metrics.probesFrom(statuses);
         coordination.onConnection(now -> {
             connection = now;
             metrics.connection(now);

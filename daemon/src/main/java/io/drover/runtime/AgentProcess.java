@@ -1,15 +1,20 @@
 package io.drover.runtime;
 
+import io.drover.cli.Services;
 import io.drover.config.AgentConfig;
 import io.drover.config.ConfigException;
 import io.drover.config.ConfigFile;
 import io.drover.config.HostPort;
+import io.drover.config.TlsConfig;
 import io.drover.config.ZooKeeperConfig;
 import io.drover.coordination.ensemble.EnsembleServer;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.ProblemException;
+import io.drover.tls.NodeTls;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -119,7 +124,10 @@ public final class AgentProcess {
             }
             ZooKeeperConfig.EmbeddedServer server =
                     config.zookeeper().embedded().get();
-            EnsembleServer.run(server, config.dataDirectory().resolve("zookeeper"));
+            Optional<NodeTls> tls = config.tls().isPresent()
+                    ? Optional.of(config.tls().get().load(InstantSource.system()))
+                    : Optional.empty();
+            EnsembleServer.run(server, config.dataDirectory().resolve("zookeeper"), tls);
             return STOPPED;
         } catch (ConfigException e) {
             return notStarted(e);
@@ -130,15 +138,17 @@ public final class AgentProcess {
     }
 
     /**
-     * Returns the host:port at which the configured agent is reached from its own host.
+     * Returns how the configured agent is reached from its own host.
      *
      * @throws IllegalArgumentException if the configuration is invalid; the message says why
      */
-    public static String address(Path configFile) {
+    public static Services.LocalAgent describe(Path configFile) {
         try {
-            HostPort listening = ConfigFile.read(configFile).grpc();
+            AgentConfig config = ConfigFile.read(configFile);
+            HostPort listening = config.grpc();
             boolean isWildcard = AgentConfig.WILDCARDS.contains(listening.host());
-            return new HostPort(isWildcard ? "127.0.0.1" : listening.host(), listening.port()).toString();
+            HostPort local = new HostPort(isWildcard ? "127.0.0.1" : listening.host(), listening.port());
+            return new Services.LocalAgent(local.toString(), config.tls().map(TlsConfig::folder));
         } catch (ConfigException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

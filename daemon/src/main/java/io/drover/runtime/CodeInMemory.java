@@ -44,11 +44,11 @@ final class CodeInMemory {
         this.isWanted = isWanted;
     }
 
-    /** Loads everything a guard needs, including libraries. */
+    /** Loads everything a guard needs, including libraries. Its configuration mentions TLS, which it never uses. */
     static void ofGuard(Restraint restraint) {
         load(
                 List.of(GuardProcess.class, Guard.class, HostGrip.class, restraint.getClass(), LOG.getClass()),
-                name -> true);
+                name -> !name.startsWith("io.drover.tls."));
     }
 
     /**

@@ -38,8 +38,8 @@ public final class DroverServices implements Services {
     }
 
     @Override
-    public String agentAddress(Path config) {
-        return AgentProcess.address(config);
+    public LocalAgent readAgent(Path config) {
+        return AgentProcess.describe(config);
     }
 
     @Override

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 
 /** Wires up a node's lease components on a host. */
 final class LeaseWiring {
@@ -37,6 +38,7 @@ final class LeaseWiring {
     static LeaseParts open(
             AgentConfig config,
             InstantSource clock,
+            Supplier<Channels> channels,
             Log log,
             NodeObserver observer,
             LeaseMetrics metrics,
@@ -52,7 +54,7 @@ final class LeaseWiring {
             HostTime time = new HostTime();
             LocalVoter desk = new LocalVoter(config.node(), kept.terms(), disk.voter(), disk, time);
             desk.open().toCompletableFuture().join();
-            LeaseClient client = closing.add("lease channels", new LeaseClient(Channels::new));
+            LeaseClient client = closing.add("lease channels", new LeaseClient(channels));
             VoterAccess access = new VoterAccess(config.node(), desk, client, kept.addresses());
             EventLoop loop = closing.add("lease loop", new EventLoop("drover-lease", clock, time, Thread.MAX_PRIORITY));
             LeaseKeeper keeper = new LeaseKeeper(

@@ -16,6 +16,7 @@ import io.drover.proto.v1.GetStatusRequest;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.ListEventsRequest;
 import io.drover.proto.v1.ListOperationsRequest;
+import io.drover.tls.NodeTls;
 import io.grpc.stub.StreamObserver;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -50,6 +51,7 @@ final class StatusPages implements Pages {
     /** Starts serving the pages. */
     static PageServer open(
             AgentConfig config,
+            Optional<NodeTls> tls,
             AgentAccess access,
             ClusterServiceServer service,
             DroverMetrics metrics,
@@ -64,6 +66,7 @@ final class StatusPages implements Pages {
                 new InetSocketAddress(
                         OwnName.listeningFor(config.http().host()),
                         config.http().port()),
+                tls.filter(own -> !own.mode().acceptsPlain()).map(NodeTls::keys),
                 pages);
     }
 

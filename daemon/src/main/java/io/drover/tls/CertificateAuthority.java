@@ -3,11 +3,13 @@ package io.drover.tls;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
+import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -15,6 +17,8 @@ import java.util.Date;
 import java.util.List;
 import javax.naming.ldap.Rdn;
 import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.sec.ECPrivateKey;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
@@ -22,6 +26,7 @@ import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
@@ -41,6 +46,7 @@ public record CertificateAuthority(CertifiedKey root) {
     private static final Duration BACKDATING = Duration.ofDays(30);
 
     private static final int SERIAL_BITS = 96;
+    private static final int KEY_BITS = 256;
 
     /** Creates the authority of a new cluster. */
     public static CertificateAuthority create(String cluster, Instant now) {
@@ -97,10 +103,19 @@ public record CertificateAuthority(CertifiedKey root) {
         return new GeneralName(IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host);
     }
 
-    private static KeyPair newKeyPair() throws GeneralSecurityException {
+    private static KeyPair newKeyPair() throws GeneralSecurityException, IOException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(new ECGenParameterSpec("secp256r1"));
-        return generator.generateKeyPair();
+        KeyPair pair = generator.generateKeyPair();
+        // The JDK leaves the optional public key out of a private key's encoding, and QEMU's GnuTLS needs it.
+        SubjectPublicKeyInfo open =
+                SubjectPublicKeyInfo.getInstance(pair.getPublic().getEncoded());
+        BigInteger secret = ((java.security.interfaces.ECPrivateKey) pair.getPrivate()).getS();
+        PrivateKeyInfo whole = new PrivateKeyInfo(
+                open.getAlgorithm(), new ECPrivateKey(KEY_BITS, secret, open.getPublicKeyData(), null));
+        return new KeyPair(
+                pair.getPublic(),
+                KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(whole.getEncoded())));
     }
 
     private static X509v3CertificateBuilder builder(

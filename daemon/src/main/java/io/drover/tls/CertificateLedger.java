@@ -3,6 +3,7 @@ package io.drover.tls;
 import io.drover.files.SharedFiles;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -114,6 +115,11 @@ public record CertificateLedger(SortedMap<String, CertificateLedger.Line> lines)
 
     public String format() {
         return lines.values().stream().map(line -> line + "\n").collect(Collectors.joining());
+    }
+
+    /** Returns a short text that differs whenever the ledgers do. */
+    public String digest() {
+        return Sha256.of(format().getBytes(StandardCharsets.UTF_8));
     }
 
     /** Adds lines. A revocation is never undone. */

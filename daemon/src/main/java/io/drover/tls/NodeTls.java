@@ -1,4 +1,4 @@
 package io.drover.tls;
 
 /** A node's loaded keys, and how strictly it uses them. */
-public record NodeTls(TlsKeys keys, TlsMode mode) {}
+public record NodeTls(TlsFolder folder, TlsKeys keys, TlsMode mode) {}

@@ -2,9 +2,7 @@ package io.drover.tls;
 
 import io.drover.files.PrivateFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 
 /** The folder with a node's keys. With the user's own PKI, only the first two files are needed. */
 public record TlsFolder(Path path) {
@@ -38,12 +36,5 @@ public record TlsFolder(Path path) {
         PrivateFiles.createFolder(path);
         PrivateFiles.write(trusted(), Pem.format(authority.root().chain()));
         PrivateFiles.write(authority(), authority.root().toPem());
-    }
-
-    /** Returns the cluster's own authority, or empty if certificates come from the user's PKI. */
-    public Optional<CertificateAuthority> readAuthority() throws IOException {
-        return Files.notExists(authority())
-                ? Optional.empty()
-                : Optional.of(new CertificateAuthority(CertifiedKey.read(authority())));
     }
 }

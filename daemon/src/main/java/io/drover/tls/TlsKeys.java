@@ -1,17 +1,20 @@
 package io.drover.tls;
 
+import io.grpc.ChannelCredentials;
+import io.grpc.TlsChannelCredentials;
 import io.grpc.util.AdvancedTlsX509KeyManager;
 import io.grpc.util.AdvancedTlsX509TrustManager;
 import java.io.IOException;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathValidator;
+import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.PKIXParameters;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Date;
@@ -23,7 +26,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -33,6 +35,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * an agent. Host names are not checked, because hosts are renamed and have several addresses. Thread-safe.
  */
 public final class TlsKeys {
+    /** How often services call {@link #reload}. */
+    public static final Duration RELOAD_EVERY = Duration.ofSeconds(5);
+
     private final Path identityFile;
     private final Path trustedFile;
     private final Optional<Path> ledgerFile;
@@ -127,8 +132,13 @@ public final class TlsKeys {
         List<X509Certificate> path = identity.chain().stream()
                 .takeWhile(each -> !trusted.contains(each))
                 .toList();
-        CertPathValidator.getInstance("PKIX")
-                .validate(CertificateFactory.getInstance("X.509").generateCertPath(path), rules);
+        try {
+            CertPathValidator.getInstance("PKIX")
+                    .validate(CertificateFactory.getInstance("X.509").generateCertPath(path), rules);
+        } catch (CertPathValidatorException e) {
+            throw new CertificateException(
+                    "the authorities in " + trustedFile + " do not vouch for it: " + e.getMessage(), e);
+        }
     }
 
     private void apply() throws IOException {
@@ -140,7 +150,7 @@ public final class TlsKeys {
                 if (manager == null) {
                     manager = AdvancedTlsX509TrustManager.newBuilder()
                             .setVerification(AdvancedTlsX509TrustManager.Verification.CERTIFICATE_ONLY_VERIFICATION)
-                            .setSslSocketAndEnginePeerVerifier(new RoleVerifier(least))
+                            .setSslSocketAndEnginePeerVerifier((PeerCheck) peer -> requireRole(peer, least))
                             .build();
                     trustManagers.put(least, manager);
                 }
@@ -201,6 +211,14 @@ public final class TlsKeys {
         return Objects.requireNonNull(trustManagers.get(least));
     }
 
+    /** Returns the credentials of gRPC channels to agents. They follow later reloads. */
+    public ChannelCredentials channelCredentials() {
+        return TlsChannelCredentials.newBuilder()
+                .keyManager(keyManager)
+                .trustManager(trustManager(AccessRole.AGENT))
+                .build();
+    }
+
     /** Returns a JDK context for peers with at least this role. It follows later reloads. */
     public SSLContext context(AccessRole least) {
         try {
@@ -212,31 +230,12 @@ public final class TlsKeys {
         }
     }
 
-    private final class RoleVerifier implements AdvancedTlsX509TrustManager.SslSocketAndEnginePeerVerifier {
-        private final AccessRole least;
-
-        RoleVerifier(AccessRole least) {
-            this.least = least;
-        }
-
-        @Override
-        public void verifyPeerCertificate(X509Certificate[] chain, String type, Socket socket)
-                throws CertificateException {
-            verify(chain[0]);
-        }
-
-        @Override
-        public void verifyPeerCertificate(X509Certificate[] chain, String type, SSLEngine engine)
-                throws CertificateException {
-            verify(chain[0]);
-        }
-
-        private void verify(X509Certificate peer) throws CertificateException {
-            CertificateSubject holder = identify(peer);
-            if (!holder.role().includes(least)) {
-                throw new CertificateException(
-                        holder.name() + " has the role " + holder.role() + " (expected: " + least + ")");
-            }
+    /** Like {@link #identify}, and also fails if the peer lacks the role. */
+    public void requireRole(X509Certificate peer, AccessRole least) throws CertificateException {
+        CertificateSubject holder = identify(peer);
+        if (!holder.role().includes(least)) {
+            throw new CertificateException(
+                    holder.name() + " has the role " + holder.role() + " (expected: " + least + ")");
         }
     }
 }

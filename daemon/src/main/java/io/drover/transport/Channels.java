@@ -87,6 +87,11 @@ public final class Channels implements AutoCloseable {
                 .maxInboundMessageSize(REQUEST_BYTES_MAX);
     }
 
+    /** Makes later calls use new connections, and so a renewed certificate. Calls in progress continue. */
+    public synchronized void reconnect() {
+        byAddress.values().forEach(ManagedChannel::enterIdle);
+    }
+
     /** Closes all channels immediately and cancels their calls. */
     @Override
     public synchronized void close() {

@@ -19,7 +19,12 @@ class CliRoomTest {
             .resideInAPackage("io.drover.cli..")
             .should()
             .dependOnClassesThat(resideInAPackage("io.drover..")
-                    .and(not(resideInAnyPackage("io.drover.cli..", "io.drover.proto..", "io.drover.api.json"))));
+                    .and(not(resideInAnyPackage(
+                            "io.drover.cli..",
+                            "io.drover.proto..",
+                            "io.drover.api.json",
+                            "io.drover.tls",
+                            "io.drover.files"))));
 
     @ArchTest
     static final ArchRule THE_JSON_FORM_KNOWS_ONLY_THE_WIRE = noClasses()

@@ -9,6 +9,7 @@ import io.drover.api.SettingNames;
 import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.model.ClusterSettings;
 import io.drover.model.Limits;
+import io.drover.proto.v1.CertificateStatus;
 import io.drover.proto.v1.DrainNodeResponse;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.ExplainVmResponse;
@@ -85,6 +86,7 @@ class DocumentsTest {
                 Setting.getDescriptor(),
                 RuleStatus.getDescriptor(),
                 ExplainVmResponse.getDescriptor(),
+                CertificateStatus.getDescriptor(),
                 HostState.getDescriptor(),
                 HostFinding.getDescriptor(),
                 SmokeTestResult.getDescriptor())) {
@@ -242,7 +244,8 @@ class DocumentsTest {
         Map<String, String> comments = new LinkedHashMap<>();
         Pattern block = Pattern.compile("^(?:message|enum) (\\w+) \\{.*");
         Pattern entry = Pattern.compile("^\\s+(?:repeated |optional )?(?:[\\w.]+ )?(\\w+) = \\d+;.*");
-        for (String name : List.of("common.proto", "records.proto", "cluster_service.proto", "host.proto")) {
+        for (String name :
+                List.of("common.proto", "records.proto", "cluster_service.proto", "host.proto", "access.proto")) {
             StringBuilder comment = new StringBuilder();
             String owner = "";
             for (String line : Files.readAllLines(PROTO.resolve(name))) {

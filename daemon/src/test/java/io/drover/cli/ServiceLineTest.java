@@ -64,7 +64,7 @@ class ServiceLineTest {
             }
 
             @Override
-            public String agentAddress(Path config) {
+            public LocalAgent readAgent(Path config) {
                 return fail("nobody was to be asked");
             }
 

@@ -61,7 +61,7 @@ class TlsKeysTest {
                 other.toPem(),
                 "is for CN=node2",
                 foreign.toPem(),
-                "trust anchor",
+                "do not vouch",
                 expired.toPem(),
                 "expired",
                 Pem.format(before.chain()),

@@ -1,5 +1,6 @@
 package io.drover.sim.bench;
 
+import io.drover.proto.client.DroverClient;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.DesiredState;
@@ -7,37 +8,29 @@ import io.drover.proto.v1.GetStatusRequest;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.RequestContext;
 import io.drover.proto.v1.VmSpec;
-import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
-import io.grpc.ManagedChannel;
-import java.util.UUID;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 
 /** One connection to one agent, like that of a long-running command. */
 final class Client implements AutoCloseable {
-    private static final long DEADLINE_SECONDS = 60;
+    private static final Duration DEADLINE = Duration.ofMinutes(1);
 
-    private final ManagedChannel channel;
+    private final DroverClient client;
 
     /** Connects on first use. */
     Client(String address) {
-        channel = Grpc.newChannelBuilder(address, InsecureChannelCredentials.create())
-                .build();
+        client = new DroverClient(address, InsecureChannelCredentials.create());
     }
 
     /** Returns a stub with a one-minute deadline. */
     ClusterServiceGrpc.ClusterServiceBlockingStub calls() {
-        return ClusterServiceGrpc.newBlockingStub(channel)
-                .withWaitForReady()
-                .withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS);
+        return client.cluster(DEADLINE).withWaitForReady();
     }
 
     /** Returns the context for a mutating request. */
     static RequestContext context() {
-        return RequestContext.newBuilder()
+        return DroverClient.context("benchmark").toBuilder()
                 .setActor("drover-sim")
-                .setReason("benchmark")
-                .setRequestId(UUID.randomUUID().toString())
                 .build();
     }
 
@@ -57,6 +50,6 @@ final class Client implements AutoCloseable {
 
     @Override
     public void close() {
-        channel.shutdownNow();
+        client.close();
     }
 }

@@ -1,15 +1,22 @@
 package io.drover.api.http;
 
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsParameters;
+import com.sun.net.httpserver.HttpsServer;
 import io.drover.model.Problem;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
+import io.drover.tls.AccessRole;
+import io.drover.tls.TlsKeys;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.SSLParameters;
 
 /**
  * Serves {@code /}, the JSON pages, {@code /metrics}, {@code /healthz} and {@code /readyz}. Threads, queued
@@ -33,13 +40,14 @@ public final class PageServer implements AutoCloseable {
      * Starts the server.
      *
      * @param address where to listen; port 0 picks a free port
+     * @param keys if present, only HTTPS is served, and only to the holders of the cluster's certificates
      * @throws ProblemException if the address cannot be bound
      */
-    public static PageServer start(InetSocketAddress address, Pages pages) {
+    public static PageServer start(InetSocketAddress address, Optional<TlsKeys> keys, Pages pages) {
         setLimits();
         HttpServer server;
         try {
-            server = HttpServer.create(address, BACKLOG);
+            server = keys.isPresent() ? secure(address, keys.get()) : HttpServer.create(address, BACKLOG);
         } catch (IOException | IllegalArgumentException e) {
             throw new ProblemException(Problem.of(
                     ProblemKind.FAILED,
@@ -50,9 +58,22 @@ public final class PageServer implements AutoCloseable {
         }
         ThreadPoolExecutor workers = workers();
         server.setExecutor(workers);
-        server.createContext("/", new Router(pages));
+        server.createContext("/", new Router(pages, keys));
         server.start();
         return new PageServer(server, workers);
+    }
+
+    private static HttpServer secure(InetSocketAddress address, TlsKeys keys) throws IOException {
+        HttpsServer server = HttpsServer.create(address, BACKLOG);
+        server.setHttpsConfigurator(new HttpsConfigurator(keys.context(AccessRole.VIEWER)) {
+            @Override
+            public void configure(HttpsParameters connection) {
+                SSLParameters parameters = getSSLContext().getDefaultSSLParameters();
+                parameters.setNeedClientAuth(true);
+                connection.setSSLParameters(parameters);
+            }
+        });
+        return server;
     }
 
     public int port() {

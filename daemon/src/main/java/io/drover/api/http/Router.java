@@ -3,21 +3,26 @@ package io.drover.api.http;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpsExchange;
 import io.drover.api.http.Pages.Condition;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
+import io.drover.tls.TlsKeys;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Routes a request to its page. Paths must match exactly and never name a file. */
+/** Routes a request to its page. Paths must match exactly and never name a file. Every page only reads, so any role may see it. */
 final class Router implements HttpHandler {
     /** Limits concurrent pages that may block on the rest of the agent, so other pages always get a thread. */
     static final int SLOW_PAGES_MAX = 2;
@@ -35,8 +40,10 @@ final class Router implements HttpHandler {
     private final Semaphore slowPages = new Semaphore(SLOW_PAGES_MAX);
     private final Semaphore longAnswers = new Semaphore(LONG_ANSWERS_MAX);
     private final Map<String, Function<URI, Page>> routes;
+    private final Optional<TlsKeys> keys;
 
-    Router(Pages pages) {
+    Router(Pages pages, Optional<TlsKeys> keys) {
+        this.keys = keys;
         Page html = Page.resource("page.html", "text/html; charset=utf-8");
         Page script = Page.resource("page.js", "text/javascript; charset=utf-8");
         Page style = Page.resource("page.css", "text/css; charset=utf-8");
@@ -84,6 +91,14 @@ final class Router implements HttpHandler {
     }
 
     private Page page(HttpExchange exchange) {
+        if (keys.isPresent()) {
+            try {
+                keys.get().identify((X509Certificate)
+                        ((HttpsExchange) exchange).getSSLSession().getPeerCertificates()[0]);
+            } catch (CertificateException | SSLPeerUnverifiedException e) {
+                return Page.text(403, String.valueOf(e.getMessage()));
+            }
+        }
         String method = exchange.getRequestMethod();
         if (!method.equals("GET") && !method.equals("HEAD")) {
             exchange.getResponseHeaders().set("Allow", ALLOWED);

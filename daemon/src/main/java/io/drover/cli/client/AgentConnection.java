@@ -2,6 +2,7 @@ package io.drover.cli.client;
 
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
+import io.grpc.ChannelCredentials;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
@@ -17,10 +18,12 @@ final class AgentConnection {
     private static final int GREATEST_MESSAGE = 64 << 20;
 
     private final AgentAddress address;
+    private final ChannelCredentials credentials;
     private @Nullable ManagedChannel channel;
 
-    AgentConnection(AgentAddress address) {
+    AgentConnection(AgentAddress address, ChannelCredentials credentials) {
         this.address = address;
+        this.credentials = credentials;
     }
 
     AgentAddress address() {
@@ -53,8 +56,7 @@ final class AgentConnection {
     }
 
     private ManagedChannel open() {
-        return NettyChannelBuilder.forAddress(new InetSocketAddress(address.host(), address.port()))
-                .usePlaintext()
+        return NettyChannelBuilder.forAddress(new InetSocketAddress(address.host(), address.port()), credentials)
                 .directExecutor()
                 .maxInboundMessageSize(GREATEST_MESSAGE)
                 // Agents are reached directly; a proxy set up for browsing would only be in the way.

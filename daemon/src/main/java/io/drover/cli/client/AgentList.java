@@ -3,12 +3,18 @@ package io.drover.cli.client;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.cli.shell.Surroundings;
+import io.drover.tls.Pem;
+import io.drover.tls.TlsKeys;
+import io.grpc.ChannelCredentials;
+import io.grpc.InsecureChannelCredentials;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The agents that a command may ask, and where that list comes from. The first of these that exists is taken:
@@ -24,8 +30,12 @@ import java.util.Set;
  *
  * @param agents in the order in which they are tried; never empty
  * @param origin where the list comes from, in words
+ * @param credentials how connections are secured
  */
-public record AgentList(List<AgentAddress> agents, String origin) {
+public record AgentList(List<AgentAddress> agents, String origin, ChannelCredentials credentials) {
+    /** Environment variable with the path of a credentials file. */
+    public static final String CREDENTIALS_VARIABLE = "DROVER_CREDENTIALS";
+
     /** Environment variable with an agent list in the {@code --agents} format. */
     public static final String AGENTS_VARIABLE = "DROVER_AGENTS";
 
@@ -38,19 +48,73 @@ public record AgentList(List<AgentAddress> agents, String origin) {
     /** Name of the file that {@code drover local up} writes. */
     public static final String LOCAL_FILE = "local.yaml";
 
-    private static final Set<String> KEYS = Set.of("agents", "directory");
+    private static final Set<String> KEYS = Set.of("agents", "directory", "credentials");
 
     public AgentList {
         agents = List.copyOf(agents);
     }
 
+    /** Creates a list of agents that are reached without TLS. */
+    public AgentList(List<AgentAddress> agents, String origin) {
+        this(agents, origin, InsecureChannelCredentials.create());
+    }
+
+    /** Creates a list of one agent at host:port. */
+    public static AgentList single(String address, String origin, ChannelCredentials credentials) {
+        return new AgentList(List.of(AgentAddress.parse(address, origin)), origin, credentials);
+    }
+
     /**
-     * Finds the agent list.
+     * Finds the agent list. Credentials come from {@value #CREDENTIALS_VARIABLE}, or else from the client file.
      *
      * @param option the value of {@code --agents}, if given
      * @throws CommandException if the list is invalid
      */
     public static AgentList find(Optional<String> option, Surroundings surroundings) {
+        AgentList found = addresses(option, surroundings);
+        return surroundings
+                .variable(CREDENTIALS_VARIABLE)
+                .map(Path::of)
+                .or(() -> clientFile(surroundings).flatMap(AgentList::credentialsIn))
+                .map(file -> new AgentList(found.agents, found.origin, load(file, surroundings)))
+                .orElse(found);
+    }
+
+    /** A file that does not mention credentials is not parsed, so {@code --agents} works despite errors in it. */
+    private static Optional<Path> credentialsIn(Path clientFile) {
+        try {
+            if (!Pem.read(clientFile).contains("credentials")) {
+                return Optional.empty();
+            }
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+        return YamlFile.read(clientFile, KEYS).value("credentials").map(clientFile::resolveSibling);
+    }
+
+    private static ChannelCredentials load(Path file, Surroundings surroundings) {
+        try {
+            return TlsKeys.ofClient(file, surroundings.clock()).channelCredentials();
+        } catch (IOException e) {
+            throw CommandException.of(
+                    ExitCode.USAGE,
+                    "your credentials cannot be used",
+                    String.valueOf(e.getMessage()),
+                    "have an administrator run: drover certs issue NAME --role ROLE");
+        }
+    }
+
+    private static Optional<Path> clientFile(Surroundings surroundings) {
+        return surroundings
+                .variable(FILE_VARIABLE)
+                .map(Path::of)
+                .or(() -> Stream.of(OWN_FILE, LOCAL_FILE)
+                        .map(surroundings.folder()::resolve)
+                        .filter(Files::exists)
+                        .findFirst());
+    }
+
+    private static AgentList addresses(Optional<String> option, Surroundings surroundings) {
         if (option.isPresent()) {
             return listed(option.get(), "--agents");
         }
@@ -58,15 +122,9 @@ public record AgentList(List<AgentAddress> agents, String origin) {
         if (variable.isPresent()) {
             return listed(variable.get(), AGENTS_VARIABLE);
         }
-        Optional<String> named = surroundings.variable(FILE_VARIABLE);
-        if (named.isPresent()) {
-            return read(Path.of(named.get()));
-        }
-        for (String name : List.of(OWN_FILE, LOCAL_FILE)) {
-            Path file = surroundings.folder().resolve(name);
-            if (Files.exists(file)) {
-                return read(file);
-            }
+        Optional<Path> file = clientFile(surroundings);
+        if (file.isPresent()) {
+            return read(file.get());
         }
         return new AgentList(
                 List.of(

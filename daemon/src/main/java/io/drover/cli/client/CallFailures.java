@@ -50,13 +50,13 @@ final class CallFailures {
             case DEADLINE_EXCEEDED ->
                 problem(ProblemKind.PROBLEM_KIND_FAILED, "agent " + agent + " did not answer in time", "");
             case INVALID_ARGUMENT, NOT_FOUND, OUT_OF_RANGE -> problem(ProblemKind.PROBLEM_KIND_USAGE, description, "");
-            case FAILED_PRECONDITION, ALREADY_EXISTS, PERMISSION_DENIED, RESOURCE_EXHAUSTED ->
+            case FAILED_PRECONDITION, ALREADY_EXISTS, PERMISSION_DENIED, UNAUTHENTICATED, RESOURCE_EXHAUSTED ->
                 problem(ProblemKind.PROBLEM_KIND_REFUSED, description, "");
             case UNIMPLEMENTED ->
                 problem(
                         ProblemKind.PROBLEM_KIND_FAILED,
                         "agent " + agent + " does not know this request",
-                        "its version differs from that of this command, or it is not an agent");
+                        "its version differs from that of this command, the request needs TLS, or it is not an agent");
             default ->
                 problem(
                         ProblemKind.PROBLEM_KIND_FAILED,

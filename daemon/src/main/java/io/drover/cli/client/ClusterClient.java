@@ -2,6 +2,7 @@ package io.drover.cli.client;
 
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
+import io.drover.proto.v1.AccessServiceGrpc;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
 import io.drover.proto.v1.GetStatusRequest;
@@ -51,7 +52,7 @@ public final class ClusterClient implements AutoCloseable {
      * @param notes receives a message when a watch switches to another agent
      */
     public ClusterClient(AgentList agents, Duration patience, Consumer<String> notes) {
-        agents.agents().forEach(agent -> connections.add(new AgentConnection(agent)));
+        agents.agents().forEach(agent -> connections.add(new AgentConnection(agent, agents.credentials())));
         this.origin = agents.origin();
         this.patience = patience;
         this.notes = notes;
@@ -149,6 +150,12 @@ public final class ClusterClient implements AutoCloseable {
                 pause();
             }
         }
+    }
+
+    /** Returns the service for certificates and tokens of the same agent, with the same deadline. */
+    public static AccessServiceGrpc.AccessServiceBlockingStub access(ClusterServiceBlockingStub stub) {
+        return AccessServiceGrpc.newBlockingStub(stub.getChannel())
+                .withDeadline(stub.getCallOptions().getDeadline());
     }
 
     @Override
@@ -272,7 +279,9 @@ public final class ClusterClient implements AutoCloseable {
                     "no agent could be reached",
                     contacts + "\nthe list comes from " + origin,
                     "check that the agents run and that this machine reaches them",
-                    "name other agents with --agents HOST:PORT,...");
+                    "name other agents with --agents HOST:PORT,...",
+                    "a closed cluster answers only to valid credentials: name their file in "
+                            + AgentList.CREDENTIALS_VARIABLE);
         }
         if (worst.getKind() == ProblemKind.PROBLEM_KIND_FAILED) {
             return CommandException.of(

@@ -1,6 +1,5 @@
 package io.drover.cli.local;
 
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.proto.v1.GetStatusResponse;
@@ -9,58 +8,60 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Polls a starting or stopping cluster until it reaches the expected state. */
-final class ClusterPoller {
+public final class ClusterPoller {
     private static final Duration INTERVAL = Duration.ofMillis(200);
 
-    private final ClusterClient client;
+    private final String subject;
+    private final Supplier<GetStatusResponse> status;
     private final Duration limit;
     private final Runnable check;
 
     /**
      * Creates a poller.
      *
+     * @param subject what is waited for, for the message
      * @param limit the timeout for each wait
      * @param check runs before each poll; throws if waiting is pointless
      */
-    ClusterPoller(ClusterClient client, Duration limit, Runnable check) {
-        this.client = client;
+    public ClusterPoller(String subject, Supplier<GetStatusResponse> status, Duration limit, Runnable check) {
+        this.subject = subject;
+        this.status = status;
         this.limit = limit;
         this.check = check;
     }
 
     /**
-     * Waits until nothing is missing.
+     * Waits until nothing is missing, and returns that status.
      *
      * @param missing describes what is still missing; empty when done
      * @throws CommandException on timeout
      */
-    void until(Function<GetStatusResponse, Optional<String>> missing) {
+    public GetStatusResponse until(Function<GetStatusResponse, Optional<String>> missing) {
         long end = System.nanoTime() + limit.toNanos();
         while (true) {
             check.run();
-            Optional<String> left = ask(missing);
-            if (left.isEmpty()) {
-                return;
+            Optional<String> left;
+            try {
+                GetStatusResponse now = status.get();
+                left = missing.apply(now);
+                if (left.isEmpty()) {
+                    return now;
+                }
+            } catch (CommandException e) {
+                left = Optional.of(e.getMessage() + (e.why().isEmpty() ? "" : "\n" + e.why()));
             }
             if (System.nanoTime() >= end) {
                 throw CommandException.of(
                         ExitCode.FAILED,
-                        "the local cluster was not ready within " + limit.toSeconds() + " s",
+                        subject + " was not ready within " + limit.toSeconds() + " s",
                         left.get(),
                         "read the agents' logs",
                         "give it more time with --start-timeout");
             }
             pause();
-        }
-    }
-
-    private Optional<String> ask(Function<GetStatusResponse, Optional<String>> missing) {
-        try {
-            return missing.apply(client.status());
-        } catch (CommandException e) {
-            return Optional.of(e.getMessage() + (e.why().isEmpty() ? "" : "\n" + e.why()));
         }
     }
 

@@ -199,7 +199,8 @@ public final class LocalCluster {
                 .toList();
         AgentList agents = new AgentList(addresses, plan.directory().toString());
         try (ClusterClient client = new ClusterClient(agents, wish.patience, notes)) {
-            ClusterPoller waiting = new ClusterPoller(client, wish.patience, () -> failIfDead(plan));
+            ClusterPoller waiting =
+                    new ClusterPoller("the local cluster", client::status, wish.patience, () -> failIfDead(plan));
             waiting.until(status -> notUp(status, plan.nodes().size()));
             notes.accept("the cluster is quorate");
             if (wish.guests > 0) {

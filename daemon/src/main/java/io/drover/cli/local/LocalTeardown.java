@@ -91,7 +91,7 @@ public final class LocalTeardown {
     private void turnGuestsOff() {
         try (ClusterClient client = new ClusterClient(directory.agents(), PATIENCE, notes)) {
             LocalGuests.turnOff(client, surroundings.account());
-            new ClusterPoller(client, GUESTS_OFF, () -> {}).until(LocalGuests::notOff);
+            new ClusterPoller("the local cluster", client::status, GUESTS_OFF, () -> {}).until(LocalGuests::notOff);
             notes.accept("its guests are off");
         } catch (CommandException e) {
             notes.accept("its guests could not be turned off cleanly and are killed: " + e.getMessage());

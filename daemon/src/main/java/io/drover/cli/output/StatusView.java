@@ -121,6 +121,15 @@ public final class StatusView {
         lines.add(line(
                 "vms",
                 counts(status.getVmsList().stream().map(VmStatus::getState).toList())));
+        if (status.getOpenNodesCount() > 0) {
+            lines.add(line(
+                    "access",
+                    "open: anybody who reaches "
+                            + (status.getOpenNodesCount() == 1
+                                    ? status.getOpenNodes(0)
+                                    : "one of " + status.getOpenNodesCount() + " nodes")
+                            + " controls the cluster"));
+        }
         String label = "now";
         OperationRecord last = OperationRecord.getDefaultInstance();
         for (OperationRecord operation : status.getOperationsList()) {

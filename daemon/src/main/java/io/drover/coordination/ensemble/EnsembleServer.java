@@ -1,10 +1,13 @@
 package io.drover.coordination.ensemble;
 
 import io.drover.config.ZooKeeperConfig.EmbeddedServer;
+import io.drover.tls.NodeTls;
+import io.drover.tls.TlsMode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import javax.security.sasl.SaslException;
 import org.apache.zookeeper.server.DatadirCleanupManager;
 import org.apache.zookeeper.server.admin.AdminServer.AdminServerException;
@@ -44,7 +47,8 @@ public final class EnsembleServer {
      * @throws IOException if the directory is not writable or a port is in use
      * @throws IllegalArgumentException if ZooKeeper rejects the configuration
      */
-    public static void run(EmbeddedServer server, Path dataDirectory) throws IOException {
+    public static void run(EmbeddedServer server, Path dataDirectory, Optional<NodeTls> tls) throws IOException {
+        tls.ifPresent(EnsembleTls::install);
         Path configuration = new ServerFiles(dataDirectory).write(server);
         // These JMX beans need log4j 1, which is not on the class path.
         System.setProperty("zookeeper.jmx.log4j.disable", "true");
@@ -53,7 +57,7 @@ public final class EnsembleServer {
         System.setProperty("zookeeper.fastleader.maxNotificationInterval", "2000");
         // ZooKeeper may exit from a thread that a clean shutdown would wait for.
         ServiceUtils.setSystemExitProcedure(code -> Runtime.getRuntime().halt(code));
-        QuorumPeerConfig config = new Configuration();
+        QuorumPeerConfig config = new Configuration(tls.map(NodeTls::mode));
         try {
             config.parse(configuration.toString());
         } catch (QuorumPeerConfig.ConfigException e) {
@@ -61,8 +65,8 @@ public final class EnsembleServer {
         }
         DatadirCleanupManager purge = new DatadirCleanupManager(
                 config.getDataDir(), config.getDataLogDir(), config.getSnapRetainCount(), config.getPurgeInterval());
-        ServerMembership membership = new ServerMembership(server);
-        Peer peer = new Peer();
+        ServerMembership membership = new ServerMembership(server, tls);
+        Peer peer = new Peer(tls);
         Path leaves = dataDirectory.resolve(LEAVES);
         Files.deleteIfExists(leaves);
         Thread stop = new Thread(
@@ -93,8 +97,13 @@ public final class EnsembleServer {
         Runtime.getRuntime().halt(EXIT_DISK_ERROR);
     }
 
-    /** Extends listening on all addresses to clients. ZooKeeper applies it only to peers. */
     private static final class Configuration extends QuorumPeerConfig {
+        Configuration(Optional<TlsMode> mode) {
+            sslQuorum = mode.filter(TlsMode::connectsWithTls).isPresent();
+            shouldUsePortUnification = mode.filter(TlsMode::acceptsPlain).isPresent();
+        }
+
+        /** Extends listening on all addresses to clients. ZooKeeper applies it only to peers. */
         @Override
         public InetSocketAddress getClientPortAddress() {
             InetSocketAddress own = super.getClientPortAddress();
@@ -103,9 +112,15 @@ public final class EnsembleServer {
     }
 
     private static final class Peer extends QuorumPeerMain {
+        private final Optional<NodeTls> tls;
+
+        Peer(Optional<NodeTls> tls) {
+            this.tls = tls;
+        }
+
         @Override
         protected QuorumPeer getQuorumPeer() throws SaslException {
-            return new StrictPeer(EnsembleServer::exitOnDiskError);
+            return new StrictPeer(EnsembleServer::exitOnDiskError, tls);
         }
 
         @Override

@@ -3,8 +3,13 @@ package io.drover.coordination.ensemble;
 import io.drover.config.ZooKeeperConfig.EmbeddedServer;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
 import io.drover.coordination.EnsembleMembers;
+import io.drover.coordination.zookeeper.ClientSettings;
+import io.drover.coordination.zookeeper.ServerLines;
+import io.drover.tls.AccessRole;
+import io.drover.tls.NodeTls;
 import java.io.IOException;
-import java.io.StringReader;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -13,19 +18,18 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
+import javax.net.SocketFactory;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
-import org.apache.zookeeper.client.FourLetterWordMain;
-import org.apache.zookeeper.common.X509Exception.SSLContextException;
 import org.apache.zookeeper.data.Stat;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,21 +43,24 @@ final class ServerMembership {
 
     private static final String SERVER = "server.";
     private static final Duration SESSION = Duration.ofSeconds(5);
+    private static final Duration CONNECT = Duration.ofSeconds(2);
     private static final Duration AGAIN = Duration.ofSeconds(1);
     private static final Duration ASK_AGAIN = Duration.ofMillis(100);
     private static final Duration LEAVING_LIMIT = Duration.ofSeconds(4);
     private static final int ANSWER_MILLIS = 500;
 
     private final EmbeddedServer server;
+    private final Optional<NodeTls> tls;
     private final String address;
     private final String secret;
     private final CountDownLatch stopped = new CountDownLatch(1);
 
     /** Generates the secret. Must be called before the server is created. */
-    ServerMembership(EmbeddedServer server) {
+    ServerMembership(EmbeddedServer server, Optional<NodeTls> tls) {
         byte[] random = new byte[16];
         new SecureRandom().nextBytes(random);
         this.server = server;
+        this.tls = tls;
         this.address = ServerProperties.client(
                 Optional.ofNullable(server.servers().get(server.id())).orElseThrow());
         this.secret = "super:" + HexFormat.of().formatHex(random);
@@ -79,11 +86,17 @@ final class ServerMembership {
     }
 
     private boolean joinNow(ZooKeeperAdmin own) throws KeeperException, InterruptedException {
-        if (!members(own).servers().contains(server.id())) {
+        SortedMap<Integer, ServerAddress> members = members(own);
+        if (!members.containsKey(server.id())) {
+            // This server replaces the dead ones that its list leaves out. One that returns after all joins again.
+            List<String> replaced = members.entrySet().stream()
+                    .filter(each -> !server.servers().containsKey(each.getKey()) && !isServing(each.getValue()))
+                    .map(each -> each.getKey().toString())
+                    .toList();
             String line = SERVER + server.id() + "="
                     + ServerProperties.servers(server).getProperty(SERVER + server.id());
-            own.reconfigure(List.of(line), null, null, -1, new Stat());
-            LOG.info("server {} is a member of the ensemble again", server.id());
+            own.reconfigure(List.of(line), replaced.isEmpty() ? null : replaced, null, -1, new Stat());
+            LOG.info("server {} has joined the ensemble, in place of {}", server.id(), replaced);
         }
         return true;
     }
@@ -98,9 +111,10 @@ final class ServerMembership {
     }
 
     private boolean leaveNow(ZooKeeperAdmin own) throws KeeperException, InterruptedException {
-        EnsembleMembers members = members(own);
+        SortedMap<Integer, ServerAddress> addresses = members(own);
+        EnsembleMembers members = new EnsembleMembers(new TreeSet<>(addresses.keySet()));
         SortedSet<Integer> leaving = new TreeSet<>(members.servers());
-        leaving.removeAll(members.beforeEndOf(server.id(), serving()).servers());
+        leaving.removeAll(members.beforeEndOf(server.id(), serving(addresses)).servers());
         if (!leaving.isEmpty()) {
             LOG.info("servers {} leave the ensemble: those that stay go on by themselves", leaving);
             own.reconfigure(null, leaving.stream().map(String::valueOf).toList(), null, -1, new Stat());
@@ -116,14 +130,18 @@ final class ServerMembership {
     private boolean isDone(Question question) {
         CountDownLatch connected = new CountDownLatch(1);
         try {
-            ZooKeeperAdmin own = new ZooKeeperAdmin(address, (int) SESSION.toMillis(), event -> {
-                if (event.getState() == KeeperState.SyncConnected) {
-                    connected.countDown();
-                }
-            });
+            ZooKeeperAdmin own = new ZooKeeperAdmin(
+                    address,
+                    (int) SESSION.toMillis(),
+                    event -> {
+                        if (event.getState() == KeeperState.SyncConnected) {
+                            connected.countDown();
+                        }
+                    },
+                    new ClientSettings(tls));
             try {
                 own.addAuthInfo("digest", secret.getBytes(StandardCharsets.US_ASCII));
-                return connected.await(AGAIN.toMillis(), TimeUnit.MILLISECONDS) && question.ask(own);
+                return connected.await(CONNECT.toMillis(), TimeUnit.MILLISECONDS) && question.ask(own);
             } finally {
                 own.close();
             }
@@ -136,23 +154,15 @@ final class ServerMembership {
         }
     }
 
-    private static EnsembleMembers members(ZooKeeperAdmin own) throws KeeperException, InterruptedException {
-        Properties lines = new Properties();
-        try {
-            lines.load(new StringReader(new String(own.getConfig(false, new Stat()), StandardCharsets.UTF_8)));
-        } catch (IOException e) {
-            throw new AssertionError("a text in memory", e);
-        }
-        return new EnsembleMembers(lines.stringPropertyNames().stream()
-                .filter(name -> name.startsWith(SERVER))
-                .map(name -> Integer.valueOf(name.substring(SERVER.length())))
-                .collect(Collectors.toCollection(TreeSet::new)));
+    private static SortedMap<Integer, ServerAddress> members(ZooKeeperAdmin own)
+            throws KeeperException, InterruptedException {
+        return ServerLines.parse(own.getConfig(false, new Stat()));
     }
 
     /** Returns the other servers that are following or leading. */
-    private SortedSet<Integer> serving() {
+    private SortedSet<Integer> serving(Map<Integer, ServerAddress> members) {
         SortedSet<Integer> serving = new TreeSet<>();
-        server.servers().forEach((id, address) -> {
+        members.forEach((id, address) -> {
             if (id != server.id() && isServing(address)) {
                 serving.add(id);
             }
@@ -160,12 +170,16 @@ final class ServerMembership {
         return serving;
     }
 
-    private static boolean isServing(ServerAddress address) {
-        try {
-            return FourLetterWordMain.send4LetterWord(
-                            address.host(), address.clientPort(), "srvr", false, ANSWER_MILLIS)
-                    .contains("Mode: ");
-        } catch (IOException | SSLContextException e) {
+    private boolean isServing(ServerAddress address) {
+        SocketFactory sockets = tls.filter(own -> own.mode().connectsWithTls())
+                .<SocketFactory>map(own -> own.keys().context(AccessRole.AGENT).getSocketFactory())
+                .orElseGet(SocketFactory::getDefault);
+        try (Socket socket = sockets.createSocket()) {
+            socket.connect(new InetSocketAddress(address.host(), address.clientPort()), ANSWER_MILLIS);
+            socket.setSoTimeout(ANSWER_MILLIS);
+            socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8).contains("Mode: ");
+        } catch (IOException e) {
             return false;
         }
     }

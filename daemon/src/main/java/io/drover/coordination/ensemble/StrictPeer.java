@@ -1,9 +1,12 @@
 package io.drover.coordination.ensemble;
 
+import io.drover.tls.NodeTls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javax.security.sasl.SaslException;
+import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.server.quorum.Election;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
@@ -14,9 +17,17 @@ import org.apache.zookeeper.server.quorum.QuorumPeer;
  */
 final class StrictPeer extends QuorumPeer {
     private final Consumer<IOException> onDiskError;
+    private final Optional<NodeTls> tls;
 
-    StrictPeer(Consumer<IOException> onDiskError) throws SaslException {
+    StrictPeer(Consumer<IOException> onDiskError, Optional<NodeTls> tls) throws SaslException {
         this.onDiskError = onDiskError;
+        this.tls = tls;
+    }
+
+    @Override
+    public void setCnxnFactory(ServerCnxnFactory clients) {
+        tls.ifPresent(own -> EnsembleTls.protect(clients, own));
+        super.setCnxnFactory(clients);
     }
 
     @Override

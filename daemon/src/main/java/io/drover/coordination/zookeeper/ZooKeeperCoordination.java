@@ -1,13 +1,18 @@
 package io.drover.coordination.zookeeper;
 
+import io.drover.config.ZooKeeperConfig.ServerAddress;
 import io.drover.coordination.Coordination;
 import io.drover.coordination.Election;
 import io.drover.coordination.Membership;
 import io.drover.coordination.RecordStore;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
+import io.drover.tls.NodeTls;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.apache.curator.ensemble.fixed.FixedEnsembleProvider;
 import org.apache.curator.framework.CuratorFramework;
@@ -50,6 +55,17 @@ public final class ZooKeeperCoordination implements Coordination {
      */
     public ZooKeeperCoordination(
             String connect, String cluster, NodeId self, Duration sessionTimeout, InstantSource clock) {
+        this(connect, cluster, self, sessionTimeout, clock, Optional.empty());
+    }
+
+    /** Creates a connection that uses TLS if the node's mode says so. */
+    public ZooKeeperCoordination(
+            String connect,
+            String cluster,
+            NodeId self,
+            Duration sessionTimeout,
+            InstantSource clock,
+            Optional<NodeTls> tls) {
         if (sessionTimeout.compareTo(Duration.ofSeconds(1)) < 0
                 || sessionTimeout.compareTo(Duration.ofMinutes(10)) > 0) {
             throw new IllegalArgumentException(
@@ -58,7 +74,7 @@ public final class ZooKeeperCoordination implements Coordination {
         PathLayout layout = PathLayout.of(cluster);
         Access access = new Access();
         thread = new AdapterThread("drover-coordination");
-        curator = framework(connect, sessionTimeout, access);
+        curator = framework(connect, sessionTimeout, access, tls);
         client = new AsyncClient(curator, thread, access, sessionTimeout);
         ParentPaths folders = new ParentPaths(client, layout);
         Writer writer = new Writer(self.value());
@@ -70,6 +86,19 @@ public final class ZooKeeperCoordination implements Coordination {
     /** Starts connecting and returns immediately. */
     public void start() {
         curator.start();
+    }
+
+    /**
+     * Reads the ensemble's current servers, by ID. Blocks.
+     *
+     * @throws IOException if ZooKeeper does not answer
+     */
+    public SortedMap<Integer, ServerAddress> servers() throws IOException {
+        try {
+            return ServerLines.parse(curator.getConfig().forEnsemble());
+        } catch (Exception e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     @Override
@@ -109,7 +138,8 @@ public final class ZooKeeperCoordination implements Coordination {
         }
     }
 
-    private static CuratorFramework framework(String connect, Duration sessionTimeout, Access access) {
+    private static CuratorFramework framework(
+            String connect, Duration sessionTimeout, Access access, Optional<NodeTls> tls) {
         Duration connectionTimeout = TimeOrder.shorter(sessionTimeout, CONNECTION_TIMEOUT_MAX);
         return CuratorFrameworkFactory.builder()
                 // Use our own server list: the ensemble may publish addresses that clients cannot reach.
@@ -123,7 +153,7 @@ public final class ZooKeeperCoordination implements Coordination {
                 .dontUseContainerParents()
                 .maxCloseWaitMs(1000)
                 .aclProvider(access)
-                .zkClientConfig(new PlainClientConfig())
+                .zkClientConfig(new ClientSettings(tls))
                 .build();
     }
 }

@@ -13,6 +13,7 @@ import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
+import io.drover.tls.NodeTls;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -50,6 +51,11 @@ public final class QemuHypervisor implements Hypervisor {
      * @throws HypervisorException if the directory cannot be created
      */
     public QemuHypervisor(HypervisorConfig.Qemu config, NodeId node, InstantSource clock) {
+        this(config, node, clock, Optional.empty());
+    }
+
+    /** Creates an adapter whose migrations use TLS if the node's mode says so. */
+    public QemuHypervisor(HypervisorConfig.Qemu config, NodeId node, InstantSource clock, Optional<NodeTls> tls) {
         if (!config.accelerator().equals("tcg") && !config.accelerator().equals("kvm")) {
             throw new IllegalArgumentException(
                     "hypervisor accelerator: '" + config.accelerator() + "' (expected: tcg or kvm)");
@@ -59,7 +65,8 @@ public final class QemuHypervisor implements Hypervisor {
         this.clock = clock;
         this.root = GuestFolder.root(config.directory());
         this.host = new QemuHost(config, root);
-        this.migration = new QemuMigration(config.migrationHost(), this::guest, this::checkMemory, new Foresight(this));
+        this.migration = new QemuMigration(
+                config.migrationHost(), this::guest, this::checkMemory, new Foresight(this), new MigrationTls(tls));
     }
 
     @Override

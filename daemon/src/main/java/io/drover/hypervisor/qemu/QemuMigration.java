@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -30,13 +31,15 @@ import java.util.regex.Pattern;
  */
 final class QemuMigration implements LiveMigration {
     /** Allows only an address and port; other text could make QEMU run programs or write files. */
-    private static final Pattern ENDPOINT = Pattern.compile("([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:.]+]):[0-9]{1,5}");
+    private static final Pattern ENDPOINT =
+            Pattern.compile("(?:(?<name>[^@]+)@)?(?<address>([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:.]+]):[0-9]{1,5})");
 
     private final String host;
     private final String listening;
     private final Function<VmId, QemuGuest> guests;
     private final Consumer<VmSpec> memoryCheck;
     private final Foresight foresight;
+    private final MigrationTls tls;
 
     /**
      * Creates the migration service for one host.
@@ -45,13 +48,19 @@ final class QemuMigration implements LiveMigration {
      * @param memoryCheck throws if a guest does not fit
      * @param foresight the host's pre-move checks
      */
-    QemuMigration(String host, Function<VmId, QemuGuest> guests, Consumer<VmSpec> memoryCheck, Foresight foresight) {
+    QemuMigration(
+            String host,
+            Function<VmId, QemuGuest> guests,
+            Consumer<VmSpec> memoryCheck,
+            Foresight foresight,
+            MigrationTls tls) {
         this.host = host.contains(":") ? "[" + host + "]" : host;
         // QEMU listens on all addresses if the host is empty.
         this.listening = OwnName.isOnLoopback(host) ? "" : this.host;
         this.guests = guests;
         this.memoryCheck = memoryCheck;
         this.foresight = foresight;
+        this.tls = tls;
     }
 
     @Override
@@ -74,7 +83,7 @@ final class QemuMigration implements LiveMigration {
         guest.folder().dropMemory();
         guest.launch(vm, true);
         try {
-            return new Receiving(guest, host + ":" + listen(guest));
+            return new Receiving(guest, tls.prepareTarget(guest) + host + ":" + listen(guest));
         } catch (HypervisorException e) {
             guest.end();
             guest.folder().forget();
@@ -118,7 +127,8 @@ final class QemuMigration implements LiveMigration {
     @Override
     public Outgoing send(VmId vm, String endpoint, SendOptions options, SendListener listener) {
         QemuGuest guest = guests.apply(vm);
-        if (!ENDPOINT.matcher(endpoint).matches()) {
+        Matcher target = ENDPOINT.matcher(endpoint);
+        if (!target.matches()) {
             throw QemuFailure.refused(
                     "send VM '" + vm + "'",
                     "endpoint '" + endpoint + "' (expected: an address and a port, for example 192.0.2.7:49152)",
@@ -130,9 +140,10 @@ final class QemuMigration implements LiveMigration {
             throw GuestExecution.refused(
                     "send", guest, now, "end its other migration first, or send it from elsewhere");
         }
+        tls.prepareSource(guest, Optional.ofNullable(target.group("name")));
         GuestExecution.markLetGo(guest, now);
         guest.folder().dropMemory();
-        Sending sending = new Sending(guest, endpoint, options, listener);
+        Sending sending = new Sending(guest, target.group("address"), options, listener);
         Thread thread = new Thread(sending, "send-" + vm);
         thread.setDaemon(true);
         thread.start();

@@ -48,7 +48,9 @@ final class SavedMemory {
         folder.dropMemory();
         try {
             guest.setCapability(true, "events");
-            guest.ask("migrate-set-parameters", QmpConnection.arguments().put("max-bandwidth", NO_LIMIT));
+            guest.ask(
+                    "migrate-set-parameters",
+                    QmpConnection.arguments().put("max-bandwidth", NO_LIMIT).put("tls-creds", ""));
             Path partial = folder.partialMemory();
             String command = "cat > " + partial + " && sync " + partial + " && mv " + partial + " " + folder.memory();
             copy(guest, "save", "migrate", command);

@@ -1,12 +1,17 @@
 package io.drover.api.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.api.http.Pages.Condition;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
+import io.drover.tls.AccessRole;
+import io.drover.tls.TestPki;
+import io.drover.tls.TlsFolder;
+import io.drover.tls.TlsKeys;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,16 +23,22 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,7 +54,40 @@ class PageServerTest {
 
     @BeforeEach
     void start() {
-        server = PageServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), pages);
+        server = PageServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.empty(), pages);
+    }
+
+    @Test
+    void closedServerAnswersOnlyCertificatesThatAreStillValid(@TempDir Path folder) throws Exception {
+        TestPki pki = new TestPki(folder);
+        TlsFolder files = pki.issue("node1", AccessRole.AGENT);
+        TlsKeys node = TlsKeys.ofNode(files, InstantSource.system());
+        TlsKeys viewer = pki.keys("monitoring", AccessRole.VIEWER);
+        SSLContext anonymous = SSLContext.getInstance("TLS");
+        anonymous.init(null, new TrustManager[] {viewer.trustManager(AccessRole.AGENT)}, null);
+        try (PageServer closed = PageServer.start(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.of(node), pages)) {
+            HttpRequest request = HttpRequest.newBuilder(URI.create("https://localhost:" + closed.port() + "/metrics"))
+                    .timeout(PATIENCE)
+                    .build();
+            HttpClient known = HttpClient.newBuilder()
+                    .sslContext(viewer.context(AccessRole.AGENT))
+                    .build();
+            HttpResponse.BodyHandler<String> text = HttpResponse.BodyHandlers.ofString();
+
+            assertThat(known.send(request, text).body()).isEqualTo(pages.metrics());
+            assertThatThrownBy(() -> HttpClient.newBuilder()
+                            .sslContext(anonymous)
+                            .build()
+                            .send(request, text))
+                    .isInstanceOf(IOException.class);
+
+            TestPki.revoke(viewer, files);
+            node.reloadLedger();
+            assertThat(known.send(request, text).statusCode())
+                    .as("on the open connection")
+                    .isEqualTo(403);
+        }
     }
 
     @AfterEach
@@ -224,7 +268,8 @@ class PageServerTest {
     void busyPortIsAProblemThatNamesTheKey() {
         InetSocketAddress busy = new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port());
 
-        ProblemException failure = catchThrowableOfType(ProblemException.class, () -> PageServer.start(busy, pages));
+        ProblemException failure =
+                catchThrowableOfType(ProblemException.class, () -> PageServer.start(busy, Optional.empty(), pages));
 
         assertThat(failure.problem().kind()).isEqualTo(ProblemKind.FAILED);
         assertThat(failure.problem().what()).contains(":" + server.port());
@@ -236,7 +281,8 @@ class PageServerTest {
         int port = server.port();
         server.close();
 
-        try (PageServer next = PageServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), pages)) {
+        try (PageServer next = PageServer.start(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), port), Optional.empty(), pages)) {
             assertThat(next.port()).isEqualTo(port);
         }
     }

@@ -58,7 +58,7 @@ public final class FakeServices implements Services {
     }
 
     @Override
-    public String agentAddress(Path config) {
+    public LocalAgent readAgent(Path config) {
         throw new IllegalArgumentException(config + ": no agent is asked for");
     }
 

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** The program that a test's supervisor runs: one server of an ensemble. */
@@ -24,7 +25,7 @@ public final class ServerProcess {
                             Integer.parseInt(args[i + 3]),
                             Integer.parseInt(args[i + 4])));
         }
-        EnsembleServer.run(new EmbeddedServer(Integer.parseInt(args[1]), servers), Path.of(args[0]));
+        EnsembleServer.run(new EmbeddedServer(Integer.parseInt(args[1]), servers), Path.of(args[0]), Optional.empty());
     }
 
     static List<String> arguments(Path dataDirectory, int id, Map<Integer, ServerAddress> servers) {

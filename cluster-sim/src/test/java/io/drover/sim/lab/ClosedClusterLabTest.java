@@ -1,0 +1,196 @@
+package io.drover.sim.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.drover.config.ConfigFile;
+import io.drover.config.ZooKeeperConfig.ServerAddress;
+import io.drover.coordination.ensemble.TestPorts;
+import io.drover.proto.v1.VmSpec;
+import io.drover.tls.AccessRole;
+import io.drover.tls.CertificateLedger;
+import io.drover.tls.CertifiedKey;
+import io.drover.tls.TlsFolder;
+import io.drover.tls.TlsKeys;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import javax.net.SocketFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three hosts become a closed cluster by the commands that people type, and move a real guest. */
+@Tag("laboratory")
+class ClosedClusterLabTest {
+    private static final int REFUSED = 3;
+    private static final int UNREACHABLE = 6;
+
+    private final List<LabNode> nodes = new ArrayList<>();
+
+    @TempDir
+    private Path root;
+
+    @AfterEach
+    void end() {
+        nodes.forEach(LabNode::crash);
+    }
+
+    @Test
+    void hostsJoinByTokenAndOnlyValidCredentialsGetIn() throws IOException {
+        synchronized (Lab.STARTING) {
+            setUp("cluster", "create", "prod", "--node", "node1");
+            admin("config", "set", "lease.duration=10s", "failover.suspectAfter=10s");
+            setUp("node", "join", admin("node", "token", "node2"));
+            setUp("node", "join", admin("node", "token", "node3"));
+        }
+        GuestFiles guests = new GuestFiles(root);
+        VmSpec vm = guests.make(LabConfiguration.guest("vm1", 32), 1 << 20);
+        admin(
+                "vm",
+                "add",
+                "vm1",
+                "--memory",
+                "32MiB",
+                "--node",
+                "node1",
+                "--boot-image",
+                vm.getBootImage(),
+                "--disk",
+                guests.disk("vm1") + ":raw");
+        awaitStatus(nodes.get(0), "(?s)Healthy.*3 of 3 answer.*vm1 +Running");
+        assertThat(admin("status")).doesNotContain("open:");
+        assertThat(Command.run(
+                                root.resolve("stranger"),
+                                Map.of(),
+                                List.of("status", "--agents", nodes.get(0).address()))
+                        .code())
+                .isEqualTo(UNREACHABLE);
+
+        assertZooKeeperAdmitsOnlyAgents();
+
+        renewAndRevokeTheFirstNode();
+        admin(
+                "certs",
+                "issue",
+                "night-shift",
+                "--role",
+                "operator",
+                "--out",
+                root.resolve("operator.pem").toString());
+        Command.Result drain = operator("node", "drain", "node1", "--wait");
+        assertThat(drain.code()).as(drain.all()).isZero();
+        assertThat(admin("node", "show", "node1", "-o", "json")).contains("night-shift");
+        assertThat(operator("vm", "remove", "vm1").code()).isEqualTo(REFUSED);
+
+        admin("certs", "revoke", "night-shift", "--agents", nodes.get(1).address());
+        await("the revocation on another node")
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> operator("status").code() == UNREACHABLE);
+
+        // The ensemble has grown, so the cluster outlives its founder.
+        nodes.get(0).crash();
+        awaitStatus(nodes.get(1), "(?s)coordinator +node[23].*vm1 +Running");
+        assertThat(guests.truth("vm1", nodes).said().boots()).isEqualTo(1);
+    }
+
+    private void assertZooKeeperAdmitsOnlyAgents() throws IOException {
+        TlsFolder folder = new TlsFolder(root.resolve("node1/tls"));
+        SSLContext agent = TlsKeys.ofNode(folder, InstantSource.system()).context(AccessRole.AGENT);
+        SSLContext administrator =
+                TlsKeys.ofClient(folder.administrator(), InstantSource.system()).context(AccessRole.AGENT);
+        ServerAddress server = ConfigFile.read(nodes.get(0).config())
+                .zookeeper()
+                .embedded()
+                .orElseThrow()
+                .servers()
+                .get(1);
+
+        assertThat(answer(agent.getSocketFactory(), server.clientPort())).contains("Mode: ");
+        assertThat(answer(SocketFactory.getDefault(), server.clientPort())).doesNotContain("Mode: ");
+        assertThat(answer(administrator.getSocketFactory(), server.clientPort()))
+                .startsWith("refused");
+        assertThat(answer(administrator.getSocketFactory(), server.electionPort()))
+                .startsWith("refused");
+    }
+
+    private static String answer(SocketFactory sockets, int port) throws IOException {
+        try (Socket socket = sockets.createSocket("127.0.0.1", port)) {
+            socket.getOutputStream().write("srvr\n".getBytes(StandardCharsets.US_ASCII));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        } catch (SSLException | SocketException e) {
+            return "refused: " + e;
+        }
+    }
+
+    private void renewAndRevokeTheFirstNode() throws IOException {
+        Path identity = new TlsFolder(root.resolve("node1/tls")).identity();
+        String serial = CertificateLedger.serialOf(CertifiedKey.read(identity).certificate());
+        assertThat(run("certs", "revoke", serial).err()).contains("would lose its lease");
+        admin("certs", "renew");
+        admin("certs", "revoke", serial);
+    }
+
+    private void setUp(String... command) {
+        int[] ports = TestPorts.of(5);
+        LabNode node = new LabNode(root, LabSite.LOOPBACK, nodes.size() + 1, ports[0], ports[1], Map.of(), 1, false);
+        List<String> arguments = new ArrayList<>(List.of(command));
+        arguments.addAll(List.of("--address", "127.0.0.1", "--hypervisor", "qemu", "--no-start"));
+        arguments.addAll(List.of(
+                "--config",
+                node.config().toString(),
+                "--data",
+                root.resolve(node.name()).toString()));
+        arguments.add(IntStream.of(ports).mapToObj(Integer::toString).collect(Collectors.joining(",", "--ports=", "")));
+        admin(arguments.toArray(String[]::new));
+        assertThat(run(arguments.toArray(String[]::new)).err()).contains("it is a node already");
+        admin("config", "check", node.config().toString());
+        nodes.add(node);
+        node.startAgent();
+        awaitStatus(nodes.get(0), "(?s)Healthy.*" + node.name() + " +Up");
+    }
+
+    private void awaitStatus(LabNode asked, String pattern) {
+        await().atMost(Lab.LIMIT)
+                .pollInterval(Duration.ofMillis(500))
+                .untilAsserted(() -> assertThat(
+                                run("status", "--agents", asked.address()).all())
+                        .as(Files.readString(asked.log()))
+                        .containsPattern(pattern));
+    }
+
+    private Command.Result run(String... arguments) {
+        return Command.run(root, Map.of(), List.of(arguments));
+    }
+
+    private String admin(String... arguments) {
+        Command.Result result = run(arguments);
+        assertThat(result.code()).as(result.all()).isZero();
+        return result.out();
+    }
+
+    /** Calls the last node, which forwards to the coordinator. */
+    private Command.Result operator(String... arguments) {
+        return Command.run(
+                root,
+                Map.of(
+                        "DROVER_AGENTS",
+                        nodes.get(2).address(),
+                        "DROVER_CREDENTIALS",
+                        root.resolve("operator.pem").toString()),
+                List.of(arguments));
+    }
+}

@@ -1,0 +1,236 @@
+package io.drover.api.access;
+
+import io.drover.api.ProblemTrailer;
+import io.drover.coordination.codec.Times;
+import io.drover.model.NodeId;
+import io.drover.model.Problem;
+import io.drover.model.ProblemException;
+import io.drover.model.ProblemKind;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
+import io.drover.proto.v1.AccessServiceGrpc;
+import io.drover.proto.v1.CertificateStatus;
+import io.drover.proto.v1.CreateJoinTokenRequest;
+import io.drover.proto.v1.CreateJoinTokenResponse;
+import io.drover.proto.v1.ExchangeLedgerRequest;
+import io.drover.proto.v1.ExchangeLedgerResponse;
+import io.drover.proto.v1.IssueCertificateRequest;
+import io.drover.proto.v1.IssueCertificateResponse;
+import io.drover.proto.v1.JoinRequest;
+import io.drover.proto.v1.JoinResponse;
+import io.drover.proto.v1.ListCertificatesRequest;
+import io.drover.proto.v1.ListCertificatesResponse;
+import io.drover.proto.v1.RenewCertificateRequest;
+import io.drover.proto.v1.RenewCertificateResponse;
+import io.drover.proto.v1.RequestContext;
+import io.drover.proto.v1.RevokeCertificateRequest;
+import io.drover.proto.v1.RevokeCertificateResponse;
+import io.drover.tls.AccessRole;
+import io.drover.tls.CertificateAuthority;
+import io.drover.tls.CertificateLedger;
+import io.drover.tls.CertificateLedger.Line;
+import io.drover.tls.CertificateSubject;
+import io.drover.tls.CertifiedKey;
+import io.drover.tls.NodeCertificates;
+import io.drover.tls.TlsKeys;
+import io.grpc.stub.StreamObserver;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** Issues, lists and revokes certificates, and admits new hosts. Must be served behind {@link Authorization}. Thread-safe. */
+public final class AccessServer extends AccessServiceGrpc.AccessServiceImplBase {
+    private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N} ._@'\\\\-]{0,63}");
+    private static final Duration LIFETIME_MIN = Duration.ofMinutes(1);
+    private static final Duration LIFETIME_MAX = CertificateAuthority.LIFETIME.multipliedBy(10);
+
+    private final NodeCertificates certificates;
+    private final TlsKeys keys;
+    private final LedgerExchange exchange;
+    private final Invitations invitations;
+    private final Predicate<String> isRunning;
+    private final Consumer<Reason> events;
+
+    /** Takes, beside its parts, the test for whether the node of a name is running. */
+    public AccessServer(
+            NodeCertificates certificates,
+            LedgerExchange exchange,
+            Invitations invitations,
+            Predicate<String> isRunning,
+            Consumer<Reason> events) {
+        this.certificates = certificates;
+        this.keys = certificates.keys();
+        this.exchange = exchange;
+        this.invitations = invitations;
+        this.isRunning = isRunning;
+        this.events = events;
+    }
+
+    @Override
+    public void issueCertificate(IssueCertificateRequest request, StreamObserver<IssueCertificateResponse> out) {
+        answer(out, () -> {
+            requireAuthority();
+            AccessRole role = AccessRole.named(request.getRole())
+                    .filter(found -> found != AccessRole.AGENT)
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            "role '" + request.getRole() + "' (expected: viewer, operator or administrator)"));
+            Duration lifetime =
+                    request.hasLifetime() ? Times.fromProto(request.getLifetime()) : CertificateAuthority.LIFETIME;
+            require(
+                    NAME.matcher(request.getName()).matches(),
+                    "the name is not valid (expected: up to 64 letters, digits, spaces or ._@'\\-)");
+            require(
+                    lifetime.compareTo(LIFETIME_MIN) >= 0 && lifetime.compareTo(LIFETIME_MAX) <= 0,
+                    "the lifetime is out of range (expected: 1m to 3650d)");
+            require(
+                    keys.ledger().lines().size() < CertificateLedger.LINES_MAX,
+                    "the cluster has reached its limit of " + CertificateLedger.LINES_MAX + " certificates");
+            if (request.getContext().getDryRun()) {
+                return IssueCertificateResponse.getDefaultInstance();
+            }
+            CertificateSubject subject = new CertificateSubject(
+                    request.getName(), role, keys.subject().cluster());
+            CertifiedKey issued = certificates.issue(subject, lifetime);
+            Line line = Line.of(issued.certificate(), subject);
+            audit(request.getContext(), describe(line) + " is issued");
+            exchange.run();
+            return IssueCertificateResponse.newBuilder()
+                    .setCertificate(toProto(line))
+                    .setCredentials(issued.toPem())
+                    .build();
+        });
+    }
+
+    @Override
+    public void listCertificates(ListCertificatesRequest request, StreamObserver<ListCertificatesResponse> out) {
+        answer(out, () -> {
+            exchange.run();
+            return ListCertificatesResponse.newBuilder()
+                    .addAllCertificates(keys.ledger().lines().values().stream()
+                            .sorted(Comparator.comparing(Line::name).thenComparing(Line::expires))
+                            .map(AccessServer::toProto)
+                            .toList())
+                    .build();
+        });
+    }
+
+    @Override
+    public void revokeCertificate(RevokeCertificateRequest request, StreamObserver<RevokeCertificateResponse> out) {
+        answer(out, () -> {
+            exchange.run();
+            List<Line> lines = Revocations.of(keys.ledger(), request.getCertificate(), request.getForce(), isRunning);
+            RevokeCertificateResponse.Builder answer = RevokeCertificateResponse.newBuilder();
+            lines.forEach(line -> answer.addEffects(describe(line) + " is revoked"));
+            if (!request.getContext().getDryRun()) {
+                certificates.merge(lines);
+                answer.getEffectsList().forEach(effect -> audit(request.getContext(), effect));
+                if (!exchange.run()) {
+                    answer.addEffects("only " + keys.subject().name() + " knows so far; repeat this on another node");
+                }
+            }
+            return answer.build();
+        });
+    }
+
+    @Override
+    public void renewCertificate(RenewCertificateRequest request, StreamObserver<RenewCertificateResponse> out) {
+        answer(out, () -> {
+            requireAuthority();
+            String effect = describe(Line.of(keys.identity().certificate(), keys.subject()))
+                    + " is replaced, and stays valid until it expires or is revoked";
+            if (!request.getContext().getDryRun()) {
+                certificates.renew();
+                audit(request.getContext(), effect);
+                exchange.run();
+            }
+            return RenewCertificateResponse.newBuilder().addEffects(effect).build();
+        });
+    }
+
+    @Override
+    public void createJoinToken(CreateJoinTokenRequest request, StreamObserver<CreateJoinTokenResponse> out) {
+        answer(out, () -> {
+            requireAuthority();
+            NodeId node = new NodeId(request.getNode());
+            require(
+                    !isRunning.test(node.value()),
+                    "a node named " + node + " is running (expected: the name of a new node)");
+            CreateJoinTokenResponse answer = invitations.create(node, request, keys);
+            if (!request.getContext().getDryRun()) {
+                audit(request.getContext(), "a join token for " + node + " is created");
+            }
+            return answer;
+        });
+    }
+
+    @Override
+    public void join(JoinRequest request, StreamObserver<JoinResponse> out) {
+        answer(out, () -> {
+            JoinResponse.Builder answer = invitations.redeem(request);
+            events.accept(Reason.of(Severity.INFO, Topic.NODE, answer.getNode(), "has used its join token"));
+            return answer.setCluster(keys.subject().cluster())
+                    .setAuthority(certificates.authority().root().toPem())
+                    .setLedger(keys.ledger().format())
+                    .build();
+        });
+    }
+
+    @Override
+    public void exchangeLedger(ExchangeLedgerRequest request, StreamObserver<ExchangeLedgerResponse> out) {
+        answer(out, () -> exchange.answer(request));
+    }
+
+    private void requireAuthority() {
+        if (!certificates.hasAuthority()) {
+            throw new ProblemException(Problem.of(
+                    ProblemKind.REFUSED,
+                    "this cluster issues no certificates",
+                    "they come from your own PKI",
+                    "have your PKI issue one for CN=NAME,OU=ROLE,O="
+                            + keys.subject().cluster()));
+        }
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+
+    private void audit(RequestContext context, String what) {
+        String reason = context.getReason().isBlank() ? "" : ": " + context.getReason();
+        events.accept(Reason.of(Severity.INFO, Topic.NODE, keys.subject().name(), what + reason)
+                .by(context.getActor()));
+    }
+
+    private static String describe(Line line) {
+        return "certificate " + line.serial() + " of " + line.name() + " (" + line.role() + ")";
+    }
+
+    private static CertificateStatus toProto(Line line) {
+        return CertificateStatus.newBuilder()
+                .setSerial(line.serial())
+                .setName(line.name())
+                .setRole(line.role())
+                .setExpires(Times.toProto(line.expires()))
+                .setRevoked(line.isRevoked())
+                .build();
+    }
+
+    private static <R> void answer(StreamObserver<R> out, Callable<R> work) {
+        try {
+            out.onNext(work.call());
+            out.onCompleted();
+        } catch (IllegalArgumentException e) {
+            out.onError(ProblemTrailer.toStatus(
+                    Problem.of(ProblemKind.USAGE, "the request is not accepted", String.valueOf(e.getMessage()))));
+        } catch (Exception e) {
+            out.onError(ProblemTrailer.toStatus(e));
+        }
+    }
+}

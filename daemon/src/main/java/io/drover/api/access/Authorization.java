@@ -1,0 +1,192 @@
+package io.drover.api.access;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.drover.proto.v1.AccessServiceGrpc;
+import io.drover.proto.v1.MigrateRequest;
+import io.drover.proto.v1.RenewRequest;
+import io.drover.proto.v1.ReportRequest;
+import io.drover.proto.v1.RequestContext;
+import io.drover.tls.AccessRole;
+import io.drover.tls.CertificateSubject;
+import io.drover.tls.NodeTls;
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.Grpc;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.Status;
+import io.grpc.StatusException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.Optional;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Authorizes every gRPC call by the caller's certificate, and again for each message, so that a revocation also ends
+ * streams. The certificate's name replaces whatever a person's request says about its sender. Thread-safe.
+ */
+public final class Authorization implements ServerInterceptor {
+    private final NodeTls tls;
+
+    public Authorization(NodeTls tls) {
+        this.tls = tls;
+    }
+
+    @Override
+    public <Q, R> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+        MethodDescriptor<Q, R> method = call.getMethodDescriptor();
+        SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
+        // While a cluster is being closed, plain callers keep what they had, but must not obtain keys.
+        boolean isExempt = session == null
+                ? tls.mode().acceptsPlain() && !AccessServiceGrpc.SERVICE_NAME.equals(method.getServiceName())
+                : MethodRoles.takesToken(method);
+        if (isExempt) {
+            return next.startCall(call, headers);
+        }
+        try {
+            X509Certificate certificate = certificateOf(session);
+            authorize(certificate, method);
+            AuthorizedCall<Q, R> authorized = new AuthorizedCall<>(call, certificate);
+            return authorized.listener(next.startCall(authorized, headers));
+        } catch (StatusException e) {
+            call.close(e.getStatus(), new Metadata());
+            return new ServerCall.Listener<>() {};
+        }
+    }
+
+    private static X509Certificate certificateOf(@Nullable SSLSession session) throws StatusException {
+        Status missing = Status.UNAUTHENTICATED.withDescription("this call needs a certificate of the cluster");
+        if (session == null) {
+            throw missing.asException();
+        }
+        try {
+            return (X509Certificate) session.getPeerCertificates()[0];
+        } catch (SSLPeerUnverifiedException e) {
+            throw missing.withCause(e).asException();
+        }
+    }
+
+    private CertificateSubject authorize(X509Certificate certificate, MethodDescriptor<?, ?> method)
+            throws StatusException {
+        CertificateSubject caller;
+        try {
+            caller = tls.keys().identify(certificate);
+        } catch (CertificateException e) {
+            throw Status.UNAUTHENTICATED.withDescription(e.getMessage()).asException();
+        }
+        AccessRole needed =
+                MethodRoles.of(method).orElseThrow(() -> denied("no role may call " + method.getFullMethodName()));
+        if (!caller.role().includes(needed)) {
+            throw denied(caller.name() + " has the role " + caller.role() + ", and this needs the role " + needed);
+        }
+        return caller;
+    }
+
+    private static StatusException denied(String why) {
+        return Status.PERMISSION_DENIED.withDescription(why).asException();
+    }
+
+    /** An agent speaks only for its own node. It keeps the name in a person's request that it forwards. */
+    @SuppressWarnings("unchecked") // a message's builder builds the same type
+    private static <Q> Q attributed(Q request, CertificateSubject caller) throws StatusException {
+        Optional<String> other = sendingNode(request).filter(node -> !node.equals(caller.name()));
+        if (other.isPresent()) {
+            throw denied(caller.name() + " may not speak for node " + other.get());
+        }
+        if (caller.role() != AccessRole.AGENT && request instanceof Message message) {
+            FieldDescriptor field = message.getDescriptorForType().findFieldByName("context");
+            if (field != null && message.getField(field) instanceof RequestContext context) {
+                return (Q) message.toBuilder()
+                        .setField(
+                                field,
+                                context.toBuilder().setActor(caller.name()).build())
+                        .build();
+            }
+        }
+        return request;
+    }
+
+    private static Optional<String> sendingNode(Object request) {
+        if (request instanceof ReportRequest report) {
+            return Optional.of(report.getNode());
+        } else if (request instanceof RenewRequest renewal) {
+            return Optional.of(renewal.getNode());
+        } else if (request instanceof MigrateRequest move && move.hasOffer()) {
+            return Optional.of(move.getOffer().getSource());
+        }
+        return Optional.empty();
+    }
+
+    /** A call that may be closed here while its service still uses it. The service then sees a cancellation. */
+    private final class AuthorizedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
+        private final X509Certificate certificate;
+        private boolean isClosed;
+        private volatile boolean isDenied;
+
+        AuthorizedCall(ServerCall<Q, R> call, X509Certificate certificate) {
+            super(call);
+            this.certificate = certificate;
+        }
+
+        @Override
+        public synchronized void sendHeaders(Metadata headers) {
+            if (!isClosed) {
+                super.sendHeaders(headers);
+            }
+        }
+
+        @Override
+        public synchronized void sendMessage(R message) {
+            try {
+                authorize(certificate, getMethodDescriptor());
+                if (!isClosed) {
+                    super.sendMessage(message);
+                }
+            } catch (StatusException e) {
+                deny(e);
+            }
+        }
+
+        @Override
+        public synchronized void close(Status status, Metadata trailers) {
+            if (!isClosed) {
+                isClosed = true;
+                super.close(status, trailers);
+            }
+        }
+
+        private void deny(StatusException why) {
+            isDenied = true;
+            close(why.getStatus(), new Metadata());
+        }
+
+        ServerCall.Listener<Q> listener(ServerCall.Listener<Q> service) {
+            return new SimpleForwardingServerCallListener<>(service) {
+                @Override
+                public void onMessage(Q request) {
+                    try {
+                        super.onMessage(attributed(request, authorize(certificate, getMethodDescriptor())));
+                    } catch (StatusException e) {
+                        deny(e);
+                    }
+                }
+
+                @Override
+                public void onComplete() {
+                    if (isDenied) {
+                        super.onCancel();
+                    } else {
+                        super.onComplete();
+                    }
+                }
+            };
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package io.drover.api.access;
+
+import io.drover.config.HostPort;
+import io.drover.config.ZooKeeperConfig.ServerAddress;
+import io.drover.coordination.codec.Times;
+import io.drover.model.NodeId;
+import io.drover.model.Problem;
+import io.drover.model.ProblemException;
+import io.drover.model.ProblemKind;
+import io.drover.proto.v1.CreateJoinTokenRequest;
+import io.drover.proto.v1.CreateJoinTokenResponse;
+import io.drover.proto.v1.JoinRequest;
+import io.drover.proto.v1.JoinResponse;
+import io.drover.proto.v1.ZooKeeperServer;
+import io.drover.tls.JoinToken;
+import io.drover.tls.TlsKeys;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** The join tokens that this agent has created, and the place that each new host gets. Kept in memory. Thread-safe. */
+public final class Invitations {
+    static final Duration LIFETIME = Duration.ofHours(1);
+
+    /** More servers would slow every write without covering any more likely failure. */
+    private static final int SERVERS_MAX = 5;
+
+    private static final int SERVER_ID_MAX = 255;
+
+    private final String address;
+    private final String connect;
+    private final Supplier<SortedMap<Integer, ServerAddress>> servers;
+    private final InstantSource clock;
+    private final Map<NodeId, Invitation> open = new HashMap<>();
+
+    private record Invitation(NodeId node, String secret, Optional<Integer> replaces, Instant expires) {}
+
+    /**
+     * Starts without tokens.
+     *
+     * @param address where other hosts reach this agent
+     * @param connect this node's ZooKeeper connect string
+     * @param servers reads the servers that agents run, by ID; yields none for an external ensemble, and may block
+     */
+    public Invitations(
+            String address, String connect, Supplier<SortedMap<Integer, ServerAddress>> servers, InstantSource clock) {
+        this.address = address;
+        this.connect = connect;
+        this.servers = servers;
+        this.clock = clock;
+    }
+
+    /** Creates a token, which cancels an earlier one for the same node. */
+    synchronized CreateJoinTokenResponse create(NodeId node, CreateJoinTokenRequest request, TlsKeys keys) {
+        Optional<Integer> replaces = Optional.of(request.getReplaces())
+                .filter(host -> !host.isEmpty())
+                .map(this::idOf);
+        Instant expires = clock.instant().plus(LIFETIME);
+        CreateJoinTokenResponse.Builder answer =
+                CreateJoinTokenResponse.newBuilder().setExpires(Times.toProto(expires));
+        if (!request.getContext().getDryRun()) {
+            JoinToken token = JoinToken.create(keys.identity().certificate(), address);
+            dropExpired();
+            open.put(node, new Invitation(node, token.secret(), replaces, expires));
+            answer.setToken(token.format());
+        }
+        return answer.build();
+    }
+
+    private int idOf(String host) {
+        SortedMap<Integer, ServerAddress> all = servers.get();
+        List<Integer> found = all.entrySet().stream()
+                .filter(server -> server.getValue().host().equalsIgnoreCase(host))
+                .map(Map.Entry::getKey)
+                .toList();
+        if (found.size() != 1) {
+            throw new ProblemException(Problem.of(
+                    ProblemKind.USAGE,
+                    "no token is created",
+                    "'" + host + "' has " + found.size() + " ZooKeeper servers (expected: one)",
+                    "name one of "
+                            + all.values().stream().map(ServerAddress::host).toList()));
+        }
+        return found.get(0);
+    }
+
+    /** Uses up a token, and returns the new node's name and ZooKeeper servers. After a failure the token stays valid. */
+    synchronized JoinResponse.Builder redeem(JoinRequest request) {
+        dropExpired();
+        byte[] secret = request.getSecret().getBytes(StandardCharsets.UTF_8);
+        Invitation invitation = open.values().stream()
+                .filter(each -> MessageDigest.isEqual(secret, each.secret.getBytes(StandardCharsets.UTF_8)))
+                .findAny()
+                .orElseThrow(() -> new ProblemException(Problem.of(
+                        ProblemKind.REFUSED,
+                        "the token is not valid",
+                        "it was used, it is over an hour old, or its agent has restarted",
+                        "create another on a node of the cluster: drover node token NAME")));
+        JoinResponse.Builder answer =
+                place(request.getServer(), invitation.replaces).setNode(invitation.node.value());
+        open.remove(invitation.node);
+        return answer;
+    }
+
+    private JoinResponse.Builder place(ZooKeeperServer offered, Optional<Integer> replaces) {
+        SortedMap<Integer, ZooKeeperServer> all = new TreeMap<>();
+        servers.get().forEach((id, server) -> all.put(id, toProto(id, server)));
+        // IDs are random, because a server that has left for a while, or is joining elsewhere, is not listed.
+        int fresh = ThreadLocalRandom.current()
+                .ints(SERVERS_MAX + 1, SERVER_ID_MAX + 1)
+                .filter(id -> !all.containsKey(id))
+                .findFirst()
+                .orElseThrow();
+        // A reinstalled host takes its own place again.
+        Optional<Integer> known = all.values().stream()
+                .filter(server -> client(server).equals(client(offered)))
+                .map(ZooKeeperServer::getId)
+                .findAny();
+        replaces.ifPresent(all::remove);
+        if (all.isEmpty()) {
+            return JoinResponse.newBuilder().setConnect(connect);
+        } else if (known.isEmpty() && all.size() >= SERVERS_MAX) {
+            return JoinResponse.newBuilder()
+                    .setConnect(all.values().stream().map(Invitations::client).collect(Collectors.joining(",")));
+        }
+        int id = known.orElse(fresh);
+        all.put(id, offered.toBuilder().setId(id).build());
+        return JoinResponse.newBuilder().setServerId(id).addAllServers(all.values());
+    }
+
+    private static String client(ZooKeeperServer server) {
+        return new HostPort(server.getHost(), server.getClientPort()).toString();
+    }
+
+    private static ZooKeeperServer toProto(int id, ServerAddress server) {
+        return ZooKeeperServer.newBuilder()
+                .setId(id)
+                .setHost(server.host())
+                .setClientPort(server.clientPort())
+                .setQuorumPort(server.quorumPort())
+                .setElectionPort(server.electionPort())
+                .build();
+    }
+
+    private void dropExpired() {
+        open.values().removeIf(each -> each.expires.isBefore(clock.instant()));
+    }
+}

@@ -1,0 +1,98 @@
+package io.drover.api.access;
+
+import io.drover.proto.v1.AccessServiceGrpc;
+import io.drover.proto.v1.ClusterServiceGrpc;
+import io.drover.proto.v1.HostServiceGrpc;
+import io.drover.proto.v1.LeaseServiceGrpc;
+import io.drover.proto.v1.MigrationServiceGrpc;
+import io.drover.proto.v1.ReportServiceGrpc;
+import io.drover.tls.AccessRole;
+import io.grpc.MethodDescriptor;
+import io.grpc.health.v1.HealthGrpc;
+import io.grpc.reflection.v1.ServerReflectionGrpc;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** The least role that each gRPC method needs. A method that is not listed is refused to everybody. */
+final class MethodRoles {
+    private static final Map<String, AccessRole> ROLES = new HashMap<>();
+
+    static {
+        declare(
+                AccessRole.VIEWER,
+                ClusterServiceGrpc.getGetStatusMethod(),
+                ClusterServiceGrpc.getGetQuorumMethod(),
+                ClusterServiceGrpc.getGetConfigMethod(),
+                ClusterServiceGrpc.getExplainVmMethod(),
+                ClusterServiceGrpc.getListOperationsMethod(),
+                ClusterServiceGrpc.getGetOperationMethod(),
+                ClusterServiceGrpc.getWatchOperationMethod(),
+                ClusterServiceGrpc.getListEventsMethod(),
+                ClusterServiceGrpc.getWatchEventsMethod(),
+                HealthGrpc.getCheckMethod(),
+                HealthGrpc.getWatchMethod(),
+                ServerReflectionGrpc.getServerReflectionInfoMethod());
+        declare(
+                AccessRole.OPERATOR,
+                ClusterServiceGrpc.getDrainNodeMethod(),
+                ClusterServiceGrpc.getResumeNodeMethod(),
+                ClusterServiceGrpc.getEvacuateNodeMethod(),
+                ClusterServiceGrpc.getClearQuarantineMethod(),
+                ClusterServiceGrpc.getStartVmMethod(),
+                ClusterServiceGrpc.getStopVmMethod(),
+                ClusterServiceGrpc.getMigrateVmMethod(),
+                ClusterServiceGrpc.getCancelVmMethod(),
+                ClusterServiceGrpc.getCancelOperationMethod());
+        declare(
+                AccessRole.ADMINISTRATOR,
+                ClusterServiceGrpc.getFenceNodeMethod(),
+                ClusterServiceGrpc.getConfirmNodeDeadMethod(),
+                ClusterServiceGrpc.getRemoveNodeMethod(),
+                ClusterServiceGrpc.getAddVoterMethod(),
+                ClusterServiceGrpc.getRemoveVoterMethod(),
+                ClusterServiceGrpc.getArmMethod(),
+                ClusterServiceGrpc.getDisarmMethod(),
+                ClusterServiceGrpc.getSetConfigMethod(),
+                ClusterServiceGrpc.getAddRuleMethod(),
+                ClusterServiceGrpc.getRemoveRuleMethod(),
+                ClusterServiceGrpc.getAddVmMethod(),
+                ClusterServiceGrpc.getRemoveVmMethod(),
+                ClusterServiceGrpc.getSetVmMethod(),
+                HostServiceGrpc.getLeaveMethod(),
+                AccessServiceGrpc.getIssueCertificateMethod(),
+                AccessServiceGrpc.getListCertificatesMethod(),
+                AccessServiceGrpc.getRevokeCertificateMethod(),
+                AccessServiceGrpc.getRenewCertificateMethod(),
+                AccessServiceGrpc.getCreateJoinTokenMethod());
+        declare(
+                AccessRole.AGENT,
+                ReportServiceGrpc.getReportMethod(),
+                LeaseServiceGrpc.getRenewMethod(),
+                LeaseServiceGrpc.getRevokeMethod(),
+                LeaseServiceGrpc.getAnnounceMethod(),
+                MigrationServiceGrpc.getMigrateMethod(),
+                MigrationServiceGrpc.getCheckMigrationMethod(),
+                MigrationServiceGrpc.getCheckReceptionMethod(),
+                MigrationServiceGrpc.getCheckGuestMethod(),
+                AccessServiceGrpc.getExchangeLedgerMethod());
+    }
+
+    private MethodRoles() {}
+
+    private static void declare(AccessRole role, MethodDescriptor<?, ?>... methods) {
+        for (MethodDescriptor<?, ?> method : methods) {
+            ROLES.put(method.getFullMethodName(), role);
+        }
+    }
+
+    static Optional<AccessRole> of(MethodDescriptor<?, ?> method) {
+        return Optional.ofNullable(ROLES.get(method.getFullMethodName()));
+    }
+
+    /** Returns whether a token takes the place of a certificate. */
+    static boolean takesToken(MethodDescriptor<?, ?> method) {
+        return method.getFullMethodName()
+                .equals(AccessServiceGrpc.getJoinMethod().getFullMethodName());
+    }
+}

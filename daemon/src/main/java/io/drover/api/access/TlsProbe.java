@@ -1,0 +1,51 @@
+package io.drover.api.access;
+
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.HealthLevel;
+import io.drover.model.ProbeStatus;
+import io.drover.tls.NodeTls;
+import io.drover.tls.TlsMode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Reports a node's TLS mode and the state of its certificate among its health probes. */
+public final class TlsProbe {
+    private static final Duration WARN_BEFORE = Duration.ofDays(30);
+
+    private TlsProbe() {}
+
+    /**
+     * Judges a node's keys. The worst level is a warning, because an evacuation would not help.
+     *
+     * @param failure why the files could not be renewed or reloaded, if so
+     */
+    public static ProbeStatus of(NodeTls tls, Optional<String> failure, Instant now) {
+        Instant expires = tls.keys().identity().expires();
+        boolean isWarning = failure.isPresent() || expires.isBefore(now.plus(WARN_BEFORE));
+        return new ProbeStatus(
+                name(tls.mode()),
+                isWarning ? HealthLevel.WARNING : HealthLevel.HEALTHY,
+                "its certificate expires at " + expires
+                        + failure.map(why -> ", and its files are unusable: " + why)
+                                .orElse(""),
+                now);
+    }
+
+    /** Returns the reporting nodes that accept callers without a certificate. */
+    public static List<String> openNodes(ClusterView view) {
+        String closed = name(TlsMode.REQUIRE);
+        return view.nodes().values().stream()
+                .flatMap(node -> node.report().stream())
+                .filter(report ->
+                        report.probes().stream().noneMatch(probe -> probe.name().equals(closed)))
+                .map(report -> report.node().value())
+                .toList();
+    }
+
+    /** The names of configured probes cannot contain a colon. */
+    private static String name(TlsMode mode) {
+        return "tls:" + mode;
+    }
+}

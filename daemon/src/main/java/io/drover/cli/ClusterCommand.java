@@ -1,0 +1,116 @@
+package io.drover.cli;
+
+import io.drover.cli.client.AgentList;
+import io.drover.cli.client.ClusterClient;
+import io.drover.cli.setup.HostDiscovery;
+import io.drover.cli.setup.NewHost;
+import io.drover.cli.shell.CommandException;
+import io.drover.cli.shell.ExitCode;
+import io.drover.proto.v1.CreateJoinTokenRequest;
+import io.drover.proto.v1.JoinRequest;
+import io.drover.proto.v1.JoinResponse;
+import io.drover.tls.CertificateAuthority;
+import io.drover.tls.JoinToken;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code drover cluster}, and the two commands of {@code drover node} that add a host. */
+@Command(name = "cluster", description = "Creates a cluster.", subcommands = ClusterCommand.Create.class)
+final class ClusterCommand {
+    /** {@code drover cluster create}. */
+    @Command(
+            name = "create",
+            description =
+                    "Makes this host the first node of a new, closed cluster: writes its configuration and keys, and starts its agent.")
+    static final class Create extends SetupCommand {
+        @Parameters(paramLabel = "NAME", arity = "0..1", description = "Name of the cluster. Default: drover.")
+        private String cluster = "drover";
+
+        @Option(names = "--node", paramLabel = "NAME", description = "Name of this node. Default: the host's name.")
+        private @Nullable String node;
+
+        @Override
+        JoinResponse preview(NewHost host) {
+            return super.preview(host).toBuilder()
+                    .setCluster(cluster)
+                    .setNode(node == null ? HostDiscovery.shortName() : node)
+                    .build();
+        }
+
+        @Override
+        JoinResponse admit(NewHost host) {
+            CertificateAuthority authority = CertificateAuthority.create(
+                    cluster, program().surroundings().clock().instant());
+            return preview(host).toBuilder()
+                    .setAuthority(authority.root().toPem())
+                    .build();
+        }
+    }
+
+    /** {@code drover node token}. */
+    @Command(name = "token", description = "Prints a secret token with which one new host can join within an hour.")
+    static final class Token extends WriteCommand.OfNode {
+        @Option(
+                names = "--replaces",
+                paramLabel = "HOST",
+                description = "The address of a dead host whose ZooKeeper server the new one replaces.")
+        private String replaces = "";
+
+        @Override
+        ExitCode run(ClusterClient client) {
+            return carryOutAtOnce(
+                    client,
+                    "let a host join as " + name,
+                    (stub, context) -> ClusterClient.access(stub)
+                            .createJoinToken(CreateJoinTokenRequest.newBuilder()
+                                    .setContext(context)
+                                    .setNode(name)
+                                    .setReplaces(replaces)
+                                    .build()),
+                    answer -> {
+                        program().note("on the new host, run 'drover node join' with this token:");
+                        return List.of(answer.getToken());
+                    });
+        }
+    }
+
+    /** {@code drover node join}. */
+    @Command(
+            name = "join",
+            description = "Adds this host to a cluster: writes its configuration and keys, and starts its agent.")
+    static final class Join extends SetupCommand {
+        @Parameters(
+                paramLabel = "TOKEN",
+                description = "What 'drover node token' printed, or @FILE for a file that holds it.")
+        private String text = "";
+
+        @Option(names = "--witness", description = "Only vote, and run no VMs. A cluster of two hosts needs a witness.")
+        private boolean witness;
+
+        @Override
+        boolean isWitness() {
+            return witness;
+        }
+
+        @Override
+        JoinResponse admit(NewHost host) {
+            JoinToken token = JoinToken.parse(text)
+                    .orElseThrow(() -> CommandException.of(
+                            ExitCode.USAGE,
+                            "the token is not valid",
+                            "it is incomplete or mistyped",
+                            "copy the whole line that 'drover node token' printed"));
+            JoinRequest request = JoinRequest.newBuilder()
+                    .setSecret(token.secret())
+                    .setServer(host.server())
+                    .build();
+            try (ClusterClient client =
+                    program().client(AgentList.single(token.address(), "the token", token.channelCredentials()))) {
+                return client.write(stub -> ClusterClient.access(stub).join(request));
+            }
+        }
+    }
+}

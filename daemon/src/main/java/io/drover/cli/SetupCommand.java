@@ -1,0 +1,185 @@
+package io.drover.cli;
+
+import io.drover.api.json.ProtoJson;
+import io.drover.cli.client.AgentList;
+import io.drover.cli.client.ClusterClient;
+import io.drover.cli.local.ClusterPoller;
+import io.drover.cli.output.StatusView;
+import io.drover.cli.setup.AgentStarter;
+import io.drover.cli.setup.ConfigText;
+import io.drover.cli.setup.HostDiscovery;
+import io.drover.cli.setup.NewHost;
+import io.drover.cli.shell.CommandException;
+import io.drover.cli.shell.Durations;
+import io.drover.cli.shell.ExitCode;
+import io.drover.cli.shell.Surroundings;
+import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.JoinResponse;
+import io.drover.proto.v1.NodeState;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Turns this host into a node. Everything that can be checked is checked before a token is used up. */
+abstract class SetupCommand extends BaseCommand {
+    @Option(
+            names = "--address",
+            paramLabel = "HOST",
+            description =
+                    "Name or address at which the other hosts reach this one. Default: its name, or its only address.")
+    private @Nullable String address;
+
+    @Option(
+            names = "--hypervisor",
+            paramLabel = "KIND",
+            description = "hyperv, qemu or sim. Default: the one that is installed.")
+    private @Nullable String hypervisor;
+
+    @Option(
+            names = "--ports",
+            split = ",",
+            paramLabel = "PORT",
+            description =
+                    "The ports for gRPC, HTTP, and ZooKeeper's clients, quorum and election. Default: 7443,7480,2181,2888,3888.")
+    private List<Integer> ports = List.of(7443, 7480, 2181, 2888, 3888);
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description =
+                    "The configuration file to write. Default: that of the installed package, or .drover/agent.yaml in the home folder.")
+    private @Nullable Path config;
+
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description =
+                    "The data folder. Default: that of the installed package, or .drover/data in the home folder.")
+    private @Nullable Path data;
+
+    @Option(names = "--no-start", description = "Write the files, but do not start the agent.")
+    private boolean noStart;
+
+    @Option(names = "--dry-run", description = "Check this host and show its configuration; change nothing.")
+    private boolean dryRun;
+
+    @Option(
+            names = "--start-timeout",
+            paramLabel = "DURATION",
+            converter = Durations.class,
+            description = "How long the node may take to come up. Default: 2m.")
+    private Duration startTimeout = Duration.ofMinutes(2);
+
+    /** Obtains this host's place in the cluster, and the cluster's keys. */
+    abstract JoinResponse admit(NewHost host);
+
+    /** Returns what is known of that place without asking the cluster. */
+    JoinResponse preview(NewHost host) {
+        return JoinResponse.newBuilder()
+                .setCluster("CLUSTER")
+                .setNode("NODE")
+                .setServerId(1)
+                .addServers(host.server().toBuilder().setId(1))
+                .build();
+    }
+
+    boolean isWitness() {
+        return false;
+    }
+
+    @Override
+    final ExitCode run() {
+        Surroundings surroundings = program().surroundings();
+        Quiet.libraries(surroundings);
+        try {
+            NewHost host = describe(new HostDiscovery(surroundings));
+            host.check();
+            String draft = ConfigText.of(host, preview(host));
+            validate(draft);
+            if (dryRun) {
+                surroundings.out().print(draft);
+                program().note("nothing was changed; without --dry-run this is written to " + host.config());
+                return ExitCode.DONE;
+            }
+            JoinResponse place = admit(host);
+            host.install(place);
+            program()
+                    .note("wrote " + host.config() + ", and the keys in "
+                            + host.tls().path());
+            program().note(host.pointClient(surroundings.folder().resolve(AgentList.OWN_FILE)));
+            Optional<String> started = noStart ? Optional.empty() : AgentStarter.start(host.config());
+            program()
+                    .note(started.orElse("install the service, or run: drover " + (isWitness() ? "witness" : "agent")
+                            + " --config " + host.config()));
+            if (started.isPresent()) {
+                awaitNode(host, place.getNode());
+            }
+            return ExitCode.DONE;
+        } catch (IOException e) {
+            throw CommandException.of(
+                    ExitCode.FAILED,
+                    "this host is not set up",
+                    e.toString(),
+                    "check the permissions, or name other places with --config and --data");
+        }
+    }
+
+    private NewHost describe(HostDiscovery found) throws IOException {
+        Optional<String> kind = isWitness()
+                ? Optional.empty()
+                : Optional.of(hypervisor == null ? found.hypervisor() : hypervisor.toLowerCase(Locale.ROOT));
+        return new NewHost(
+                address == null ? HostDiscovery.address() : address,
+                ports,
+                kind,
+                RequiredPath.of(config == null ? found.config(isWitness()) : config),
+                RequiredPath.of(data == null ? found.data() : data));
+    }
+
+    private static void validate(String text) throws IOException {
+        Path draft = Files.createTempFile("drover", ".yaml");
+        try {
+            Drover.services().readAgent(Files.writeString(draft, text));
+        } catch (IllegalArgumentException e) {
+            String why = String.valueOf(e.getMessage()).replaceAll(Pattern.quote(draft.toString()) + "[:\\d]* ", "");
+            throw CommandException.of(ExitCode.USAGE, "this host is not set up", why, "correct the options");
+        } finally {
+            Files.delete(draft);
+        }
+    }
+
+    private void awaitNode(NewHost host, String node) {
+        AgentFile file = AgentFile.read(host.config());
+        // The agent issues its certificate as it starts, so each attempt reads the keys anew.
+        Supplier<GetStatusResponse> status = () -> {
+            try (ClusterClient client =
+                    program().client(file.agent(program().surroundings().clock()))) {
+                return client.status();
+            }
+        };
+        GetStatusResponse up =
+                new ClusterPoller("node " + node, status, startTimeout, () -> {}).until(now -> notUp(now, node));
+        program()
+                .printer()
+                .print(
+                        () -> ProtoJson.tree(up),
+                        () -> new StatusView(up, program().colours()).lines());
+        program().note("to add a host: drover node token NAME");
+    }
+
+    private static Optional<String> notUp(GetStatusResponse status, String name) {
+        boolean isUp = status.getNodesList().stream()
+                .anyMatch(node -> node.getName().equals(name)
+                        && node.getState() == NodeState.NODE_STATE_UP
+                        && node.getClosedForCount() == 0);
+        return isUp ? Optional.empty() : Optional.of("it is not up; " + String.join("; ", status.getProblemsList()));
+    }
+}

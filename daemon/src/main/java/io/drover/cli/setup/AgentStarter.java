@@ -1,0 +1,41 @@
+package io.drover.cli.setup;
+
+import io.drover.cli.shell.CommandException;
+import io.drover.cli.shell.ExitCode;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Starts a node's agent through the script beside the launcher, which knows the system's service manager. */
+public final class AgentStarter {
+    private AgentStarter() {}
+
+    /**
+     * Returns what the script started, or empty if this installation has no such script.
+     *
+     * @throws CommandException if the script fails
+     */
+    public static Optional<String> start(Path config) throws IOException {
+        Optional<Path> script = Optional.ofNullable(System.getProperty("drover.command"))
+                .map(launcher -> Path.of(launcher).resolveSibling("drover-start"))
+                .filter(Files::isExecutable);
+        if (script.isEmpty()) {
+            return Optional.empty();
+        }
+        Process process = new ProcessBuilder(script.get().toString(), config.toString())
+                .redirectErrorStream(true)
+                .start();
+        process.getOutputStream().close();
+        String output = new String(process.getInputStream().readAllBytes(), Charset.defaultCharset()).strip();
+        if (process.onExit().join().exitValue() != 0) {
+            throw CommandException.of(
+                    ExitCode.FAILED,
+                    "the node is set up, but its agent did not start",
+                    output,
+                    "remove the cause, then run: " + script.get() + " " + config);
+        }
+        return Optional.of(output);
+    }
+}

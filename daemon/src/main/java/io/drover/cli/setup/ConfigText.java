@@ -1,0 +1,86 @@
+package io.drover.cli.setup;
+
+import io.drover.cli.shell.CommandException;
+import io.drover.cli.shell.ExitCode;
+import io.drover.proto.v1.JoinResponse;
+import java.util.stream.Collectors;
+
+/** Writes a new node's configuration, with comments. */
+public final class ConfigText {
+    private ConfigText() {}
+
+    public static String of(NewHost host, JoinResponse place) {
+        return """
+                # This node's configuration. agent.example.yaml explains all keys, such as fencing devices and probes.
+                # After a change, run 'drover config check' on this file and restart the agent. VMs keep running.
+                cluster: %s
+                node: %s
+                dataDirectory: %s
+
+                # Where operators and the other agents connect.
+                grpc: %s
+                # The web page and /metrics. Name this host's address to reach them from other machines.
+                http: %s
+
+                # Every connection needs a certificate of this cluster. The keys are in the data folder, under tls.
+                tls:
+                  mode: require
+
+                zookeeper:
+                %s
+                %s""".formatted(
+                quoted(place.getCluster()),
+                quoted(place.getNode()),
+                quoted(host.data()),
+                quoted(host.grpc()),
+                quoted(host.http()),
+                zookeeper(place).indent(2),
+                host.hypervisor()
+                        .map(kind -> "hypervisor:\n" + hypervisor(kind, host).indent(2))
+                        .orElse("role: witness\n"));
+    }
+
+    private static String zookeeper(JoinResponse place) {
+        if (place.getServerId() == 0) {
+            return "connect: " + quoted(place.getConnect());
+        }
+        String servers = place.getServersList().stream()
+                .map(server -> server.getId() + ": {host: " + quoted(server.getHost()) + ", quorumPort: "
+                        + server.getQuorumPort() + ", electionPort: " + server.getElectionPort() + ", clientPort: "
+                        + server.getClientPort() + "}")
+                .collect(Collectors.joining("\n"));
+        return """
+                embedded:
+                  id: %s
+                  # The servers when this node was set up. The ensemble keeps track of later ones.
+                  servers:
+                %s""".formatted(place.getServerId(), servers.indent(4));
+    }
+
+    private static String hypervisor(String kind, NewHost host) {
+        String guests = quoted(host.data().resolve("guests"));
+        return switch (kind) {
+            case "hyperv" -> """
+                    type: hyperv
+                    # Where to look for the VMs of a dead host.
+                    # folders: ['\\\\fs\\vms']""";
+            case "qemu" -> """
+                    type: qemu
+                    directory: %s
+                    # kvm is much faster where the processor supports it. Use the same on all hosts.
+                    accelerator: tcg""".formatted(guests);
+            case "sim" -> """
+                    type: simulated
+                    # Guests move only between hosts that share this folder.
+                    directory: %s
+                    memory: 16GiB""".formatted(guests);
+            default ->
+                throw CommandException.of(
+                        ExitCode.USAGE, "hypervisor '" + kind + "' is unknown", "", "choose hyperv, qemu or sim");
+        };
+    }
+
+    static String quoted(Object value) {
+        return "'" + value.toString().replace("'", "''") + "'";
+    }
+}

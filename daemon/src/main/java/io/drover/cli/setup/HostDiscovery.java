@@ -1,0 +1,95 @@
+package io.drover.cli.setup;
+
+import io.drover.cli.shell.CommandException;
+import io.drover.cli.shell.ExitCode;
+import io.drover.cli.shell.Surroundings;
+import java.io.File;
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the defaults for a new node. Where there is no clear answer, a {@link CommandException} names the option. */
+public final class HostDiscovery {
+    /** The Linux packages create these two folders. Elsewhere they do not exist. */
+    private static final Path PACKAGE_CONFIG = Path.of("/etc/drover");
+
+    private static final Path PACKAGE_DATA = Path.of("/var/lib/drover");
+
+    private final Surroundings surroundings;
+
+    public HostDiscovery(Surroundings surroundings) {
+        this.surroundings = surroundings;
+    }
+
+    /** Returns the host's name without its domain. */
+    public static String shortName() {
+        return self().map(own -> own.getHostName().replaceFirst("\\..*", ""))
+                .orElseThrow(() -> unclear("its own name does not resolve", "--node NAME"));
+    }
+
+    /** Returns the host's name if that resolves to one of its network addresses, or else its only IPv4 address. */
+    public static String address() throws IOException {
+        List<InetAddress> addresses = NetworkInterface.networkInterfaces()
+                .flatMap(NetworkInterface::inetAddresses)
+                .filter(each -> !each.isLoopbackAddress() && !each.isLinkLocalAddress())
+                .toList();
+        List<String> candidates = self().filter(addresses::contains)
+                .map(own -> List.of(own.getHostName()))
+                .orElseGet(() -> addresses.stream()
+                        .filter(Inet4Address.class::isInstance)
+                        .map(InetAddress::getHostAddress)
+                        .toList());
+        if (candidates.size() != 1) {
+            throw unclear(
+                    "it is unclear where other hosts reach it; its addresses are " + candidates, "--address HOST");
+        }
+        return candidates.get(0);
+    }
+
+    private static Optional<InetAddress> self() {
+        try {
+            return Optional.of(InetAddress.getLocalHost());
+        } catch (UnknownHostException e) {
+            return Optional.empty();
+        }
+    }
+
+    public String hypervisor() {
+        if (isOnPath("vmms.exe")) {
+            return "hyperv";
+        } else if (isOnPath("qemu-system-x86_64")) {
+            return "qemu";
+        }
+        throw unclear("neither Hyper-V nor QEMU is installed", "--hypervisor KIND");
+    }
+
+    private boolean isOnPath(String program) {
+        return surroundings.variable("PATH").or(() -> surroundings.variable("Path")).stream()
+                .flatMap(path -> Stream.of(path.split(File.pathSeparator, -1)))
+                .anyMatch(folder -> new File(folder, program).isFile());
+    }
+
+    public Path config(boolean isWitness) {
+        return (isPackaged() ? PACKAGE_CONFIG : surroundings.folder())
+                .resolve(isWitness ? "witness.yaml" : "agent.yaml");
+    }
+
+    public Path data() {
+        return isPackaged() ? PACKAGE_DATA : surroundings.folder().resolve("data");
+    }
+
+    private static boolean isPackaged() {
+        return Files.isWritable(PACKAGE_CONFIG) && Files.isWritable(PACKAGE_DATA);
+    }
+
+    private static CommandException unclear(String why, String option) {
+        return CommandException.of(ExitCode.USAGE, "this host is not set up", why, "add " + option);
+    }
+}

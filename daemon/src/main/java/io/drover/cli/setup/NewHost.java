@@ -1,0 +1,136 @@
+package io.drover.cli.setup;
+
+import io.drover.cli.client.AgentAddress;
+import io.drover.cli.shell.CommandException;
+import io.drover.cli.shell.ExitCode;
+import io.drover.files.PrivateFiles;
+import io.drover.proto.v1.JoinResponse;
+import io.drover.proto.v1.ZooKeeperServer;
+import io.drover.tls.TlsFolder;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A host that is about to become a node.
+ *
+ * @param address where other hosts reach it
+ * @param ports for gRPC, HTTP, and ZooKeeper's clients, quorum and election
+ * @param hypervisor empty for a witness
+ * @param config absolute path of its configuration file
+ * @param data absolute path of its data folder
+ */
+public record NewHost(String address, List<Integer> ports, Optional<String> hypervisor, Path config, Path data) {
+    private static final int PORTS = 5;
+    private static final int PORT_MAX = 65_535;
+
+    public NewHost {
+        ports = List.copyOf(ports);
+        if (ports.size() != PORTS
+                || ports.stream()
+                                .filter(port -> port > 0 && port <= PORT_MAX)
+                                .distinct()
+                                .count()
+                        != PORTS) {
+            throw refused(
+                    ExitCode.USAGE, "the ports are " + ports, "give --ports five different numbers from 1 to 65535");
+        }
+    }
+
+    AgentAddress grpc() {
+        return new AgentAddress(address, ports.get(0));
+    }
+
+    AgentAddress http() {
+        return new AgentAddress("127.0.0.1", ports.get(1));
+    }
+
+    /** Returns the ZooKeeper server that it would run, without an ID. */
+    public ZooKeeperServer server() {
+        return ZooKeeperServer.newBuilder()
+                .setHost(address)
+                .setClientPort(ports.get(2))
+                .setQuorumPort(ports.get(3))
+                .setElectionPort(ports.get(4))
+                .build();
+    }
+
+    public TlsFolder tls() {
+        return new TlsFolder(data.resolve("tls"));
+    }
+
+    /**
+     * Checks that the host is no node yet, and can write its files and listen on its ports.
+     *
+     * @throws CommandException if not
+     */
+    public void check() {
+        for (Path sign : List.of(config, data.resolve("identity"), data.resolve("zookeeper"))) {
+            if (Files.exists(sign)) {
+                throw refused(
+                        ExitCode.REFUSED,
+                        "it is a node already: " + sign + " exists",
+                        "to start over, drain and remove the node, then delete " + config + " and empty " + data);
+            }
+            Path folder = Stream.iterate(sign, Objects::nonNull, Path::getParent)
+                    .filter(Files::exists)
+                    .findFirst()
+                    .orElse(sign);
+            if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
+                throw refused(
+                        ExitCode.USAGE,
+                        "this account cannot write into " + folder,
+                        "run this as an administrator, or add --config and --data");
+            }
+        }
+        for (int port : ports) {
+            AgentAddress listening = port == http().port() ? http() : new AgentAddress(address, port);
+            try (ServerSocket socket = new ServerSocket()) {
+                socket.bind(new InetSocketAddress(listening.host(), port));
+            } catch (IOException e) {
+                throw refused(
+                        ExitCode.USAGE,
+                        "it cannot listen on " + listening + ": " + e.getMessage(),
+                        "correct --address, or choose other --ports");
+            }
+        }
+    }
+
+    /** Writes the keys, and the configuration last, so that an interrupted setup can be repeated. */
+    public void install(JoinResponse place) throws IOException {
+        PrivateFiles.createFolder(data);
+        PrivateFiles.createFolder(tls().path());
+        for (Path stale : List.of(tls().trusted(), tls().identity())) {
+            Files.deleteIfExists(stale);
+        }
+        PrivateFiles.write(tls().authority(), place.getAuthority());
+        PrivateFiles.write(tls().ledger(), place.getLedger());
+        PrivateFiles.handOver(tls().path(), data);
+        Files.createDirectories(config.resolveSibling(""));
+        Files.writeString(config, ConfigText.of(this, place));
+        // The file holds no secret, and the service must read it whatever this account's umask is.
+        config.toFile().setReadable(true, false);
+    }
+
+    /** Points this account's commands at the node, unless it has a client file already. Returns what to tell the user. */
+    public String pointClient(Path clientFile) throws IOException {
+        String text = "agents: [" + ConfigText.quoted(grpc()) + "]\ncredentials: "
+                + ConfigText.quoted(tls().administrator()) + "\n";
+        if (Files.exists(clientFile)) {
+            return clientFile + " is left as it is; for this cluster it needs:\n" + text.strip();
+        }
+        Files.createDirectories(clientFile.resolveSibling(""));
+        Files.writeString(clientFile, text);
+        return "wrote " + clientFile + ", with which this account administers the cluster";
+    }
+
+    private static CommandException refused(ExitCode code, String why, String remedy) {
+        return CommandException.of(code, "this host is not set up", why, remedy);
+    }
+}

@@ -1,0 +1,115 @@
+package io.drover.coordination.ensemble;
+
+import io.drover.tls.AccessRole;
+import io.drover.tls.NodeTls;
+import io.drover.tls.TlsKeys;
+import java.io.IOException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.Optional;
+import java.util.Timer;
+import java.util.TimerTask;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.server.NettyServerCnxnFactory;
+import org.apache.zookeeper.server.ServerCnxn;
+import org.apache.zookeeper.server.ServerCnxnFactory;
+import org.apache.zookeeper.server.auth.X509AuthenticationProvider;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Admits only agents to this process's ZooKeeper server, on its usual ports. ZooKeeper takes its TLS settings from system
+ * properties and creates the two nested classes by name, so the keys are held statically.
+ */
+public final class EnsembleTls {
+    private static final Logger LOG = LoggerFactory.getLogger(EnsembleTls.class);
+
+    private static volatile Optional<TlsKeys> keys = Optional.empty();
+
+    private EnsembleTls() {}
+
+    /** Must be called before the server is created. */
+    static void install(NodeTls tls) {
+        keys = Optional.of(tls.keys());
+        System.setProperty("zookeeper.serverCnxnFactory", NettyServerCnxnFactory.class.getName());
+        System.setProperty(
+                "zookeeper.client.portUnification", Boolean.toString(tls.mode().acceptsPlain()));
+        System.setProperty("zookeeper.authProvider.x509", Clients.class.getName());
+        System.setProperty("zookeeper.ssl.authProvider", "x509");
+        System.setProperty("zookeeper.ssl.hostnameVerification", "false");
+        System.setProperty("zookeeper.ssl.quorum.context.supplier.class", Peers.class.getName());
+        // Closing a TLS socket waits for its peer, and a dead one would hold up the next election.
+        System.setProperty("zookeeper.leader.closeSocketAsync", "true");
+        System.setProperty("zookeeper.learner.closeSocketAsync", "true");
+    }
+
+    /** Secures the client port before it opens, and from then on follows renewals and revocations. */
+    static void protect(ServerCnxnFactory clients, NodeTls tls) {
+        ((NettyServerCnxnFactory) clients).setSecure(!tls.mode().acceptsPlain());
+        long pause = TlsKeys.RELOAD_EVERY.toMillis();
+        new Timer("drover-certificates", true)
+                .schedule(
+                        new TimerTask() {
+                            @Override
+                            public void run() {
+                                refresh(clients);
+                            }
+                        },
+                        pause,
+                        pause);
+    }
+
+    private static void refresh(ServerCnxnFactory clients) {
+        try {
+            keys.orElseThrow().reload();
+        } catch (IOException e) {
+            LOG.debug("the previous keys stay in use, which the agent reports: {}", e.getMessage());
+        }
+        for (ServerCnxn client : clients.getConnections()) {
+            if (client.getClientCertificateChain() != null && !isAgent(client)) {
+                client.close(ServerCnxn.DisconnectReason.SASL_AUTH_FAILURE);
+            }
+        }
+    }
+
+    private static boolean isAgent(ServerCnxn client) {
+        try {
+            keys.orElseThrow().requireRole((X509Certificate) client.getClientCertificateChain()[0], AccessRole.AGENT);
+            return true;
+        } catch (CertificateException e) {
+            LOG.warn("client {} is disconnected: {}", client.getRemoteSocketAddress(), e.getMessage());
+            return false;
+        }
+    }
+
+    /** The keys of the client port. */
+    public static final class Clients extends X509AuthenticationProvider {
+        public Clients() {
+            super(
+                    keys.orElseThrow().trustManager(AccessRole.AGENT),
+                    keys.orElseThrow().keyManager());
+        }
+
+        @Override
+        public KeeperException.Code handleAuthentication(ServerCnxn client, byte[] data) {
+            return client.getClientCertificateChain() != null && isAgent(client)
+                    ? KeeperException.Code.OK
+                    : KeeperException.Code.AUTHFAILED;
+        }
+    }
+
+    /** The keys of the quorum and election ports. */
+    public static final class Peers implements Supplier<SSLContext> {
+        public Peers() {}
+
+        @Override
+        public SSLContext get() {
+            SSLContext context = keys.orElseThrow().context(AccessRole.AGENT);
+            // A resumed session skips the check for revocation.
+            context.getServerSessionContext().setSessionTimeout(1);
+            return context;
+        }
+    }
+}

@@ -1,0 +1,173 @@
+package io.drover.runtime;
+
+import io.drover.api.ClusterAccess;
+import io.drover.api.access.AccessServer;
+import io.drover.api.access.Invitations;
+import io.drover.api.access.LedgerExchange;
+import io.drover.api.access.TlsProbe;
+import io.drover.config.AgentConfig;
+import io.drover.config.TlsConfig;
+import io.drover.config.ZooKeeperConfig.ServerAddress;
+import io.drover.coordination.zookeeper.ZooKeeperCoordination;
+import io.drover.model.HealthLevel;
+import io.drover.model.NodeId;
+import io.drover.model.ProbeStatus;
+import io.drover.model.Problem;
+import io.drover.model.ProblemException;
+import io.drover.model.ProblemKind;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
+import io.drover.tls.AccessRole;
+import io.drover.tls.CertificateSubject;
+import io.drover.tls.NodeCertificates;
+import io.drover.tls.NodeTls;
+import io.drover.tls.TlsKeys;
+import io.drover.transport.AgentCredentials;
+import io.drover.transport.Channels;
+import io.grpc.Channel;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
+
+/** Wires up an agent's keys, and keeps them and the revocations current. Thread-safe. */
+final class AgentTls implements AutoCloseable {
+
+    private final AgentConfig config;
+    private final NodeCertificates certificates;
+    private final NodeTls tls;
+    private final InstantSource wallClock;
+    private final Reasons reasons;
+    private final List<Channels> channels = new CopyOnWriteArrayList<>();
+
+    /** This thread is its own, because its tasks block. */
+    private final EventLoop upkeep;
+
+    private volatile ProbeStatus probe;
+
+    /**
+     * Loads the keys, after issuing those that are due.
+     *
+     * @throws ProblemException if they are unusable
+     */
+    AgentTls(AgentConfig config, TlsConfig settings, InstantSource wallClock, Reasons reasons) {
+        try {
+            certificates = new NodeCertificates(
+                    settings.folder(),
+                    new CertificateSubject(config.node().value(), AccessRole.AGENT, config.cluster()),
+                    hosts(config),
+                    wallClock);
+        } catch (IOException e) {
+            throw new ProblemException(Problem.of(
+                    ProblemKind.USAGE,
+                    "the agent does not start",
+                    "its keys cannot be used: " + e.getMessage(),
+                    "put the cluster's authority.pem, or ca.pem and node.pem of your own PKI, into "
+                            + settings.folder().path()));
+        }
+        this.config = config;
+        this.tls = new NodeTls(settings.folder(), certificates.keys(), settings.mode());
+        this.wallClock = wallClock;
+        this.reasons = reasons;
+        this.probe = TlsProbe.of(tls, Optional.empty(), wallClock.instant());
+        this.upkeep = new EventLoop("drover-certificates", wallClock, Thread.NORM_PRIORITY);
+        certificates.onChange(() -> channels.forEach(Channels::reconnect));
+    }
+
+    /** Agents do not check these names, but browsers and other clients do. */
+    private static List<String> hosts(AgentConfig config) {
+        return Stream.of(config.advertisedGrpc().host(), config.advertisedHttp().host(), "localhost", "127.0.0.1")
+                .distinct()
+                .toList();
+    }
+
+    NodeTls tls() {
+        return tls;
+    }
+
+    ProbeStatus probe() {
+        return probe;
+    }
+
+    /** Creates channels that reconnect after each renewal. */
+    Channels newChannels() {
+        Channels created = new Channels(AgentCredentials.ofChannels(Optional.of(tls)));
+        channels.add(created);
+        return created;
+    }
+
+    /** Starts the upkeep, and returns the service for certificates and tokens. */
+    AccessServer start(ClusterAccess cluster, ZooKeeperCoordination coordination) {
+        LedgerExchange exchange = new LedgerExchange(certificates, () -> partner(cluster));
+        upkeep.every(TlsKeys.RELOAD_EVERY, () -> refresh(exchange));
+        Invitations invitations = new Invitations(
+                config.advertisedGrpc().toString(),
+                config.zookeeper().connect(),
+                () -> servers(coordination),
+                wallClock);
+        return new AccessServer(
+                certificates,
+                exchange,
+                invitations,
+                name -> name.equals(config.node().value())
+                        || cluster.agent(new NodeId(name)).isPresent(),
+                reasons::tell);
+    }
+
+    /** Ledgers meet at the coordinator. Without one, they spread from peer to peer. */
+    private static Optional<Channel> partner(ClusterAccess cluster) {
+        return cluster.coordinator().or(() -> {
+            List<Channel> peers = cluster.coordinates()
+                    ? List.of()
+                    : List.copyOf(cluster.peers().values());
+            return peers.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(peers.get(ThreadLocalRandom.current().nextInt(peers.size())));
+        });
+    }
+
+    private SortedMap<Integer, ServerAddress> servers(ZooKeeperCoordination coordination) {
+        if (config.zookeeper().embedded().isEmpty()) {
+            return new TreeMap<>();
+        }
+        try {
+            return coordination.servers();
+        } catch (IOException e) {
+            throw new ProblemException(Problem.of(
+                    ProblemKind.NO_COORDINATOR,
+                    "no host can join now",
+                    "the coordination service does not answer: " + e.getMessage(),
+                    "drover status"));
+        }
+    }
+
+    private void refresh(LedgerExchange exchange) {
+        Optional<String> failure = Optional.empty();
+        try {
+            exchange.run();
+            certificates.refresh();
+        } catch (IOException e) {
+            failure = Optional.of(String.valueOf(e.getMessage()));
+        }
+        ProbeStatus next = TlsProbe.of(tls, failure, wallClock.instant());
+        if (next.level() != probe.level() || !next.evidence().equals(probe.evidence())) {
+            probe = next;
+            reasons.tell(Reason.of(
+                    next.level() == HealthLevel.HEALTHY ? Severity.INFO : Severity.WARNING,
+                    Topic.HEALTH,
+                    config.node(),
+                    next.evidence()));
+        }
+    }
+
+    @Override
+    public void close() {
+        upkeep.close();
+    }
+}

@@ -1,0 +1,142 @@
+package io.drover.tls;
+
+import io.drover.files.PrivateFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * Keeps a node's {@link TlsFolder} current. With the cluster's own authority the node renews its certificates itself, so
+ * a host that was off past their expiry still returns. Methods block on the disk. Thread-safe.
+ */
+public final class NodeCertificates {
+    private static final Duration RENEW_BEFORE = CertificateAuthority.LIFETIME.dividedBy(3);
+
+    private final TlsFolder folder;
+    private final CertificateSubject node;
+    private final List<String> hosts;
+    private final InstantSource clock;
+    private final TlsKeys keys;
+    private volatile Runnable onChange = () -> {};
+
+    /**
+     * Issues the certificates that are missing or due, and loads the keys.
+     *
+     * @param hosts the names and addresses under which the node serves
+     * @throws IOException if the files are unusable or belong to another node; the message names the file
+     */
+    public NodeCertificates(TlsFolder folder, CertificateSubject node, List<String> hosts, InstantSource clock)
+            throws IOException {
+        this.folder = folder;
+        this.node = node;
+        this.hosts = List.copyOf(hosts);
+        this.clock = clock;
+        if (hasAuthority()
+                && (Files.notExists(folder.identity())
+                        || isDue(CertifiedKey.read(folder.identity()).certificate()))) {
+            issueOwn();
+        }
+        this.keys = TlsKeys.ofNode(folder, clock);
+        if (!keys.subject().equals(node)) {
+            throw new IOException(folder.identity() + " is for " + keys.identity() + " (expected: "
+                    + node.toPrincipal().getName() + ")");
+        }
+    }
+
+    public TlsKeys keys() {
+        return keys;
+    }
+
+    /** Replaces the listener that runs after the keys have changed. */
+    public void onChange(Runnable listener) {
+        onChange = listener;
+    }
+
+    /** Returns whether the cluster issues its own certificates. */
+    public boolean hasAuthority() {
+        return Files.exists(folder.authority());
+    }
+
+    public CertificateAuthority authority() throws IOException {
+        return new CertificateAuthority(CertifiedKey.read(folder.authority()));
+    }
+
+    /** Renews what is due, and takes up files that were replaced. After a failure the previous keys stay in use. */
+    public synchronized void refresh() throws IOException {
+        if (hasAuthority() && isDue(keys.identity().certificate())) {
+            issueOwn();
+        }
+        reload();
+    }
+
+    /** Replaces the certificates of the node and of its host's administrator. The old ones stay valid. */
+    public synchronized void renew() throws IOException {
+        issueOwn();
+        reload();
+    }
+
+    private void reload() throws IOException {
+        if (keys.reload()) {
+            onChange.run();
+        }
+    }
+
+    /** A certificate from the future was issued while the clock was wrong. A revoked node must not readmit itself. */
+    private boolean isDue(X509Certificate certificate) throws IOException {
+        Instant now = clock.instant();
+        boolean isOutdated = certificate.getNotAfter().toInstant().isBefore(now.plus(RENEW_BEFORE))
+                || certificate.getNotBefore().toInstant().isAfter(now)
+                || !certificate.getSubjectX500Principal().equals(node.toPrincipal());
+        return isOutdated && !CertificateLedger.read(folder.ledger()).isRevoked(certificate);
+    }
+
+    private void issueOwn() throws IOException {
+        CertificateAuthority authority = authority();
+        if (Files.notExists(folder.trusted())) {
+            folder.install(authority);
+        }
+        CertificateSubject administrator =
+                new CertificateSubject("admin@" + node.name(), AccessRole.ADMINISTRATOR, node.cluster());
+        PrivateFiles.write(
+                folder.administrator(),
+                recorded(authority, administrator, List.of(), CertificateAuthority.LIFETIME)
+                        .toPem());
+        PrivateFiles.write(
+                folder.identity(),
+                recorded(authority, node, hosts, CertificateAuthority.LIFETIME).toPem());
+    }
+
+    /** Issues a client's credentials, and records them in the ledger. */
+    public synchronized CertifiedKey issue(CertificateSubject subject, Duration lifetime) throws IOException {
+        CertifiedKey issued = recorded(authority(), subject, List.of(), lifetime);
+        keys.reloadLedger();
+        return issued;
+    }
+
+    private CertifiedKey recorded(
+            CertificateAuthority authority, CertificateSubject subject, List<String> serving, Duration lifetime)
+            throws IOException {
+        CertifiedKey issued = authority.issue(subject, serving, clock.instant(), lifetime);
+        store(List.of(CertificateLedger.Line.of(issued.certificate(), subject)));
+        return issued;
+    }
+
+    /** Adds lines to the ledger. A revocation is on disk and in force when this returns. */
+    public synchronized void merge(Collection<CertificateLedger.Line> lines) throws IOException {
+        store(lines);
+        keys.reloadLedger();
+    }
+
+    private void store(Collection<CertificateLedger.Line> lines) throws IOException {
+        CertificateLedger before = CertificateLedger.read(folder.ledger());
+        CertificateLedger after = before.with(lines).pruned(clock.instant());
+        if (!after.equals(before)) {
+            PrivateFiles.write(folder.ledger(), after.format());
+        }
+    }
+}

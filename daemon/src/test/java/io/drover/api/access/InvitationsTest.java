@@ -1,0 +1,105 @@
+package io.drover.api.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.drover.config.ZooKeeperConfig.ServerAddress;
+import io.drover.model.NodeId;
+import io.drover.proto.v1.CreateJoinTokenRequest;
+import io.drover.proto.v1.JoinRequest;
+import io.drover.proto.v1.JoinResponse;
+import io.drover.proto.v1.ZooKeeperServer;
+import io.drover.tls.AccessRole;
+import io.drover.tls.JoinToken;
+import io.drover.tls.TestPki;
+import io.drover.tls.TlsKeys;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class InvitationsTest {
+    private final SortedMap<Integer, ServerAddress> servers = new TreeMap<>();
+    private Instant now = Instant.now();
+    private final Invitations invitations = new Invitations("hv1:7443", "zk:2181", () -> servers, () -> now);
+    private TlsKeys keys;
+
+    @BeforeEach
+    void load(@TempDir Path root) throws IOException {
+        keys = new TestPki(root).keys("hv1", AccessRole.AGENT);
+    }
+
+    private JoinRequest invite(String host, String replaces) {
+        String token = invitations
+                .create(
+                        new NodeId(host),
+                        CreateJoinTokenRequest.newBuilder()
+                                .setReplaces(replaces)
+                                .build(),
+                        keys)
+                .getToken();
+        return JoinRequest.newBuilder()
+                .setSecret(JoinToken.parse(" " + token + "\r\n").orElseThrow().secret())
+                .setServer(ZooKeeperServer.newBuilder().setHost(host).setClientPort(2181))
+                .build();
+    }
+
+    private void ensembleOf(int size) {
+        for (int id = 1; id <= size; id++) {
+            servers.put(id, new ServerAddress("hv" + id, 2888, 3888, 2181));
+        }
+    }
+
+    @Test
+    void tokenWorksOnceAndForAnHour() {
+        JoinRequest superseded = invite("hv2", "");
+        JoinRequest used = invite("hv2", "");
+        JoinRequest late = invite("hv3", "");
+
+        assertThat(invitations.redeem(used).getNode()).isEqualTo("hv2");
+        assertRefused(used);
+        assertRefused(superseded);
+        assertRefused(JoinRequest.getDefaultInstance());
+        now = now.plus(Duration.ofMinutes(61));
+        assertRefused(late);
+    }
+
+    private void assertRefused(JoinRequest request) {
+        assertThatThrownBy(() -> invitations.redeem(request)).hasMessageContaining("the token is not valid");
+    }
+
+    @Test
+    void newHostAddsItsServerToThePresentOnes() {
+        ensembleOf(2);
+
+        JoinResponse.Builder place = invitations.redeem(invite("hv3", ""));
+
+        assertThat(place.getServersList())
+                .extracting(ZooKeeperServer::getId)
+                .containsExactly(1, 2, place.getServerId());
+    }
+
+    @Test
+    void externalOrFullEnsembleGetsNoMoreServers() {
+        assertThat(invitations.redeem(invite("hv2", "")).getConnect()).isEqualTo("zk:2181");
+        ensembleOf(5);
+        assertThat(invitations.redeem(invite("hv6", "")).getConnect())
+                .isEqualTo("hv1:2181,hv2:2181,hv3:2181,hv4:2181,hv5:2181");
+    }
+
+    @Test
+    void reinstalledHostKeepsItsServerAndAReplacedOneIsLeftOut() {
+        ensembleOf(3);
+
+        assertThat(invitations.redeem(invite("hv3", "")).getServerId()).isEqualTo(3);
+        assertThat(invitations.redeem(invite("hv4", "HV2")).getServersList())
+                .extracting(ZooKeeperServer::getHost)
+                .containsExactly("hv1", "hv3", "hv4");
+        assertThatThrownBy(() -> invite("hv4", "hv9")).hasMessageContaining("0 ZooKeeper servers");
+    }
+}

@@ -1,0 +1,82 @@
+package io.drover.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.drover.api.access.TlsProbe;
+import io.drover.model.HealthLevel;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NodeCertificatesTest {
+    private static final CertificateSubject NODE = new CertificateSubject("node1", AccessRole.AGENT, "test");
+
+    private Instant now = Instant.parse("2030-01-01T00:00:00Z");
+    private TlsFolder folder;
+    private NodeCertificates certificates;
+    private CertifiedKey first;
+
+    @BeforeEach
+    void create(@TempDir Path root) throws IOException {
+        folder = new TlsFolder(root);
+        folder.install(CertificateAuthority.create("test", now));
+        certificates = open(NODE);
+        first = certificates.keys().identity();
+    }
+
+    private NodeCertificates open(CertificateSubject subject) throws IOException {
+        return new NodeCertificates(folder, subject, List.of("hv1"), () -> now);
+    }
+
+    private CertifiedKey after(int days) throws IOException {
+        now = now.plus(Duration.ofDays(days));
+        certificates.refresh();
+        return certificates.keys().identity();
+    }
+
+    @Test
+    void nodeAndAdministratorAreRenewedMonthsAhead() throws IOException {
+        assertThat(after(240)).isEqualTo(first);
+        assertThat(after(10).expires())
+                .isEqualTo(now.plus(Duration.ofDays(365)))
+                .isEqualTo(CertifiedKey.read(folder.administrator()).expires());
+    }
+
+    @Test
+    void hostReturnsAfterYearsAndAfterAWrongClock() throws IOException {
+        now = now.plus(Duration.ofDays(1000));
+        certificates = open(NODE);
+        assertThat(certificates.keys().identity().expires()).isAfter(now);
+
+        assertThat(after(-900).certificate().getNotBefore().toInstant()).isBefore(now);
+    }
+
+    @Test
+    void revokedNodeDoesNotReadmitItself() throws IOException {
+        certificates.merge(
+                List.of(CertificateLedger.Line.of(first.certificate(), NODE).revoked()));
+
+        assertThat(after(300)).isEqualTo(first);
+    }
+
+    @Test
+    void certificateOfAnotherPkiIsLeftAloneAndWarnsAMonthAhead() throws IOException {
+        Files.delete(folder.authority());
+        NodeTls tls = new NodeTls(folder, certificates.keys(), TlsMode.REQUIRE);
+
+        assertThat(after(330)).isEqualTo(first);
+        assertThat(TlsProbe.of(tls, Optional.empty(), now).level()).isEqualTo(HealthLevel.HEALTHY);
+        assertThat(after(10)).isEqualTo(first);
+        assertThat(TlsProbe.of(tls, Optional.empty(), now).level()).isEqualTo(HealthLevel.WARNING);
+        assertThatThrownBy(() -> open(new CertificateSubject("node2", AccessRole.AGENT, "test")))
+                .hasMessageContaining("expected: CN=node2,OU=agent,O=test");
+    }
+}
