@@ -44,11 +44,14 @@ final class CodeInMemory {
         this.isWanted = isWanted;
     }
 
-    /** Loads everything a guard needs, including libraries. Its configuration mentions TLS, which it never uses. */
+    /**
+     * Loads everything a guard needs, including libraries. TLS and this class are not followed: they lead to gRPC, which the
+     * guard never uses and which does not fit its heap.
+     */
     static void ofGuard(Restraint restraint) {
         load(
                 List.of(GuardProcess.class, Guard.class, HostGrip.class, restraint.getClass(), LOG.getClass()),
-                name -> !name.startsWith("io.drover.tls."));
+                name -> !name.startsWith("io.drover.tls.") && !name.equals(CodeInMemory.class.getName()));
     }
 
     /**
