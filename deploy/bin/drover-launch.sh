@@ -18,8 +18,11 @@ fail() {
     exit 2
 }
 
-# Sets java_home and java from JAVA_HOME, else from PATH.
+# Sets java_home and java: the package's own runtime, else from JAVA_HOME, else from PATH.
 find_java() {
+    java_home=${here%/*}/runtime
+    java=$java_home/bin/java
+    [ -x "$java" ] && return
     if [ -n "${JAVA_HOME:-}" ]; then
         java=$JAVA_HOME/bin/java
         java_home=$JAVA_HOME
@@ -171,7 +174,7 @@ launch() {
         flags="$flags -XX:TieredStopAtLevel=4"
     fi
 
-    # drover-sim measures the command beside it.
+    # drover-sim measures drover.command, and drover finds drover-start beside it.
     set -- "-Ddrover.jvm.flags=$passed_on" "-Ddrover.command=$here/drover" -jar "$jar_file" "$@"
     if [ -z "$training" ] && has_archive "$service"; then
         set -- "-XX:SharedArchiveFile=$archives-$service.jsa" "$@"

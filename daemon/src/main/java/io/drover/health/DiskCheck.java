@@ -3,11 +3,11 @@ package io.drover.health;
 import io.drover.config.ProbeConfig;
 import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -50,7 +50,8 @@ final class DiskCheck implements Check {
     private Observation look() throws InterruptedException {
         try {
             writeAndReadBack();
-            FileStore volume = Files.getFileStore(limits.path());
+            // Unlike a FileStore, this needs no entry in the mount table, which a chroot lacks.
+            File volume = limits.path().toFile();
             return FreeShare.judge(
                     limits.path().toString(),
                     volume.getUsableSpace(),

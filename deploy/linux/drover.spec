@@ -1,0 +1,33 @@
+# deploy/package stages the files, which are packed as they are.
+%global __os_install_post %{nil}
+%global _build_id_links none
+%global _binary_payload w6.gzdio
+
+Name: drover
+Version: %{package_version}
+Release: 1
+Summary: High availability for the virtual machines of a cluster
+License: Apache-2.0
+AutoReqProv: no
+Requires: libstdc++, zlib
+Requires(post): /usr/sbin/useradd
+
+%description
+Drover moves virtual machines off drained hosts, and restarts those of dead ones.
+
+%install
+cp -a %{staged}/. %{buildroot}
+
+%post -f %{_sourcedir}/postinst
+
+%preun -f %{_sourcedir}/prerm
+
+%files
+%dir /etc/drover
+/usr/bin/drover
+/usr/lib/drover
+/usr/lib/systemd/sleep.conf.d/*
+/usr/lib/systemd/system/*
+/usr/share/bash-completion/completions/drover
+/usr/share/doc/drover
+/usr/share/man/man1/*
