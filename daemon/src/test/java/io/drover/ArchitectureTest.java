@@ -80,8 +80,16 @@ class ArchitectureTest {
                         "model..",
                         "config",
                         "proto.."),
-                room("coordination.ensemble..", "coordination.zookeeper", "tls", "coordination", "model..", "config"),
+                room(
+                        "coordination.ensemble..",
+                        "files",
+                        "coordination.zookeeper",
+                        "tls",
+                        "coordination",
+                        "model..",
+                        "config"),
                 room("files.."),
+                room("backup..", "files", "proto.."),
                 room("tls..", "files"),
                 room("supervision..", "files"),
                 room("answer.."),
@@ -132,7 +140,7 @@ class ArchitectureTest {
                         "config",
                         "proto.."),
                 room("api.json..", "proto.."),
-                room("cli..", "tls", "files", "api.json..", "proto.."));
+                room("cli..", "backup", "tls", "files", "api.json..", "proto.."));
     }
 
     @ParameterizedTest(name = "{0} knows only {1}")

@@ -96,14 +96,31 @@ class ClosedClusterLabTest {
         assertThat(admin("node", "show", "node1", "-o", "json")).contains("night-shift");
         assertThat(operator("vm", "remove", "vm1").code()).isEqualTo(REFUSED);
 
-        admin("certs", "revoke", "night-shift", "--agents", nodes.get(1).address());
+        await("the certificate on another node")
+                .atMost(Lab.LIMIT)
+                .untilAsserted(() -> admin(
+                        "certs",
+                        "revoke",
+                        "night-shift",
+                        "--agents",
+                        nodes.get(1).address()));
         await("the revocation on another node")
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> operator("status").code() == UNREACHABLE);
 
+        assertThat(nodes)
+                .allSatisfy(node -> assertThat(node.guardLog())
+                        .containsOnlyOnce("guards the guests")
+                        .doesNotContain("OutOfMemoryError"));
+
         // The ensemble has grown, so the cluster outlives its founder.
         nodes.get(0).crash();
         awaitStatus(nodes.get(1), "(?s)coordinator +node[23].*vm1 +Running");
+
+        // Its configuration lists only itself, yet without its data it must not form a second ensemble.
+        Files.move(root.resolve("node1/zookeeper"), root.resolve("lost"));
+        nodes.get(0).startAgent();
+        awaitStatus(nodes.get(0), "(?s)node1 +Paused.*vm1 +Running");
         assertThat(guests.truth("vm1", nodes).said().boots()).isEqualTo(1);
     }
 

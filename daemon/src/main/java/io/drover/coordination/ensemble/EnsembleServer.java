@@ -8,7 +8,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import javax.security.sasl.SaslException;
 import org.apache.zookeeper.server.DatadirCleanupManager;
 import org.apache.zookeeper.server.admin.AdminServer.AdminServerException;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
@@ -49,7 +48,9 @@ public final class EnsembleServer {
      */
     public static void run(EmbeddedServer server, Path dataDirectory, Optional<NodeTls> tls) throws IOException {
         tls.ifPresent(EnsembleTls::install);
-        Path configuration = new ServerFiles(dataDirectory).write(server);
+        ServerFiles files = new ServerFiles(dataDirectory);
+        boolean isNew = files.isBlank();
+        Path configuration = files.write(server);
         // These JMX beans need log4j 1, which is not on the class path.
         System.setProperty("zookeeper.jmx.log4j.disable", "true");
         // By default an isolated server backs off to one attempt a minute, and would take that long to rejoin after an
@@ -66,7 +67,8 @@ public final class EnsembleServer {
         DatadirCleanupManager purge = new DatadirCleanupManager(
                 config.getDataDir(), config.getDataLogDir(), config.getSnapRetainCount(), config.getPurgeInterval());
         ServerMembership membership = new ServerMembership(server, tls);
-        Peer peer = new Peer(tls);
+        QuorumPeer member = new StrictPeer(EnsembleServer::exitOnDiskError, tls, files, server);
+        Peer peer = new Peer(member);
         Path leaves = dataDirectory.resolve(LEAVES);
         Files.deleteIfExists(leaves);
         Thread stop = new Thread(
@@ -78,7 +80,9 @@ public final class EnsembleServer {
                 },
                 "drover-zookeeper-stop");
         Runtime.getRuntime().addShutdownHook(stop);
-        Thread join = new Thread(membership::join, "drover-zookeeper-join");
+        Thread join = new Thread(
+                () -> membership.stayMember(isNew, () -> member.getVotingView().containsKey((long) server.id())),
+                "drover-zookeeper-join");
         join.setDaemon(true);
         join.start();
         purge.start();
@@ -112,15 +116,15 @@ public final class EnsembleServer {
     }
 
     private static final class Peer extends QuorumPeerMain {
-        private final Optional<NodeTls> tls;
+        private final QuorumPeer peer;
 
-        Peer(Optional<NodeTls> tls) {
-            this.tls = tls;
+        Peer(QuorumPeer peer) {
+            this.peer = peer;
         }
 
         @Override
-        protected QuorumPeer getQuorumPeer() throws SaslException {
-            return new StrictPeer(EnsembleServer::exitOnDiskError, tls);
+        protected QuorumPeer getQuorumPeer() {
+            return peer;
         }
 
         @Override

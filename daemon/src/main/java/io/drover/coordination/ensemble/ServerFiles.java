@@ -3,12 +3,15 @@ package io.drover.coordination.ensemble;
 import io.drover.config.OwnName;
 import io.drover.config.ZooKeeperConfig.EmbeddedServer;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
+import io.drover.files.PrivateFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 
@@ -26,10 +29,17 @@ final class ServerFiles {
     private final Path configuration;
     private final Path given;
 
+    /**
+     * The servers that joined later than this one's list was written. The file lies beside the folder, so that a founder
+     * that loses its data looks for them instead of forming an ensemble of its own.
+     */
+    private final Path later;
+
     ServerFiles(Path directory) {
         this.directory = directory;
         this.configuration = directory.resolve("zoo.cfg");
         this.given = directory.resolve("servers.given");
+        this.later = directory.resolveSibling(directory.getFileName() + ".servers");
     }
 
     /** Writes the files and returns the main configuration file. */
@@ -41,12 +51,33 @@ final class ServerFiles {
         if (kept.isPresent()) {
             settings.setProperty(SERVERS_FILE, withItself(kept.get(), "server." + server.id(), servers));
         } else {
+            if (Files.exists(given) && !load(given).keySet().equals(servers.keySet())) {
+                // An administrator has chosen other servers.
+                Files.deleteIfExists(later);
+            }
+            settings.putAll(load(later));
             settings.putAll(servers);
         }
         Files.writeString(directory.resolve("myid"), Integer.toString(server.id()), StandardCharsets.US_ASCII);
         store(configuration, settings);
         store(given, servers);
         return configuration;
+    }
+
+    /** Returns whether the server has never been started with this folder. */
+    boolean isBlank() {
+        return Files.notExists(given);
+    }
+
+    /** Notes the members that the server's own list lacks. Those that have left stay noted until a new one joins. */
+    synchronized void remember(Map<Integer, ServerAddress> members, EmbeddedServer server) throws IOException {
+        Properties all = ServerProperties.servers(new EmbeddedServer(server.id(), members));
+        all.keySet().removeAll(ServerProperties.servers(server).keySet());
+        if (!load(later).entrySet().containsAll(all.entrySet())) {
+            StringWriter text = new StringWriter();
+            all.store(text, "the servers that joined later");
+            PrivateFiles.write(later, text.toString());
+        }
     }
 
     private static boolean isOnLoopback(EmbeddedServer server) {

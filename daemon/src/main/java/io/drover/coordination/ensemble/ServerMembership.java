@@ -26,6 +26,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import javax.net.SocketFactory;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
@@ -77,20 +78,29 @@ final class ServerMembership {
         }
     }
 
-    /** Joins the ensemble if necessary. Blocks until the server is a member. */
-    void join() {
-        boolean isMember = false;
-        while (!isMember && !isStoppedWithin(AGAIN)) {
-            isMember = isDone(this::joinNow);
+    /**
+     * Joins the ensemble, and again whenever another server has taken this one for dead. Blocks until {@link #leave}.
+     *
+     * @param isNew whether the server starts for the first time; it then replaces the dead ones that its list leaves out
+     * @param isVoting whether the server's own view has it as a member
+     */
+    void stayMember(boolean isNew, BooleanSupplier isVoting) {
+        boolean hasJoined = false;
+        while (!isStoppedWithin(AGAIN)) {
+            if (!hasJoined || !isVoting.getAsBoolean()) {
+                boolean mayReplace = isNew && !hasJoined;
+                hasJoined |= isDone(own -> joinNow(own, mayReplace));
+            }
         }
     }
 
-    private boolean joinNow(ZooKeeperAdmin own) throws KeeperException, InterruptedException {
+    private boolean joinNow(ZooKeeperAdmin own, boolean mayReplace) throws KeeperException, InterruptedException {
         SortedMap<Integer, ServerAddress> members = members(own);
         if (!members.containsKey(server.id())) {
-            // This server replaces the dead ones that its list leaves out. One that returns after all joins again.
+
             List<String> replaced = members.entrySet().stream()
-                    .filter(each -> !server.servers().containsKey(each.getKey()) && !isServing(each.getValue()))
+                    .filter(each ->
+                            mayReplace && !server.servers().containsKey(each.getKey()) && !isServing(each.getValue()))
                     .map(each -> each.getKey().toString())
                     .toList();
             String line = SERVER + server.id() + "="

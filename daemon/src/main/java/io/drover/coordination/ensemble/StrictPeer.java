@@ -1,8 +1,11 @@
 package io.drover.coordination.ensemble;
 
+import io.drover.config.ZooKeeperConfig.EmbeddedServer;
+import io.drover.coordination.zookeeper.ServerLines;
 import io.drover.tls.NodeTls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javax.security.sasl.SaslException;
@@ -10,6 +13,7 @@ import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.server.quorum.Election;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
+import org.apache.zookeeper.server.quorum.flexible.QuorumVerifier;
 
 /**
  * A ZooKeeper server that exits on the first disk error. A stock server would rejoin the leader with a gap in its log
@@ -18,8 +22,13 @@ import org.apache.zookeeper.server.quorum.QuorumPeer;
 final class StrictPeer extends QuorumPeer {
     private final Consumer<IOException> onDiskError;
     private final Optional<NodeTls> tls;
+    private final ServerFiles files;
+    private final EmbeddedServer server;
 
-    StrictPeer(Consumer<IOException> onDiskError, Optional<NodeTls> tls) throws SaslException {
+    StrictPeer(Consumer<IOException> onDiskError, Optional<NodeTls> tls, ServerFiles files, EmbeddedServer server)
+            throws SaslException {
+        this.files = files;
+        this.server = server;
         this.onDiskError = onDiskError;
         this.tls = tls;
     }
@@ -28,6 +37,16 @@ final class StrictPeer extends QuorumPeer {
     public void setCnxnFactory(ServerCnxnFactory clients) {
         tls.ifPresent(own -> EnsembleTls.protect(clients, own));
         super.setCnxnFactory(clients);
+    }
+
+    @Override
+    public QuorumVerifier setQuorumVerifier(QuorumVerifier next, boolean writeToDisk) {
+        try {
+            files.remember(ServerLines.parse(next.toString().getBytes(StandardCharsets.UTF_8)), server);
+        } catch (IOException e) {
+            onDiskError.accept(e);
+        }
+        return super.setQuorumVerifier(next, writeToDisk);
     }
 
     @Override
