@@ -43,6 +43,8 @@ final class CommandTree {
         commands.put("arm", ArmCommand::new);
         commands.put("disarm", DisarmCommand::new);
         commands.put("events", EventsCommand::new);
+        commands.put("backup", BackupCommand::new);
+        commands.put("restore", RestoreCommand::new);
         commands.put("local", LocalCommand::new);
         commands.put("completion", CompletionCommand::new);
         commands.put("agent", AgentCommand::new);

@@ -230,7 +230,12 @@ abstract class WriteCommand extends BaseCommand.Client {
         program().printer().print(() -> ProtoJson.tree(answer), () -> lines);
     }
 
-    private <T> T write(
+    final boolean isDryRun() {
+        return dryRun;
+    }
+
+    /** Makes one call with a new request ID. */
+    final <T> T write(
             ClusterClient client, BiFunction<ClusterServiceBlockingStub, RequestContext, T> call, boolean dry) {
         return write(client, call, dry, ClusterClient.WRITE_TRY);
     }

@@ -152,6 +152,9 @@ final class Agent implements AutoCloseable {
         closing.add("grpc", GrpcPort.open(config.grpc(), tls, services));
         closing.add("http", StatusPages.open(config, tls, access, service, metrics, loop, node));
         supervise(config, configFile, data, clock, node);
+        if (config.zookeeper().embedded().isPresent()) {
+            closing.add("backups", new ScheduledBackups(data.path(), service, clock, reasons).start());
+        }
         coordination.start();
         closing.add("node", node);
         node.start();

@@ -107,7 +107,7 @@ final class StatusPages implements Pages {
     }
 
     /** Calls the gRPC service in this process, so that HTTP and gRPC give the same answers. */
-    private static <Q, R> R call(BiConsumer<Q, StreamObserver<R>> method, Q request) {
+    static <Q, R> R call(BiConsumer<Q, StreamObserver<R>> method, Q request) {
         CompletableFuture<R> answer = new CompletableFuture<>();
         method.accept(request, new StreamObserver<>() {
             @Override

@@ -24,6 +24,7 @@ class CliRoomTest {
                             "io.drover.proto..",
                             "io.drover.api.json",
                             "io.drover.tls",
+                            "io.drover.backup",
                             "io.drover.files"))));
 
     @ArchTest

@@ -1,0 +1,49 @@
+package io.drover.runtime;
+
+import io.drover.api.ClusterServiceServer;
+import io.drover.backup.BackupFile;
+import io.drover.backup.BackupFolder;
+import io.drover.model.ProblemException;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
+import io.drover.proto.v1.Backup;
+import io.drover.proto.v1.GetConfigRequest;
+import io.drover.proto.v1.GetStatusRequest;
+import io.drover.proto.v1.GetStatusResponse;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.concurrent.CompletionException;
+
+/** Backs the cluster up into this node's data folder. Blocks, so it has a thread of its own. */
+record ScheduledBackups(Path dataDirectory, ClusterServiceServer service, InstantSource clock, Reasons reasons)
+        implements Runnable {
+    private static final Duration FIRST = Duration.ofMinutes(2);
+    private static final Duration EVERY = Duration.ofHours(1);
+
+    /** Takes backups until the result is closed. */
+    AutoCloseable start() {
+        EventLoop loop = new EventLoop("drover-backups", clock, Thread.NORM_PRIORITY);
+        loop.after(FIRST, this);
+        loop.every(EVERY, this);
+        return loop;
+    }
+
+    @Override
+    public void run() {
+        try {
+            GetStatusResponse status = StatusPages.call(service::getStatus, GetStatusRequest.getDefaultInstance());
+            // A disarmed cluster may have lost its records, and the newest backup should be the one to restore.
+            if (!status.getCoordinator().isEmpty()
+                    && !status.getSettings().getFailover().getDisarmed()) {
+                Backup backup = BackupFile.of(
+                        status, StatusPages.call(service::getConfig, GetConfigRequest.getDefaultInstance()));
+                new BackupFolder(dataDirectory.resolve("backups")).add(backup, clock.instant());
+            }
+        } catch (IOException | ProblemException | CompletionException e) {
+            reasons.tell(Reason.of(Severity.WARNING, Topic.OPERATION, Reason.CLUSTER, "is not backed up: " + e));
+        }
+    }
+}
