@@ -114,7 +114,7 @@ public final class Invitations {
     }
 
     private JoinResponse.Builder place(ZooKeeperServer offered, Optional<Integer> replaces) {
-        SortedMap<Integer, ZooKeeperServer> all = new TreeMap<>();
+        Map<Integer, ZooKeeperServer> all = new TreeMap<>();
         servers.get().forEach((id, server) -> all.put(id, toProto(id, server)));
         // IDs are random, because a server that has left for a while, or is joining elsewhere, is not listed.
         int fresh = ThreadLocalRandom.current()
