@@ -2,8 +2,10 @@ package io.drover.backup;
 
 import com.google.protobuf.TextFormat;
 import io.drover.files.PrivateFiles;
+import io.drover.files.SharedFiles;
 import io.drover.proto.v1.Backup;
 import io.drover.proto.v1.DesiredState;
+import io.drover.proto.v1.DrainStatus;
 import io.drover.proto.v1.GetConfigResponse;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeState;
@@ -36,7 +38,7 @@ public final class BackupFile {
             if (!node.getWitness()) {
                 backup.addNodes(node.getName());
             }
-            if (node.getState() == NodeState.NODE_STATE_PAUSED) {
+            if (isDrained(node)) {
                 backup.addPausedNodes(node.getName());
             }
         }
@@ -53,12 +55,25 @@ public final class BackupFile {
         return backup.build();
     }
 
-    /** Replaces a file atomically, and fails unless it reads back the same. */
+    /** Returns whether the node was drained and not resumed. Its state alone does not say so while its host is off. */
+    public static boolean isDrained(NodeStatus node) {
+        return node.getState() == NodeState.NODE_STATE_PAUSED
+                || node.getDrainStatus() != DrainStatus.DRAIN_STATUS_NOT_INITIATED;
+    }
+
+    /** Replaces a file atomically, once the new one has been read back. */
     public static void write(Path file, Backup backup) throws IOException {
         String body = TextFormat.printer().printToString(backup);
-        PrivateFiles.write(file, "# Drover backup, format " + VERSION + ", checksum " + checksum(body) + "\n" + body);
-        if (!read(file).equals(backup)) {
-            throw new IOException("it does not read back as it was written");
+        Path next = file.resolveSibling(file.getFileName() + ".unchecked");
+        try {
+            PrivateFiles.write(
+                    next, "# Drover backup, format " + VERSION + ", checksum " + checksum(body) + "\n" + body);
+            if (!read(next).equals(backup)) {
+                throw new IOException("it does not read back as it was written");
+            }
+            SharedFiles.replace(next, file);
+        } finally {
+            Files.deleteIfExists(next);
         }
     }
 

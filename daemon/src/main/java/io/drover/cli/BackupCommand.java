@@ -55,6 +55,8 @@ final class BackupCommand extends BaseCommand.Client {
                     "drover restore " + target,
                     "or name a new file");
         }
+        // A record that the coordinator cannot read is missing from the backup, and shows only here.
+        status.getProblemsList().forEach(problem -> program().note("problem: " + problem));
         try {
             BackupFile.write(target, backup);
         } catch (IOException e) {

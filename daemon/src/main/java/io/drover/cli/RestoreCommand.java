@@ -2,10 +2,8 @@ package io.drover.cli;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.protobuf.TextFormat;
 import io.drover.backup.BackupFile;
 import io.drover.cli.client.ClusterClient;
-import io.drover.cli.output.Quantities;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.proto.v1.AddRuleRequest;
@@ -13,21 +11,22 @@ import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.AffinityRule;
 import io.drover.proto.v1.ArmRequest;
 import io.drover.proto.v1.Backup;
+import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.GetStatusResponse;
-import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.NodeStatus;
+import io.drover.proto.v1.RequestContext;
 import io.drover.proto.v1.SetConfigRequest;
-import io.drover.proto.v1.StartVmRequest;
+import io.drover.proto.v1.VmPriority;
 import io.drover.proto.v1.VmSpec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +52,13 @@ final class RestoreCommand extends WriteCommand {
                     "A node of the backup that has not returned, and that you have made sure is off; may be repeated.")
     private List<String> confirmedOff = List.of();
 
+    /**
+     * One change.
+     *
+     * @param isEssential whether its refusal ends the restore, because VMs must not start without it
+     */
+    private record Step(String text, boolean isEssential, Runnable change) {}
+
     private final List<String> effects = new ArrayList<>();
     private final List<String> refusals = new ArrayList<>();
 
@@ -61,26 +67,27 @@ final class RestoreCommand extends WriteCommand {
         Backup backup = read();
         GetStatusResponse status = client.status();
         Backup missing = missing(backup, BackupCommand.current(client, status));
-        program()
-                .note("missing: " + Quantities.count(missing.getVmsCount(), "VM") + ", "
-                        + Quantities.count(missing.getRulesCount(), "rule") + ", "
-                        + Quantities.count(missing.getSettingsCount(), "setting"));
+        List<Step> plan = plan(client, missing, status);
         if (isDryRun() || program().asks()) {
-            program().note(TextFormat.printer().printToString(missing));
+            plan.forEach(step -> program().note(step.text()));
         }
         if (isDryRun()) {
+            plan.forEach(step -> effects.add(step.text()));
             program().note("nothing was changed; run it without --dry-run to apply the changes");
         } else if (program().asks() && !confirmed()) {
             return ExitCode.FAILED;
         } else {
-            restore(client, missing, BackupCommand.isInSafeMode(status));
+            plan.forEach(this::attempt);
         }
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
         effects.forEach(answer.putArray("effects")::add);
         refusals.forEach(answer.putArray("refusals")::add);
         program()
                 .printer()
-                .print(() -> answer, () -> List.of(effects.size() + " done, " + refusals.size() + " refused"));
+                .print(
+                        () -> answer,
+                        () -> List.of(effects.size() + (isDryRun() ? " planned, " : " done, ") + refusals.size()
+                                + " refused"));
         return refusals.isEmpty() ? ExitCode.DONE : ExitCode.REFUSED;
     }
 
@@ -131,108 +138,111 @@ final class RestoreCommand extends WriteCommand {
         return wanted.stream().filter(each -> !names.contains(name.apply(each))).toList();
     }
 
-    /** VMs start last, so that rules and paused nodes decide where. */
-    private void restore(ClusterClient client, Backup missing, boolean isInSafeMode) {
+    /** VMs come last, so that rules and paused nodes decide where they start, and the most important first. */
+    private List<Step> plan(ClusterClient client, Backup missing, GetStatusResponse status) {
+        boolean isInSafeMode = BackupCommand.isInSafeMode(status);
+        List<Step> steps = new ArrayList<>();
         if (missing.getSettingsCount() > 0) {
-            attempt(
-                    "the settings are restored",
-                    () -> write(
+            SetConfigRequest.Builder request = SetConfigRequest.newBuilder().putAllValues(missing.getSettingsMap());
+            steps.add(new Step(
+                    "set " + missing.getSettingsMap(),
+                    true,
+                    call(
                             client,
-                            (stub, context) -> stub.setConfig(SetConfigRequest.newBuilder()
-                                    .setContext(context)
-                                    .putAllValues(missing.getSettingsMap())
-                                    .build()),
-                            false));
-        }
-        Set<String> toStart = new LinkedHashSet<>();
-        for (VmSpec vm : missing.getVmsList()) {
-            attempt(vm.getName() + " is added", () -> {
-                if (addOffOrAdopt(client, vm)) {
-                    toStart.add(vm.getName());
-                }
-            });
+                            (stub, context) ->
+                                    stub.setConfig(request.setContext(context).build()))));
         }
         for (AffinityRule rule : missing.getRulesList()) {
-            attempt(
-                    "rule " + rule.getName() + " is added",
-                    () -> write(
+            AddRuleRequest.Builder request = AddRuleRequest.newBuilder().setRule(rule);
+            steps.add(new Step(
+                    "add rule " + rule.getName(),
+                    true,
+                    call(
                             client,
-                            (stub, context) -> stub.addRule(AddRuleRequest.newBuilder()
-                                    .setContext(context)
-                                    .setRule(rule)
-                                    .build()),
-                            false));
+                            (stub, context) ->
+                                    stub.addRule(request.setContext(context).build()))));
         }
-        for (NodeStatus node : client.status().getNodesList()) {
-            // A node that has VMs was resumed after the backup.
-            if (isInSafeMode
-                    && missing.getPausedNodesList().contains(node.getName())
-                    && node.getState() == NodeState.NODE_STATE_UP
-                    && node.getVmsCount() == 0) {
-                attempt(
-                        node.getName() + " is paused",
-                        () -> write(
+        for (NodeStatus node : status.getNodesList()) {
+            if (isInSafeMode && missing.getPausedNodesList().contains(node.getName()) && !BackupFile.isDrained(node)) {
+                DrainNodeRequest.Builder request = DrainNodeRequest.newBuilder().setNode(node.getName());
+                steps.add(new Step(
+                        "drain " + node.getName(),
+                        false,
+                        call(
                                 client,
-                                (stub, context) -> stub.drainNode(DrainNodeRequest.newBuilder()
-                                        .setContext(context)
-                                        .setNode(node.getName())
-                                        .build()),
-                                false));
+                                (stub, context) -> stub.drainNode(
+                                        request.setContext(context).build()))));
             }
         }
-        if (isInSafeMode && refusals.isEmpty()) {
-            attempt(
-                    "the cluster is armed",
-                    () -> write(
-                            client,
-                            (stub, context) -> stub.arm(
-                                    ArmRequest.newBuilder().setContext(context).build()),
-                            false));
+        Set<String> stopped = Set.copyOf(missing.getStoppedVmsList());
+        missing.getVmsList().stream()
+                .sorted(Comparator.comparing(VmSpec::getPriority))
+                .forEach(vm -> {
+                    // Unless records were lost, somebody has removed the VM, and it may now run in another cluster.
+                    boolean mayStart = isInSafeMode
+                            && !stopped.contains(vm.getName())
+                            && vm.getPriority() != VmPriority.VM_PRIORITY_NO_AUTO_START;
+                    steps.add(
+                            mayStart
+                                    ? new Step(
+                                            "add " + vm.getName() + ", and start it if it is off",
+                                            false,
+                                            add(client, vm, DesiredState.DESIRED_STATE_RUNNING))
+                                    : new Step(
+                                            "add " + vm.getName() + " without starting it",
+                                            false,
+                                            () -> addOffOrAdopt(client, vm)));
+                });
+        if (isInSafeMode) {
+            steps.add(new Step("arm the cluster", false, () -> arm(client)));
         }
-        missing.getStoppedVmsList().forEach(toStart::remove);
-        for (String vm : toStart) {
-            attempt(
-                    vm + " is started",
-                    () -> write(
-                            client,
-                            (stub, context) -> stub.startVm(StartVmRequest.newBuilder()
-                                    .setContext(context)
-                                    .setVm(vm)
-                                    .build()),
-                            false));
-        }
+        return steps;
     }
 
-    /** Returns whether the VM is off. */
-    private boolean addOffOrAdopt(ClusterClient client, VmSpec vm) {
-        Consumer<DesiredState> add = desired -> write(
+    private Runnable call(ClusterClient client, BiFunction<ClusterServiceBlockingStub, RequestContext, ?> request) {
+        return () -> write(client, request, false);
+    }
+
+    private Runnable add(ClusterClient client, VmSpec vm, DesiredState desired) {
+        AddVmRequest.Builder request = AddVmRequest.newBuilder().setSpec(vm).setDesired(desired);
+        return call(
                 client,
-                (stub, context) -> stub.addVm(AddVmRequest.newBuilder()
-                        .setContext(context)
-                        .setSpec(vm)
-                        .setDesired(desired)
-                        .build()),
-                false);
+                (stub, context) -> stub.addVm(request.setContext(context).build()));
+    }
+
+    private void addOffOrAdopt(ClusterClient client, VmSpec vm) {
         try {
-            add.accept(DesiredState.DESIRED_STATE_OFF);
-            return true;
+            add(client, vm, DesiredState.DESIRED_STATE_OFF).run();
         } catch (CommandException e) {
             if (!e.why().startsWith("it is to be off, and runs on")) {
                 throw e;
             }
-            add.accept(DesiredState.DESIRED_STATE_RUNNING);
-            return false;
+            add(client, vm, DesiredState.DESIRED_STATE_RUNNING).run();
         }
     }
 
-    /** One refusal does not hold up the rest, but the loss of the coordinator does. */
-    private void attempt(String effect, Runnable change) {
+    private void arm(ClusterClient client) {
+        if (!refusals.isEmpty()) {
+            throw CommandException.of(
+                    ExitCode.REFUSED,
+                    "the cluster stays in safe mode",
+                    "not everything is restored",
+                    "repeat this, or go on without the rest: drover arm");
+        }
+        write(
+                client,
+                (stub, context) ->
+                        stub.arm(ArmRequest.newBuilder().setContext(context).build()),
+                false);
+    }
+
+    private void attempt(Step step) {
         try {
-            change.run();
-            effects.add(effect);
-            program().note(effect);
+            step.change().run();
+            effects.add(step.text());
+            program().note("done: " + step.text());
         } catch (CommandException e) {
-            if (e.code() != ExitCode.REFUSED && e.code() != ExitCode.USAGE) {
+            if (step.isEssential() || (e.code() != ExitCode.REFUSED && e.code() != ExitCode.USAGE)) {
                 throw e;
             }
             refusals.add(e.getMessage() + ": " + e.why());

@@ -43,6 +43,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -152,9 +153,8 @@ final class Agent implements AutoCloseable {
         closing.add("grpc", GrpcPort.open(config.grpc(), tls, services));
         closing.add("http", StatusPages.open(config, tls, access, service, metrics, loop, node));
         supervise(config, configFile, data, clock, node);
-        if (config.zookeeper().embedded().isPresent()) {
-            closing.add("backups", new ScheduledBackups(data.path(), service, clock, reasons).start());
-        }
+        BooleanSupplier isVoter = () -> lease.desk().voters().members().contains(config.node());
+        closing.add("backups", new ScheduledBackups(data.path(), isVoter, service, clock, reasons).start());
         coordination.start();
         closing.add("node", node);
         node.start();

@@ -16,9 +16,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
 
-/** Backs the cluster up into this node's data folder. Blocks, so it has a thread of its own. */
-record ScheduledBackups(Path dataDirectory, ClusterServiceServer service, InstantSource clock, Reasons reasons)
+/** Backs the cluster up into a voter's data folder. Blocks, so it has a thread of its own. */
+record ScheduledBackups(
+        Path dataDirectory, BooleanSupplier isVoter, ClusterServiceServer service, InstantSource clock, Reasons reasons)
         implements Runnable {
     private static final Duration FIRST = Duration.ofMinutes(2);
     private static final Duration EVERY = Duration.ofHours(1);
@@ -33,6 +35,9 @@ record ScheduledBackups(Path dataDirectory, ClusterServiceServer service, Instan
 
     @Override
     public void run() {
+        if (!isVoter.getAsBoolean()) {
+            return;
+        }
         try {
             GetStatusResponse status = StatusPages.call(service::getStatus, GetStatusRequest.getDefaultInstance());
             // A disarmed cluster may have lost its records, and the newest backup should be the one to restore.

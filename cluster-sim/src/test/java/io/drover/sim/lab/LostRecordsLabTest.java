@@ -41,8 +41,11 @@ class LostRecordsLabTest {
         succeeds("rules", "add", "apart", "separate", "vm1", "vm2");
         succeeds("node", "drain", "node3", "--wait");
         succeeds("vm", "add", "spare", "--memory", "32MiB", "--state", "off");
+        lab.addGuest("crashes", "node1", 32, 1);
+        Guests.assertCounting(lab, List.of("crashes"));
         succeeds("backup", backup);
         lab.nodes().parallelStream().forEach(LabNode::stopAgent);
+        lab.node("node1").guest("crashes").orElseThrow().destroyForcibly();
         for (LabNode node : lab.nodes()) {
             delete(lab.root().resolve(node.name()).resolve("zookeeper"));
         }
@@ -63,6 +66,11 @@ class LostRecordsLabTest {
         assertThat(again).hasSameTextualContentAs(Path.of(backup));
         assertThat(lab.drover("restore", backup).out()).contains("0 done, 0 refused");
         assertThat(lab.drover("status").all()).doesNotContain("safe mode");
+        Guests.assertCounting(lab, VMS);
+        Guests.assertCounting(lab, List.of("crashes"));
+
+        succeeds("vm", "remove", "vm1");
+        assertThat(lab.drover("restore", backup).err()).contains("done: add vm1 without starting it");
         Guests.assertCounting(lab, VMS);
         Guests.assertUnharmed(lab, VMS);
     }
