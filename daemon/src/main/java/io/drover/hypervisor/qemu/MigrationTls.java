@@ -9,6 +9,7 @@ import io.drover.tls.NodeTls;
 import io.drover.tls.Pem;
 import io.drover.tls.TlsKeys;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateParsingException;
 import java.util.Collection;
@@ -26,6 +27,18 @@ final class MigrationTls {
 
     /** The tags of DNS names and IP addresses among a certificate's alternative names. */
     private static final Set<Integer> HOST_TAGS = Set.of(2, 7);
+
+    /** The group ffdhe2048 of RFC 7919. Without one, QEMU searches for a prime before each migration. */
+    private static final String DH_PARAMETERS = """
+            -----BEGIN DH PARAMETERS-----
+            MIIBCAKCAQEA//////////+t+FRYortKmq/cViAnPTzx2LnFg84tNpWp4TZBFGQz
+            +8yTnc4kmz75fS/jY2MMddj2gbICrsRhetPfHtXV/WVhJDP1H18GbtCFY2VVPe0a
+            87VXE15/V8k1mE8McODmi3fipona8+/och3xWKE2rec1MKzKT0g6eXq8CrGCsyT7
+            YdEIqUuyyOP7uWrat2DX9GgdT0Kj3jlN9K5W7edjcrsZCwenyO4KbXCeAvzhzffi
+            7MA0BM0oNC9hkXL+nOmFg/+OTxIy7vKBg8P+OxtMb61zO7X8vC7CIAXFjvGDfRaD
+            ssbzSibBsu/6iGtCOGEoXJf//////////wIBAg==
+            -----END DH PARAMETERS-----
+            """;
 
     private final Optional<NodeTls> tls;
 
@@ -63,7 +76,9 @@ final class MigrationTls {
         if (!isPossible) {
             throw QemuFailure.refused(
                     "send VM '" + guest.vm() + "'",
-                    "only one of the two nodes uses TLS",
+                    serverName.isPresent()
+                            ? "the target listens with TLS, and this node has no keys"
+                            : "this node requires TLS, and the target listens without it",
                     "give both the same tls.mode");
         }
         ObjectNode parameters = QmpConnection.arguments().put("tls-creds", "");
@@ -85,6 +100,10 @@ final class MigrationTls {
                         .put("id", side)
                         .put("endpoint", side)
                         .put("dir", export().toString())
+
+                        // The node has checked its own keys, and QEMU would refuse an expired authority beside a valid
+                        // one.
+                        .put("sanity-check", false)
                         .put("verify-peer", true));
     }
 
@@ -98,11 +117,12 @@ final class MigrationTls {
                         own.keys().trusted().stream(), identity.chain().stream().skip(1))
                 .distinct()
                 .toList());
-        if (exported.equals(chain + trusted)) {
+        if (exported.equals(chain + trusted) && Files.exists(folder)) {
             return folder;
         }
         try {
             PrivateFiles.createFolder(folder);
+            PrivateFiles.write(folder.resolve("dh-params.pem"), DH_PARAMETERS);
             PrivateFiles.write(folder.resolve("ca-cert.pem"), trusted);
             for (String side : List.of("server", "client")) {
                 PrivateFiles.write(folder.resolve(side + "-cert.pem"), chain);
@@ -123,8 +143,12 @@ final class MigrationTls {
                 .put("id", SENDERS)
                 .put("policy", "deny");
         ArrayNode rules = list.putArray("rules");
-        for (String pair : List.of("OU=agent,O=" + cluster, "O=" + cluster + ",OU=agent")) {
-            for (String match : List.of(pair + ",*", "*," + pair, "*," + pair + ",*")) {
+        for (String pair : List.of(
+                "OU=agent,O=" + cluster,
+                "O=" + cluster + ",OU=agent",
+                "OU=agent,*,O=" + cluster,
+                "O=" + cluster + ",*,OU=agent")) {
+            for (String match : List.of(pair, pair + ",*", "*," + pair, "*," + pair + ",*")) {
                 rules.addObject().put("match", match).put("policy", "allow").put("format", "glob");
             }
         }

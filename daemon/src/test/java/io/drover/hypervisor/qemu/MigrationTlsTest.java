@@ -97,7 +97,7 @@ class MigrationTlsTest {
 
         assertThat(target.guests()).extracting(GuestStatus::state).containsExactly(GuestState.RUNNING);
         assertThatThrownBy(() -> departs(target, withoutTls(incoming.endpoint())))
-                .hasMessageContaining("only one of the two nodes uses TLS");
+                .hasMessageContaining("this node requires TLS");
     }
 
     @ParameterizedTest
