@@ -9,7 +9,7 @@ Release: 1
 Summary: High availability for the virtual machines of a cluster
 License: Apache-2.0
 AutoReqProv: no
-Requires: libstdc++, zlib
+Requires: glibc >= %{glibc}, libstdc++, zlib
 Requires(post): /usr/sbin/useradd
 
 %description
