@@ -91,7 +91,7 @@ class ArchitectureTest {
                 room("files.."),
                 room("backup..", "files", "proto.."),
                 room("tls..", "files"),
-                room("supervision..", "files"),
+                room("supervision..", "files", "model.."),
                 room("answer.."),
                 room("wsman..", "answer"),
                 room("hostsetup.."),

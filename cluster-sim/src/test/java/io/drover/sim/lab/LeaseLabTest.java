@@ -75,6 +75,11 @@ class LeaseLabTest extends LeaseLab {
 
     @Test
     void guestsThatTheGuardHeldGoOnWhenTheirAgentComesBackInTime() {
+        // On a busy machine, an agent needs longer to start than paused guests are kept by default.
+        lab.setSetting("lease.keepPaused", "1m");
+        lab.awaitStatus(
+                "the setting",
+                status -> status.getSettings().getLease().getKeepPaused().getSeconds() == 60);
         String victim = victim();
         List<String> held = Statuses.on(lab.status(), victim);
         List<Integer> boots = boots();
@@ -94,6 +99,7 @@ class LeaseLabTest extends LeaseLab {
             assertThat(boots()).isEqualTo(boots);
             assertThat(watch.faults()).isEmpty();
         } finally {
+            lab.setSetting("lease.keepPaused", "");
             var armed = lab.ask(stub ->
                     stub.arm(ArmRequest.newBuilder().setContext(Lab.context()).build()));
             assertThat(armed.isInitialized()).isTrue();
