@@ -75,4 +75,10 @@ class FuzzTest {
     void anOutdatedNodeRecordIsNoProofThatARemovedVmIsOff() {
         play(6_600_008_377L, 1);
     }
+
+    /** A VM moves away from a host whose polls fail, and is then removed and added again. */
+    @Test
+    void aPollFromBeforeAMoveIsNoProofThatTheVmRunsThere() {
+        play(6_700_009_349L, 1);
+    }
 }

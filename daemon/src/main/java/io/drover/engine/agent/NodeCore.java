@@ -328,7 +328,9 @@ public final class NodeCore {
      * earlier record does not count: that record may be gone, and the guest is unlisted as soon as this is noticed.
      */
     public boolean isExpected(VmId vm) {
-        return core.clustered.isExpectedForLong(vm);
+        // After a move, the last poll may still show the guest here while it runs elsewhere.
+        TrackedVm tracked = core.vms.get(vm);
+        return core.clustered.isExpectedForLong(vm) && tracked != null && !core.isBlind(tracked);
     }
 
     /** Returns the VMs that are not running here but could start at any moment, based on the records read. */
