@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /** An owner keeps its VM running, unless it was recently asked to stop it or its lease is about to expire. */
 final class StoppedForAReason extends Invariant {
@@ -47,11 +48,23 @@ final class StoppedForAReason extends Invariant {
                 .filter(record -> record.phase() instanceof Phase.Placed placed
                         && placed.owner().equals(host)
                         && record.stopRequest().isEmpty());
-        boolean isAsked = cluster.world().kernel().now() - askedUntil.getOrDefault(vm, Long.MIN_VALUE / 2) < HEARD;
-        if (!isExecuting && !isLate && !isAsked && BY_DROVER.contains(why) && owned.isPresent() && holdsLease(host)) {
+
+        if (!isExecuting
+                && !isLate
+                && !isAsked(vm, host)
+                && BY_DROVER.contains(why)
+                && owned.isPresent()
+                && holdsLease(host)) {
             broken(vm + " on " + host + " " + why + ", and nobody wants that; "
                     + cluster.console().describe(host));
         }
+    }
+
+    /** A slow network can deliver a request after it was cancelled, and the owner cannot know that yet. */
+    private boolean isAsked(VmId vm, NodeId host) {
+        Optional<Long> delivered = cluster.agent(host).flatMap(agent -> agent.stopReadAt(vm));
+        return Stream.concat(Stream.ofNullable(askedUntil.get(vm)), delivered.stream())
+                .anyMatch(at -> cluster.world().kernel().now() - at < HEARD);
     }
 
     /**

@@ -13,11 +13,15 @@ import io.drover.coordination.Transaction;
 import io.drover.coordination.Versioned;
 import io.drover.model.MigrationResult;
 import io.drover.model.Phase;
+import io.drover.model.VmId;
 import io.drover.model.VmRecord;
+import io.drover.sim.kernel.Kernel;
 import io.drover.sim.world.Machine;
 import io.drover.sim.world.StoreClient;
 import io.drover.sim.world.StoreConnection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -32,10 +36,13 @@ final class AgentStore implements Coordination, RecordStore {
     private final Defects defects;
     private final AgentGuests guests;
     private final Misreadings misreadings;
+    private final Kernel kernel;
+    private final Map<VmId, Long> stopsRead = new HashMap<>();
 
     AgentStore(SimCluster cluster, Machine machine, AgentGuests guests) {
         this.connection = new StoreConnection(cluster.world(), machine);
         this.machine = machine;
+        this.kernel = cluster.world().kernel();
         this.defects = cluster.defects();
         this.guests = guests;
         if (defects.has(Defect.REMOVED_NODE_BEGINS_AT_ONE)) {
@@ -75,7 +82,18 @@ final class AgentStore implements Coordination, RecordStore {
 
     @Override
     public <T> CompletionStage<Optional<Versioned<T>>> read(RecordKey<T> key) {
-        return misreadings.absentIfUnreadable(client().read(key)).thenApply(found -> found.map(misreadings::record));
+        return misreadings.absentIfUnreadable(client().read(key)).thenApply(found -> {
+            if (found.isPresent()
+                    && found.get().value() instanceof VmRecord vm
+                    && vm.stopRequest().isPresent()) {
+                stopsRead.put(vm.id(), kernel.now());
+            }
+            return found.map(misreadings::record);
+        });
+    }
+
+    Optional<Long> stopReadAt(VmId vm) {
+        return Optional.ofNullable(stopsRead.get(vm));
     }
 
     @Override

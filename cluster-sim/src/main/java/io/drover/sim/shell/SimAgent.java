@@ -4,6 +4,7 @@ import io.drover.model.HealthLevel;
 import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
 import io.drover.model.ProbeStatus;
+import io.drover.model.VmId;
 import io.drover.node.Identity;
 import io.drover.node.LeaseParts;
 import io.drover.node.Node;
@@ -22,6 +23,7 @@ import io.drover.sim.world.Machine;
 import io.drover.sim.world.StoreClient;
 import io.drover.sim.world.VirtualLoop;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
@@ -127,6 +129,11 @@ public final class SimAgent {
     /** Returns the connection to the coordination service. */
     public StoreClient store() {
         return store.client();
+    }
+
+    /** Returns when a read last delivered a request to stop this VM, in the kernel's nanoseconds. */
+    public Optional<Long> stopReadAt(VmId vm) {
+        return store.stopReadAt(vm);
     }
 
     LeaseParts lease() {

@@ -81,4 +81,11 @@ class FuzzTest {
     void aPollFromBeforeAMoveIsNoProofThatTheVmRunsThere() {
         play(6_700_009_349L, 1);
     }
+
+    /** A slow network delivers a request to stop a VM long after the operator has called it off. */
+    @Test
+    void aStopCountsFromWhenItsOwnerReadsIt() {
+
+        play(6_800_000_889L, 1);
+    }
 }
