@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -23,7 +24,8 @@ class LostRecordsLabTest {
     @BeforeAll
     static void start() {
         lab = Lab.start(false, 1024, 1024, 1024);
-        lab.setLease(Lab.LONG_LEASE);
+        // The guests run on only if their leases outlast the restart of all agents and servers.
+        lab.setLease(Duration.ofMinutes(1));
         lab.addGuest("vm1", "node1", 48, 8);
         lab.addGuest("vm2", "node2", 48, 8);
         lab.awaitAllUp();

@@ -204,6 +204,9 @@ class VmAdditionsTest {
 
         assertThat(cluster.refused(add("vm1", DesiredState.RUNNING)).why())
                 .isEqualTo("node hv3 has it in memory, paused");
+        assertThat(cluster.refused(add("vm1", DesiredState.RUNNING)).toString())
+                .contains("resume it in the hypervisor of hv3")
+                .doesNotContain("--confirmed-off");
     }
 
     @Test

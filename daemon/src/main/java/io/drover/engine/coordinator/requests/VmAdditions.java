@@ -6,9 +6,11 @@ import io.drover.engine.coordinator.scheduling.Plan;
 import io.drover.engine.coordinator.scheduling.Starts;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.Whereabouts;
 import io.drover.engine.placement.Choice;
 import io.drover.model.DesiredState;
+import io.drover.model.GuestState;
 import io.drover.model.Limits;
 import io.drover.model.NodeId;
 import io.drover.model.Problem;
@@ -74,6 +76,8 @@ final class VmAdditions {
                     what,
                     "no reason is given (expected: how you made sure that no host runs it)",
                     "drover vm add " + id + " --confirmed-off --reason TEXT"));
+        } else if (found instanceof Whereabouts.RunsUnheld held) {
+            return Verdicts.refused(what, found.text(), remedy(view, id, held.node()));
         } else if (found.isUnsure() && !isConfirmed) {
             return Verdicts.refused(
                     what,
@@ -82,6 +86,16 @@ final class VmAdditions {
                     "if you have made sure that no host runs it: add --confirmed-off --reason TEXT");
         }
         return addOff(view, request, what, isConfirmed);
+    }
+
+    /** Without a record, only a person can know whether a paused guest's memory still matches its disks. */
+    private static String remedy(ClusterView view, VmId vm, NodeId node) {
+        return Reports.guest(view, vm, node)
+                        .filter(guest -> guest.state() == GuestState.PAUSED)
+                        .isPresent()
+                ? "resume it in the hypervisor of " + node
+                        + ", or turn it off there if it may have run elsewhere since; then try again"
+                : "try again once 'drover status' shows " + node + " as up";
     }
 
     /** Adds a VM that no host is running. */
