@@ -4,15 +4,28 @@ import io.drover.config.YamlNode.Place;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Collects a file's errors, so that they can be reported together. */
 public final class ConfigProblems {
     private final Path file;
     private final List<ConfigProblem> found = new ArrayList<>();
+    private final Map<String, String> expected = new LinkedHashMap<>();
 
     public ConfigProblems(Path file) {
         this.file = file;
+    }
+
+    /** Notes which values a key takes. The configuration reference is generated from these notes. */
+    void expect(String key, String values) {
+        expected.putIfAbsent(key, values);
+    }
+
+    /** Returns the values of each key that a reader asked for. */
+    Map<String, String> expected() {
+        return expected;
     }
 
     public void add(Place place, String key, String what, String expected) {

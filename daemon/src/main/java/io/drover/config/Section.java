@@ -72,6 +72,7 @@ public final class Section {
 
     /** Reads a value; empty if it is absent or invalid. An invalid value is reported. */
     public <T> Optional<T> optional(String key, ValueKind<T> kind) {
+        problems.expect(keyPath(key), kind.expected());
         known.add(key);
         return value(key).flatMap(value -> read(value, keyPath(key), kind));
     }
@@ -136,6 +137,7 @@ public final class Section {
 
     /** Reads a list of values; empty if absent. */
     public <T> List<T> list(String key, ValueKind<T> kind) {
+        problems.expect(keyPath(key), "a list, each " + kind.expected());
         return values(items(key), keyPath(key), kind);
     }
 
@@ -263,6 +265,7 @@ public final class Section {
     }
 
     private void missing(String key, String expected) {
+        problems.expect(keyPath(key), expected);
         Entry empty = node.entries().get(key);
         if (!absent) {
             Place place = empty == null ? node.place() : empty.key();
