@@ -2,6 +2,7 @@ package io.drover.runtime;
 
 import io.drover.api.Callers;
 import io.drover.api.Forwarding;
+import io.drover.api.StrictRequests;
 import io.drover.api.access.Authorization;
 import io.drover.config.HostPort;
 import io.drover.config.OwnName;
@@ -39,6 +40,7 @@ final class GrpcPort {
                 new InetSocketAddress(OwnName.listeningFor(address.host()), address.port()),
                 AgentCredentials.ofServer(tls)));
         services.forEach(builder::addService);
+        builder.intercept(new StrictRequests());
         tls.map(Authorization::new).ifPresent(builder::intercept);
         Server server = builder.intercept(Forwarding.noticing())
                 .intercept(Callers.noticing())
