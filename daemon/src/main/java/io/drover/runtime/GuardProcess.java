@@ -70,7 +70,7 @@ final class GuardProcess {
     static GuardCheck check(Path dataDirectory) {
         Path file = deadlines(dataDirectory);
         try {
-            return new GuardCheck(DeadlineFile.existing(file, BootMark.ofKernel()), Version.text(), new HostTime());
+            return new GuardCheck(DeadlineFile.existing(file, BootMark.ofKernel()), Version.build(), new HostTime());
         } catch (IOException e) {
             throw new ProblemException(Problem.of(
                     ProblemKind.FAILED,
@@ -111,7 +111,7 @@ final class GuardProcess {
                     new HostGrip(restraint, threads),
                     watchdog(config),
                     timeout,
-                    Version.text(),
+                    Version.build(),
                     new Reasons(reason -> {}));
             Runtime.getRuntime().addShutdownHook(new Thread(this::end, "drover-stop"));
             guard.start(LOOK_EVERY);

@@ -82,9 +82,12 @@ final class ProcessMark {
     private static boolean startedAfter(ProcessHandle process, Optional<Duration> after) {
         return after.isPresent()
                 && after.equals(afterFirst(process))
-                && process.info()
-                        .command()
-                        .equals(ProcessHandle.current().info().command());
+                && executable(process).equals(executable(ProcessHandle.current()));
+    }
+
+    /** Linux marks the path of an executable that an upgrade has replaced. */
+    private static Optional<String> executable(ProcessHandle process) {
+        return process.info().command().map(path -> path.replace(" (deleted)", ""));
     }
 
     private static Optional<Duration> afterFirst(ProcessHandle process) {
