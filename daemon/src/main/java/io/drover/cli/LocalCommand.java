@@ -59,6 +59,9 @@ final class LocalCommand {
                                 + " one. Only with --nodes 2.")
         private boolean witness;
 
+        @Option(names = "--tls", description = "Require mutual TLS, as an installed cluster does.")
+        private boolean tls;
+
         @Option(
                 names = "--hypervisor",
                 paramLabel = "KIND",
@@ -112,6 +115,7 @@ final class LocalCommand {
                     Optional.ofNullable(directory),
                     nodes,
                     witness,
+                    tls,
                     LocalHypervisor.of(hypervisor).orElseThrow(),
                     Optional.ofNullable(locale),
                     basePort,

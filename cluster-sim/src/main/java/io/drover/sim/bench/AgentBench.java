@@ -52,7 +52,7 @@ final class AgentBench extends Bench {
         require(idleSeconds >= 0, "--idle", idleSeconds, ">= 0");
         List<Process> started = new ArrayList<>();
         try (BenchCluster cluster = BenchCluster.up(program(), folder, 3, hypervisor, 0);
-                Client first = new Client(cluster.agents().get(0))) {
+                Client first = cluster.client()) {
             // Pick a node that is neither the coordinator nor the one being queried.
             String coordinator = first.status().getCoordinator();
             String node = coordinator.equals("node3") ? "node2" : "node3";

@@ -2,6 +2,7 @@ package io.drover.sim.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.drover.proto.client.DroverClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,8 +34,9 @@ final class BenchCluster implements AutoCloseable {
      * @param parent where the cluster's folder is created
      * @param hypervisor as for {@code drover local up --hypervisor}
      * @param guests the number of small guests
+     * @param options further options of {@code drover local up}
      */
-    static BenchCluster up(Path program, Path parent, int nodes, String hypervisor, int guests)
+    static BenchCluster up(Path program, Path parent, int nodes, String hypervisor, int guests, String... options)
             throws IOException, InterruptedException {
         Path folder = parent.resolve("cluster");
         Path home = Files.createDirectories(parent.resolve("home"));
@@ -57,11 +59,20 @@ final class BenchCluster implements AutoCloseable {
                         "0",
                         "--output",
                         "json"));
+        up.command().addAll(List.of(options));
         run(up.redirectOutput(answer.toFile()), parent.resolve("up.log"), UP_LIMIT);
         JsonNode tree = new JsonMapper().readTree(answer.toFile());
         List<String> agents = new ArrayList<>();
         tree.path("agents").forEach(agent -> agents.add(agent.asText()));
         return new BenchCluster(program, folder, home, agents);
+    }
+
+    /** Connects to the first agent, with the cluster's credentials if it has any. */
+    Client client() throws IOException {
+        Path credentials = folder.resolve("admin.pem");
+        return Files.exists(credentials)
+                ? new Client(agents.get(0), DroverClient.credentials(credentials))
+                : new Client(agents.get(0));
     }
 
     Path folder() {

@@ -8,6 +8,7 @@ import io.drover.proto.v1.GetStatusRequest;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.RequestContext;
 import io.drover.proto.v1.VmSpec;
+import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import java.time.Duration;
 
@@ -19,7 +20,11 @@ final class Client implements AutoCloseable {
 
     /** Connects on first use. */
     Client(String address) {
-        client = new DroverClient(address, InsecureChannelCredentials.create());
+        this(address, InsecureChannelCredentials.create());
+    }
+
+    Client(String address, ChannelCredentials credentials) {
+        client = new DroverClient(address, credentials);
     }
 
     /** Returns a stub with a one-minute deadline. */

@@ -115,6 +115,9 @@ final class FailoverBench extends Bench {
     @Option(names = "--loopback", description = "Ports on loopback instead of network namespaces, also as root.")
     private boolean isLoopback;
 
+    @Option(names = "--tls", description = "Let the cluster use mutual TLS; only with real guests.")
+    private boolean tls;
+
     private final Figures ofOthers = new Figures();
     private final Figures ofCoordinators = new Figures();
 
@@ -133,7 +136,7 @@ final class FailoverBench extends Bench {
         require(runs > 0, "--runs", runs, "> 0");
         require(vms > 0 && vms <= 1_000, "--vms", vms, "1 to 1000");
         require(crash == Crash.SYSTEM || fencing == Fencing.IPMI, "--crash", "power", "system without --fencing ipmi");
-        boolean maySimulate = fencing == Fencing.NONE && victim == Victim.OTHER;
+        boolean maySimulate = !tls && fencing == Fencing.NONE && victim == Victim.OTHER;
         if (guests == Guests.SIM || (guests == null && vms > REAL_USUALLY && maySimulate)) {
             require(fencing == Fencing.NONE, "--fencing", "ipmi", "none with simulated guests");
             require(
@@ -141,6 +144,7 @@ final class FailoverBench extends Bench {
                     "--victim",
                     victim.name().toLowerCase(Locale.ROOT),
                     "other with simulated guests");
+            require(!tls, "--guests", "sim", "qemu with --tls");
             LargeHost.measure(program(), folder, runs, vms, out(), figures);
             return;
         }
@@ -159,6 +163,9 @@ final class FailoverBench extends Bench {
                 new LabCluster.Layout(Collections.nCopies(NODES, memoryMiB), NODES, isNamespaced, devices);
         try (LabCluster lab = LabCluster.of(root, layout);
                 GuestLedger ledger = new GuestLedger(root)) {
+            if (tls) {
+                lab.requireTls(root);
+            }
             lab.nodes().forEach(lab::powerOn);
             awaitAll(lab);
             prepare(lab);

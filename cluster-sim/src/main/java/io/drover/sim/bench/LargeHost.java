@@ -54,7 +54,7 @@ final class LargeHost {
     /** Puts the guests on a non-coordinator host, kills its processes and waits until all guests run again. */
     Figures crash() throws IOException {
         String coordinator;
-        try (Client any = new Client(cluster.agents().get(0))) {
+        try (Client any = cluster.client()) {
             coordinator = any.status().getCoordinator();
         }
         String dies = coordinator.equals("node1") ? "node2" : "node1";

@@ -55,6 +55,9 @@ final class MigrationBench extends Bench {
             description = "How much of it the guest fills and writes in. Default: 16MiB.")
     private long touched;
 
+    @Option(names = "--tls", description = "Let the cluster use mutual TLS. Bare QMP stays unencrypted.")
+    private boolean tls;
+
     private final Sample wall = new Sample();
     private final Sample overhead = new Sample();
     private final Sample copy = new Sample();
@@ -71,8 +74,8 @@ final class MigrationBench extends Bench {
         require(runs > 0, "--runs", runs, "> 0");
         require(warmUp >= 0, "--warm-up", warmUp, ">= 0");
         GuestPlan plan = new GuestPlan(memory, touched);
-        try (BenchCluster cluster = BenchCluster.up(program(), folder, 3, "qemu", 0);
-                Client client = new Client(cluster.agents().get(0));
+        try (BenchCluster cluster = BenchCluster.up(program(), folder, 3, "qemu", 0, "--tls=" + tls);
+                Client client = cluster.client();
                 BareGuest bare = BareGuest.start(plan, folder.resolve("bare"))) {
             add(client, plan, folder.resolve("guest"));
             Duration downtimeLimit = downtimeLimit(awaitRunning(client, "node1"));

@@ -1,8 +1,8 @@
 package io.drover.sim.lab;
 
 import io.drover.proto.v1.ClusterServiceGrpc;
+import io.grpc.ChannelCredentials;
 import io.grpc.Grpc;
-import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -11,9 +11,8 @@ import java.util.concurrent.TimeUnit;
 final class AgentLink implements AutoCloseable {
     private final ManagedChannel channel;
 
-    AgentLink(String address) {
-        channel = Grpc.newChannelBuilder(address, InsecureChannelCredentials.create())
-                .build();
+    AgentLink(String address, ChannelCredentials credentials) {
+        channel = Grpc.newChannelBuilder(address, credentials).build();
     }
 
     /** Returns a stub for one call. */

@@ -3,11 +3,18 @@ package io.drover.sim.lab;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
 import io.drover.proto.v1.GetStatusRequest;
 import io.drover.proto.v1.GetStatusResponse;
+import io.drover.tls.TlsKeys;
+import io.drover.tls.TrialKeys;
+import io.grpc.InsecureChannelCredentials;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +33,23 @@ final class LabAgents implements AutoCloseable {
 
     void add(LabNode node) {
         nodes.put(node.name(), node);
-        links.put(node.name(), new AgentLink(node.address()));
+        links.put(node.name(), new AgentLink(node.address(), InsecureChannelCredentials.create()));
+    }
+
+    /** Gives the configured nodes keys, and connects to them as an administrator from now on. */
+    void requireTls(Path root) throws IOException {
+        Path credentials = root.resolve("admin.pem");
+        TrialKeys.write("lab", names().stream().map(root::resolve).toList(), credentials, Instant.now());
+        for (LabNode node : nodes()) {
+            Files.writeString(node.config(), "\ntls: {mode: require}\n", StandardOpenOption.APPEND);
+            link(node.name()).close();
+            links.put(
+                    node.name(),
+                    new AgentLink(
+                            node.address(),
+                            TlsKeys.ofClient(credentials, InstantSource.system())
+                                    .channelCredentials()));
+        }
     }
 
     /** Returns all nodes, sorted by name. */

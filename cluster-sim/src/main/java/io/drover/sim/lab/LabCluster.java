@@ -109,6 +109,11 @@ public final class LabCluster implements AutoCloseable {
         }
     }
 
+    /** Closes the cluster in this directory with mutual TLS. Call before the agents start. */
+    public void requireTls(Path root) throws IOException {
+        agents.requireTls(root);
+    }
+
     /** Returns the node names. */
     public List<String> nodes() {
         return agents.names();

@@ -48,7 +48,8 @@ public record AgentList(List<AgentAddress> agents, String origin, ChannelCredent
     /** Name of the file that {@code drover local up} writes. */
     public static final String LOCAL_FILE = "local.yaml";
 
-    private static final Set<String> KEYS = Set.of("agents", "directory", "credentials");
+    /** The keys of a client file. */
+    public static final Set<String> KEYS = Set.of("agents", "directory", "credentials");
 
     public AgentList {
         agents = List.copyOf(agents);
@@ -72,12 +73,23 @@ public record AgentList(List<AgentAddress> agents, String origin, ChannelCredent
      */
     public static AgentList find(Optional<String> option, Surroundings surroundings) {
         AgentList found = addresses(option, surroundings);
-        return surroundings
-                .variable(CREDENTIALS_VARIABLE)
-                .map(Path::of)
-                .or(() -> clientFile(surroundings).flatMap(AgentList::credentialsIn))
-                .map(file -> new AgentList(found.agents, found.origin, load(file, surroundings)))
-                .orElse(found);
+        return found.with(
+                surroundings
+                        .variable(CREDENTIALS_VARIABLE)
+                        .map(Path::of)
+                        .or(() -> clientFile(surroundings).flatMap(AgentList::credentialsIn)),
+                surroundings);
+    }
+
+    /** Reads the agents and credentials of one client file. */
+    public static AgentList ofFile(Path clientFile, Surroundings surroundings) {
+        return read(clientFile).with(credentialsIn(clientFile), surroundings);
+    }
+
+    private AgentList with(Optional<Path> credentialsFile, Surroundings surroundings) {
+        return credentialsFile
+                .map(file -> new AgentList(agents, origin, load(file, surroundings)))
+                .orElse(this);
     }
 
     /** A file that does not mention credentials is not parsed, so {@code --agents} works despite errors in it. */

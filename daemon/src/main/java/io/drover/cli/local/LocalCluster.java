@@ -1,6 +1,5 @@
 package io.drover.cli.local;
 
-import io.drover.cli.client.AgentAddress;
 import io.drover.cli.client.AgentList;
 import io.drover.cli.client.ClusterClient;
 import io.drover.cli.shell.CommandException;
@@ -41,6 +40,7 @@ public final class LocalCluster {
      * @param directory its folder; empty for the default
      * @param nodes number of nodes, 1 to {@value #GREATEST_NODES}
      * @param witness whether to add a witness
+     * @param tls whether to require mutual TLS
      * @param locale language of emulated Hyper-V hosts; empty for their default
      * @param basePort as for {@link Ports#choose}
      * @param guests number of guests to create
@@ -51,6 +51,7 @@ public final class LocalCluster {
             Optional<Path> directory,
             int nodes,
             boolean witness,
+            boolean tls,
             LocalHypervisor hypervisor,
             Optional<String> locale,
             int basePort,
@@ -84,14 +85,14 @@ public final class LocalCluster {
         LocalDirectory directory = LocalDirectory.find(wish.directory, surroundings);
         refuseIfUsed(directory);
         List<LocalNode> nodes = Ports.choose(wish.nodes, wish.witness, wish.basePort);
-        LocalPlan plan = new LocalPlan(directory.path(), nodes, wish.hypervisor, Map.of());
+        LocalPlan plan = new LocalPlan(directory.path(), nodes, wish.hypervisor, Map.of(), wish.tls);
         Thread cleaner = new Thread(() -> endAll(directory), "local-up-cleaner");
         Runtime.getRuntime().addShutdownHook(cleaner);
         boolean done = false;
         try {
             plan = prepare(directory, plan, wish);
             start(plan);
-            Up up = complete(wish, images, plan);
+            Up up = complete(wish, images, plan, directory.agents());
             directory.noteChildren();
             directory.point(plan);
             done = true;
@@ -146,7 +147,7 @@ public final class LocalCluster {
         if (plan.hyperv()) {
             plan = plan.with(startHosts(plan, wish));
         }
-        plan.writeConfigurations();
+        plan.writeConfigurations(surroundings.clock().instant());
         if (plan.simulated()) {
             Files.createDirectories(plan.directory().resolve("simulated"));
         }
@@ -175,7 +176,7 @@ public final class LocalCluster {
         for (LocalNode node : plan.nodes()) {
             LocalProcess process = start(plan, node);
             notes.accept(node.name() + (node.witness() ? ": started" : ": agent started") + ", process " + process.pid()
-                    + ", gRPC " + node.grpcAddress() + ", page http://" + node.httpAddress() + "/");
+                    + ", gRPC " + node.grpcAddress() + ", page " + plan.pageOf(node));
         }
     }
 
@@ -193,11 +194,7 @@ public final class LocalCluster {
         return process;
     }
 
-    private Up complete(Wish wish, GuestImages images, LocalPlan plan) throws IOException {
-        List<AgentAddress> addresses = plan.nodes().stream()
-                .map(node -> new AgentAddress(LocalNode.HOST, node.grpc()))
-                .toList();
-        AgentList agents = new AgentList(addresses, plan.directory().toString());
+    private Up complete(Wish wish, GuestImages images, LocalPlan plan, AgentList agents) throws IOException {
         try (ClusterClient client = new ClusterClient(agents, wish.patience, notes)) {
             ClusterPoller waiting =
                     new ClusterPoller("the local cluster", client::status, wish.patience, () -> failIfDead(plan));
@@ -208,9 +205,7 @@ public final class LocalCluster {
                 waiting.until(LocalGuests::notRunning);
                 notes.accept("its guests run");
             }
-            List<String> pages = plan.nodes().stream()
-                    .map(node -> "http://" + node.httpAddress() + "/")
-                    .toList();
+            List<String> pages = plan.nodes().stream().map(plan::pageOf).toList();
             return new Up(plan.directory(), agents, pages, client.status());
         }
     }

@@ -1,6 +1,5 @@
 package io.drover.cli.local;
 
-import io.drover.cli.client.AgentAddress;
 import io.drover.cli.client.AgentList;
 import io.drover.cli.client.YamlFile;
 import io.drover.cli.shell.Surroundings;
@@ -11,10 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,14 +19,16 @@ import org.jspecify.annotations.Nullable;
 /** The folder of a local cluster. Only a folder with the marker file is ever emptied. */
 final class LocalDirectory {
     private static final String SIGN = "cluster.yaml";
-    private static final Set<String> KEYS = Set.of("agents", "directory");
+
     private static final String PID = ".pid";
     private static final String CHILDREN = ".children";
 
     private final Path path;
     private final Path pointer;
+    private final Surroundings surroundings;
 
-    private LocalDirectory(Path path, Path pointer) {
+    private LocalDirectory(Path path, Path pointer, Surroundings surroundings) {
+        this.surroundings = surroundings;
         this.path = path;
         this.pointer = pointer;
     }
@@ -39,7 +38,7 @@ final class LocalDirectory {
         Path pointer = surroundings.folder().resolve(AgentList.LOCAL_FILE);
         Path path = named.orElseGet(
                 () -> pointed(pointer).orElse(surroundings.folder().resolve("local")));
-        return new LocalDirectory(path.toAbsolutePath().normalize(), pointer);
+        return new LocalDirectory(path.toAbsolutePath().normalize(), pointer, surroundings);
     }
 
     Path path() {
@@ -65,12 +64,7 @@ final class LocalDirectory {
     }
 
     AgentList agents() {
-        Path sign = path.resolve(SIGN);
-        List<AgentAddress> agents = new ArrayList<>();
-        for (String text : YamlFile.read(sign, KEYS).list("agents")) {
-            agents.add(AgentAddress.parse(text, sign.toString()));
-        }
-        return new AgentList(agents, sign.toString());
+        return AgentList.ofFile(path.resolve(SIGN), surroundings);
     }
 
     /** Returns the recorded agent processes, sorted by node name. */
@@ -158,6 +152,6 @@ final class LocalDirectory {
         if (!Files.exists(pointer)) {
             return Optional.empty();
         }
-        return YamlFile.read(pointer, KEYS).value("directory").map(Path::of);
+        return YamlFile.read(pointer, AgentList.KEYS).value("directory").map(Path::of);
     }
 }

@@ -6,9 +6,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.drover.tls.TrialKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +21,10 @@ import java.util.stream.Collectors;
  *
  * @param directory its folder, as an absolute path
  * @param hosts addresses of emulated Hyper-V hosts by name, one per node; empty for other hypervisors
+ * @param tls whether the cluster requires mutual TLS
  */
-record LocalPlan(Path directory, List<LocalNode> nodes, LocalHypervisor hypervisor, Map<String, String> hosts) {
+record LocalPlan(
+        Path directory, List<LocalNode> nodes, LocalHypervisor hypervisor, Map<String, String> hosts, boolean tls) {
     private static final String CLUSTER = "local";
     private static final String MEMORY_OF_NODE = "2GiB";
     private static final String MEMORY_RESERVE = "64MiB";
@@ -34,7 +38,7 @@ record LocalPlan(Path directory, List<LocalNode> nodes, LocalHypervisor hypervis
 
     /** Returns a copy with the emulated hosts' addresses. */
     LocalPlan with(Map<String, String> addresses) {
-        return new LocalPlan(directory, nodes, hypervisor, addresses);
+        return new LocalPlan(directory, nodes, hypervisor, addresses, tls);
     }
 
     boolean simulated() {
@@ -60,11 +64,29 @@ record LocalPlan(Path directory, List<LocalNode> nodes, LocalHypervisor hypervis
         ArrayNode agents = file.putArray("agents");
         nodes.forEach(node -> agents.add(node.grpcAddress()));
         file.put("directory", directory.toString());
+        if (tls) {
+            file.put("credentials", credentials().toString());
+        }
         return yaml().writeValueAsString(file);
     }
 
-    /** Writes the configuration of each agent. */
-    void writeConfigurations() throws IOException {
+    private Path credentials() {
+        return directory.resolve("admin.pem");
+    }
+
+    String pageOf(LocalNode node) {
+        return (tls ? "https://" : "http://") + node.httpAddress() + "/";
+    }
+
+    /** Writes the configuration and keys of each agent. */
+    void writeConfigurations(Instant now) throws IOException {
+        if (tls) {
+            TrialKeys.write(
+                    CLUSTER,
+                    nodes.stream().map(node -> directory.resolve(node.name())).toList(),
+                    credentials(),
+                    now);
+        }
         for (LocalNode node : nodes) {
             Files.createDirectories(directory.resolve(node.name()));
             Files.writeString(configOf(node), yaml().writeValueAsString(configuration(node)));
@@ -82,6 +104,9 @@ record LocalPlan(Path directory, List<LocalNode> nodes, LocalHypervisor hypervis
         config.put("dataDirectory", data.toString());
         config.put("grpc", node.grpcAddress());
         config.put("http", node.httpAddress());
+        if (tls) {
+            config.putObject("tls").put("mode", "require");
+        }
         zookeeper(config.putObject("zookeeper"), node);
         if (!node.witness()) {
             host(config, data, node);
