@@ -15,6 +15,8 @@ import io.drover.proto.v1.ClearQuarantineRequest;
 import io.drover.proto.v1.ClearQuarantineResponse;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceStub;
+import io.drover.proto.v1.CommitUpgradeRequest;
+import io.drover.proto.v1.CommitUpgradeResponse;
 import io.drover.proto.v1.ConfirmNodeDeadRequest;
 import io.drover.proto.v1.ConfirmNodeDeadResponse;
 import io.drover.proto.v1.DisarmRequest;
@@ -146,6 +148,17 @@ abstract class ClusterAdministration extends ClusterServiceGrpc.ClusterServiceIm
                         .addAllEffects(submitted.effects())
                         .build(),
                 (stub, to) -> stub.disarm(request, to));
+    }
+
+    @Override
+    public void commitUpgrade(CommitUpgradeRequest request, StreamObserver<CommitUpgradeResponse> out) {
+        decide(
+                out,
+                () -> RequestCodec.commitUpgrade(request),
+                submitted -> CommitUpgradeResponse.newBuilder()
+                        .addAllEffects(submitted.effects())
+                        .build(),
+                (stub, to) -> stub.commitUpgrade(request, to));
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.drover.coordination.codec.Times;
 import io.drover.coordination.codec.VmCodec;
 import io.drover.engine.coordinator.CancelOrder;
 import io.drover.engine.coordinator.NodeOrders;
+import io.drover.model.FeatureLevel;
 import io.drover.model.GuestReport;
 import io.drover.model.LeaseState;
 import io.drover.model.MoveProgress;
@@ -74,7 +75,8 @@ public final class ReportCodec {
                 .setHighestEpoch(report.highestEpoch())
                 .setRemembersOtherRecords(report.remembersOtherRecords())
                 .setQueuesStarts(report.queuesStarts())
-                .setReadsStepPages(report.readsStepPages());
+                .setReadsStepPages(report.featureLevel() >= FeatureLevel.STEP_PAGES)
+                .setFeatureLevel(report.featureLevel());
         message.addAllClosedFor(report.closedFor());
         if (!report.clockAhead().isZero()) {
             message.setClockAhead(Times.toProto(report.clockAhead()));
@@ -154,7 +156,7 @@ public final class ReportCodec {
                 message.getHighestEpoch(),
                 message.getRemembersOtherRecords(),
                 message.getQueuesStarts(),
-                message.getReadsStepPages());
+                Math.max(FeatureLevel.FIRST, message.getFeatureLevel()));
     }
 
     private static GuestReport fromProto(io.drover.proto.v1.GuestReport message) {

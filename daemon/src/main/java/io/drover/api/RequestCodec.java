@@ -25,6 +25,7 @@ import io.drover.proto.v1.BlockedMove;
 import io.drover.proto.v1.CancelOperationRequest;
 import io.drover.proto.v1.CancelVmRequest;
 import io.drover.proto.v1.ClearQuarantineRequest;
+import io.drover.proto.v1.CommitUpgradeRequest;
 import io.drover.proto.v1.ConfirmNodeDeadRequest;
 import io.drover.proto.v1.DisarmRequest;
 import io.drover.proto.v1.DrainNodeRequest;
@@ -148,6 +149,10 @@ final class RequestCodec {
 
     static Request arm(ArmRequest message) {
         return checked(() -> new Request.Arm(context(message.getContext())));
+    }
+
+    static Request commitUpgrade(CommitUpgradeRequest message) {
+        return checked(() -> new Request.CommitUpgrade(context(message.getContext())));
     }
 
     static Request disarm(DisarmRequest message) {

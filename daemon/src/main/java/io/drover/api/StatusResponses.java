@@ -113,6 +113,11 @@ public final class StatusResponses {
         view.nodes().values().stream()
                 .flatMap(node -> clockProblem(node).stream())
                 .forEach(problems::add);
+        view.nodes().values().stream()
+                .flatMap(node -> node.report().stream())
+                .filter(report -> report.featureLevel() < view.settings().featureLevel())
+                .forEach(report -> problems.add(
+                        "node " + report.node() + " is too old for the cluster's feature level: upgrade it"));
         RuleStates.broken(view)
                 .forEach(broken -> problems.add("rule " + broken.rule().name() + " does not hold: " + broken.where()
                         + (broken.why().isEmpty() ? "" : "; " + broken.why())));
@@ -224,6 +229,7 @@ public final class StatusResponses {
                 .setCpuLoad(report.cpuLoad())
                 .setCpus(report.cpus())
                 .setVersion(report.version())
+                .setFeatureLevel(report.featureLevel())
                 .setLease(Enums.LEASE_STATE.toProto(report.lease()));
         report.probes().forEach(probe -> status.addProbes(ReportCodec.toProto(probe)));
         status.addAllClosedFor(report.closedFor());

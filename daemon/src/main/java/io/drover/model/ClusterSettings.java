@@ -21,6 +21,7 @@ import java.util.List;
  * @param rules which VMs belong together or apart
  * @param longestLease the longest terms that a node or voter unaware of {@code lease} may still be using; never shorter
  *     than {@code lease}
+ * @param featureLevel the cluster's {@link FeatureLevel}; may exceed what this version knows
  */
 @RecordBuilder
 public record ClusterSettings(
@@ -36,7 +37,8 @@ public record ClusterSettings(
         LeaseTerms lease,
         FailoverPolicy failover,
         List<AffinityRule> rules,
-        LeaseTerms longestLease) {
+        LeaseTerms longestLease,
+        int featureLevel) {
 
     /**
      * The defaults. Two migrations per host is Hyper-V's own default (Set-VMHost, MaximumVirtualMachineMigrations);
@@ -83,7 +85,8 @@ public record ClusterSettings(
                 lease,
                 failover,
                 rules,
-                lease);
+                lease,
+                FeatureLevel.FIRST);
     }
 
     /**
@@ -113,6 +116,10 @@ public record ClusterSettings(
 
     public ClusterSettings withFailover(FailoverPolicy failover) {
         return ClusterSettingsBuilder.builder(this).failover(failover).build();
+    }
+
+    public ClusterSettings withFeatureLevel(int level) {
+        return ClusterSettingsBuilder.builder(this).featureLevel(level).build();
     }
 
     public ClusterSettings withRules(List<AffinityRule> rules) {

@@ -32,7 +32,7 @@ import java.util.Optional;
  * @param remembersOtherRecords whether the records it first used were lost and the current ones are different
  * @param queuesStarts whether it limits concurrent starts to {@code failover.startsPerNode}; older agents start all
  *     assigned VMs at once
- * @param readsStepPages whether it would read {@link StepPage}s as the coordinator; older agents do not
+ * @param featureLevel the highest {@link FeatureLevel} that the agent knows
  */
 @RecordBuilder
 public record NodeReport(
@@ -60,7 +60,7 @@ public record NodeReport(
         long highestEpoch,
         boolean remembersOtherRecords,
         boolean queuesStarts,
-        boolean readsStepPages) {
+        int featureLevel) {
 
     public NodeReport {
         guests = List.copyOf(guests);

@@ -4,16 +4,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which node may run a VM now. The transitions are:
+ * Which node may run a VM now, and who may write its record. The transitions are:
  *
  * <ul>
- *   <li>{@link Assigned} to {@link Placed}: by the owner, before it touches its hypervisor (the claim). To another
- *       {@code Assigned}: by the coordinator.
- *   <li>{@link Placed} to {@link Migrating}: by the coordinator. To {@link Stopped}: by the owner, once the guest is
- *       off. To {@code Assigned} elsewhere: by the coordinator, once the owner is proven gone.
- *   <li>{@link Migrating} to {@code Placed}: by the side whose hypervisor has the guest.
- *   <li>{@link Stopped} to {@code Assigned}: by the coordinator.
+ *   <li>{@link Stopped} to {@code Assigned}: by the coordinator. To {@code Placed}: by the coordinator or the last owner, if the guest is found running.
+ *   <li>{@link Assigned} to {@code Placed}: by the owner, before it touches its hypervisor (the claim). To another {@code Assigned}: by the coordinator.
+ *   <li>{@link Placed} to {@code Migrating}: by the coordinator. To {@code Stopped}: by the owner, once the guest is off.
+ *   <li>{@link Migrating} to {@code Placed}: by the side whose hypervisor has the guest. The source gives the VM up if neither has it.
+ *   <li>Away from a node that is proved gone: by the coordinator.
  * </ul>
+ *
+ * <p>Within a phase, the coordinator writes what operators ask for. The owner writes what it observes: failures, a shutdown from inside, and the VM's definition. Each write is a compare-and-set.
  */
 public sealed interface Phase {
     /** Returns the nodes that may run the VM or are due to. */

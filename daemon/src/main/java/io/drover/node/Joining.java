@@ -4,8 +4,10 @@ import io.drover.coordination.Candidate;
 import io.drover.coordination.Membership;
 import io.drover.coordination.NotAdmittedException;
 import io.drover.coordination.RecordKey;
+import io.drover.model.FeatureLevel;
 import io.drover.model.NodeRecord;
 import io.drover.model.Problem;
+import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
@@ -90,6 +92,17 @@ final class Joining {
                 join();
             }
         });
+    }
+
+    /** Ends an agent that is too old for the cluster. It would misread records that it shares with the others. */
+    void requireLevel(int level) {
+        if (level > FeatureLevel.NEWEST) {
+            ending.refused(Problem.of(
+                    ProblemKind.REFUSED,
+                    "this version of Drover is too old for the cluster",
+                    "the cluster has feature level " + level + ", and this version knows up to " + FeatureLevel.NEWEST,
+                    "install the version that the other nodes run"));
+        }
     }
 
     private void join() {

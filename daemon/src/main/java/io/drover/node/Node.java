@@ -190,6 +190,7 @@ public final class Node {
         records.follow(RecordKey.CONFIG, found -> {
             ClusterSettings settings = found.orElse(ClusterSettings.DEFAULTS);
             lease.keeper().termsAre(settings.lease(), settings.longestLease());
+            joining.requireLevel(settings.featureLevel());
         });
         joinOnceHypervisorAnswers(true);
     }

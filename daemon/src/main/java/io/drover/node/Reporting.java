@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.CancelOrder;
 import io.drover.engine.coordinator.NodeOrders;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
+import io.drover.model.FeatureLevel;
 import io.drover.model.GuestReport;
 import io.drover.model.GuestStatus;
 import io.drover.model.NodeReport;
@@ -193,6 +194,6 @@ final class Reporting {
                 lease.desk().highestEpoch(),
                 lease.desk().remembersOtherRecords(),
                 true,
-                true);
+                FeatureLevel.NEWEST);
     }
 }

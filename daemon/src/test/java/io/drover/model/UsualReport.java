@@ -37,6 +37,6 @@ public final class UsualReport {
                 0,
                 false,
                 true,
-                true));
+                FeatureLevel.NEWEST));
     }
 }

@@ -1,6 +1,7 @@
 package io.drover.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.drover.coordination.Candidate;
 import io.drover.coordination.Coordination;
@@ -12,7 +13,9 @@ import io.drover.coordination.Versioned;
 import io.drover.disk.BootMark;
 import io.drover.disk.DeadlineFile;
 import io.drover.model.Assignments;
+import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
+import io.drover.model.FeatureLevel;
 import io.drover.model.FencingState;
 import io.drover.model.LeaseTerms;
 import io.drover.model.LiveNode;
@@ -190,5 +193,14 @@ class NodeTest {
 
         @Override
         public void close() {}
+    }
+
+    @Test
+    void agentThatIsTooOldForTheClusterEnds() {
+        records.put(RecordKey.CONFIG, ClusterSettings.DEFAULTS.withFeatureLevel(FeatureLevel.NEWEST + 1));
+
+        assertThatThrownBy(() -> loop.pass(Duration.ofSeconds(1)))
+                .rootCause()
+                .hasMessageContaining("too old for the cluster");
     }
 }

@@ -21,8 +21,9 @@ final class JavaProcess {
         command.add("io.drover.cli.Drover");
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command);
-        builder.environment().putAll(environment);
+
         builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+        builder.environment().putAll(environment);
         return builder;
     }
 

@@ -230,12 +230,16 @@ final class LabNode {
     }
 
     void startAgent() {
+        startAgent(Map.of());
+    }
+
+    void startAgent(Map<String, String> environment) {
         if (agent != null && agent.isAlive()) {
             throw new IllegalStateException("the agent of " + name + " runs already");
         }
         try {
             ProcessBuilder builder = JavaProcess.drover(
-                    List.of(isWitness() ? "witness" : "agent", "--config", config().toString()), Map.of());
+                    List.of(isWitness() ? "witness" : "agent", "--config", config().toString()), environment);
             builder.command().addAll(0, site.prefix());
             agent = JavaProcess.start(
                     builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile())));

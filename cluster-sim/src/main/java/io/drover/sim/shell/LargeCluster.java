@@ -3,6 +3,7 @@ package io.drover.sim.shell;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.model.ClusterSettings;
+import io.drover.model.FeatureLevel;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
@@ -54,7 +55,13 @@ public final class LargeCluster {
     public SimCluster start(long seed) {
         int servers = ClusterPlan.usualServers(nodes.size());
         SimCluster cluster = new SimCluster(
-                new ClusterPlan(nodes, vms, ClusterSettings.DEFAULTS, servers, DRIFT_PPM, false),
+                new ClusterPlan(
+                        nodes,
+                        vms,
+                        ClusterSettings.DEFAULTS.withFeatureLevel(FeatureLevel.NEWEST),
+                        servers,
+                        DRIFT_PPM,
+                        false),
                 seed,
                 Defects.NONE,
                 0);

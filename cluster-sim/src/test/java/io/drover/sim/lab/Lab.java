@@ -87,7 +87,12 @@ final class Lab implements AutoCloseable {
      * @param memoryMiB what guests may have together, for each node; 0: a witness
      */
     static Lab start(boolean probed, long... memoryMiB) {
-        return start(probed, false, memoryMiB);
+        return start(Map.of(), probed, false, memoryMiB);
+    }
+
+    /** Starts a cluster whose agents have these environment variables. */
+    static Lab start(Map<String, String> environment, long... memoryMiB) {
+        return start(environment, false, false, memoryMiB);
     }
 
     /**
@@ -96,18 +101,18 @@ final class Lab implements AutoCloseable {
      * @param memoryMiB what guests may have together, for each node
      */
     static Lab startProxied(long... memoryMiB) {
-        Lab lab = start(false, true, memoryMiB);
+        Lab lab = start(Map.of(), false, true, memoryMiB);
         lab.awaitVoters();
         return lab;
     }
 
-    private static Lab start(boolean probed, boolean proxied, long... memoryMiB) {
+    private static Lab start(Map<String, String> environment, boolean probed, boolean proxied, long... memoryMiB) {
         Lab lab = null;
         try {
             lab = new Lab(Files.createTempDirectory("drover-lab"));
             LabConfiguration.write(lab.root, lab.agents, probed, proxied, memoryMiB);
             synchronized (STARTING) {
-                lab.nodes().forEach(LabNode::startAgent);
+                lab.nodes().forEach(node -> node.startAgent(environment));
                 lab.awaitAllUp();
             }
             return lab;

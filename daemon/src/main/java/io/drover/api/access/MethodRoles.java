@@ -53,6 +53,7 @@ final class MethodRoles {
                 ClusterServiceGrpc.getRemoveVoterMethod(),
                 ClusterServiceGrpc.getArmMethod(),
                 ClusterServiceGrpc.getDisarmMethod(),
+                ClusterServiceGrpc.getCommitUpgradeMethod(),
                 ClusterServiceGrpc.getSetConfigMethod(),
                 ClusterServiceGrpc.getAddRuleMethod(),
                 ClusterServiceGrpc.getRemoveRuleMethod(),

@@ -1,6 +1,7 @@
 package io.drover.coordination.codec;
 
 import io.drover.model.ClusterSettings;
+import io.drover.model.FeatureLevel;
 import io.drover.proto.v1.ClusterSettingsRecord;
 import io.drover.proto.v1.Provenance;
 
@@ -28,6 +29,7 @@ public final class SettingsCodec {
                 .setLease(PolicyCodec.toProto(settings.lease()))
                 .setFailover(PolicyCodec.toProto(settings.failover()))
                 .setLongestLease(PolicyCodec.toProto(settings.longestLease()))
+                .setFeatureLevel(settings.featureLevel())
                 .addAllRules(settings.rules().stream().map(PolicyCodec::toProto).toList())
                 .build();
     }
@@ -56,6 +58,7 @@ public final class SettingsCodec {
                 PolicyCodec.fromProto(message.getLease()),
                 PolicyCodec.fromProto(message.getFailover()),
                 message.getRulesList().stream().map(PolicyCodec::fromProto).toList(),
-                PolicyCodec.fromProto(message.hasLongestLease() ? message.getLongestLease() : message.getLease()));
+                PolicyCodec.fromProto(message.hasLongestLease() ? message.getLongestLease() : message.getLease()),
+                Math.max(FeatureLevel.FIRST, message.getFeatureLevel()));
     }
 }

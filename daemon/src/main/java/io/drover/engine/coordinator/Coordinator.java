@@ -8,6 +8,7 @@ import io.drover.engine.coordinator.failover.SafeMode;
 import io.drover.engine.coordinator.failover.UnmanagedGuestNotes;
 import io.drover.engine.coordinator.failover.Voters;
 import io.drover.engine.coordinator.requests.Arming;
+import io.drover.engine.coordinator.requests.Upgrades;
 import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.round.Round;
@@ -61,6 +62,7 @@ public final class Coordinator {
         Failback.advance(round);
         Arming.advance(round);
         LeaseChanges.advance(round);
+        Upgrades.advance(round);
         ShutdownDrain.takeBack(round);
         // Last, so that it does not move the round's other node writes earlier.
         UnmanagedGuestNotes.advance(round);

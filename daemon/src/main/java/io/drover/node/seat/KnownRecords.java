@@ -14,6 +14,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.VmIndex;
 import io.drover.model.ClusterSettings;
+import io.drover.model.FeatureLevel;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.Operation;
@@ -147,10 +148,10 @@ final class KnownRecords {
                         node,
                         value(new RecordKey<>(RecordKind.LIVE, id.value())),
                         Optional.ofNullable(heard.get(id)))));
-        ClusterSettings settings = value(RecordKey.CONFIG).orElse(ClusterSettings.DEFAULTS);
+
         VoterSet voters = value(RecordKey.VOTERS).orElse(VoterSet.NONE);
         ClusterView view =
-                new ClusterView(epoch, since, now, settings, views, vms, operations, voters, new TreeMap<>());
+                new ClusterView(epoch, since, now, settings(), views, vms, operations, voters, new TreeMap<>());
         // The next view then indexes only the reports that have changed.
         vms = view.vms();
         return view.withUnreadable(unreadable);
@@ -175,7 +176,9 @@ final class KnownRecords {
 
     private List<Change> changes(Proposal.Put put, BooleanSupplier mayUsePages) {
         if (put instanceof Proposal.Put.Op operation) {
-            return writeOperation(operation.next(), mayUsePages.getAsBoolean());
+            return writeOperation(
+                    operation.next(),
+                    settings().featureLevel() >= FeatureLevel.STEP_PAGES && mayUsePages.getAsBoolean());
         } else if (put instanceof Proposal.Put.ForgetOp forget) {
             List<Change> changes = deletePages(forget.operation(), 0);
             find(RecordKey.of(forget.operation())).ifPresent(seen -> changes.add(0, new Change.Delete<>(seen)));
@@ -238,6 +241,10 @@ final class KnownRecords {
         return find(key)
                 .<Change>map(seen -> new Change.Update<>(seen, next))
                 .orElseGet(() -> new Change.Create<>(key, next));
+    }
+
+    private ClusterSettings settings() {
+        return value(RecordKey.CONFIG).orElse(ClusterSettings.DEFAULTS);
     }
 
     private <T> Optional<T> value(RecordKey<T> key) {

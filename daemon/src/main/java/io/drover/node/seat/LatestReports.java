@@ -1,6 +1,7 @@
 package io.drover.node.seat;
 
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.FeatureLevel;
 import io.drover.model.FencingState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
@@ -60,7 +61,8 @@ final class LatestReports {
                 && one.health() == other.health();
     }
 
+    /** Agents that predate feature levels join a cluster whatever its level is. */
     boolean allReadStepPages() {
-        return heard.values().stream().allMatch(last -> last.report().readsStepPages());
+        return heard.values().stream().allMatch(last -> last.report().featureLevel() >= FeatureLevel.STEP_PAGES);
     }
 }

@@ -1,6 +1,7 @@
 package io.drover.engine.coordinator;
 
 import io.drover.engine.agent.Duties;
+import io.drover.model.FeatureLevel;
 import io.drover.model.FencingState;
 import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
@@ -34,6 +35,7 @@ final class FakeHost {
     private long highestEpoch;
     private boolean remembersOtherRecords;
     private boolean queuesStarts;
+    private int featureLevel = FeatureLevel.NEWEST;
     private boolean leaving;
     private boolean isCut;
     private boolean isPowered = true;
@@ -277,6 +279,10 @@ final class FakeHost {
         agent.slow();
     }
 
+    void knowsLevel(int level) {
+        featureLevel = level;
+    }
+
     NodeReport report() {
         List<GuestReport> said = guests.entrySet().stream()
                 .map(guest -> new GuestReport(
@@ -313,7 +319,7 @@ final class FakeHost {
                 highestEpoch,
                 remembersOtherRecords,
                 queuesStarts,
-                true);
+                featureLevel);
     }
 
     /** Runs the agent for one round. */

@@ -7,6 +7,8 @@ import io.drover.coordination.StepPages;
 import io.drover.coordination.Versioned;
 import io.drover.coordination.codec.RecordCodec;
 import io.drover.engine.coordinator.round.Proposal;
+import io.drover.model.ClusterSettings;
+import io.drover.model.FeatureLevel;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** How the coordinator writes and reads operations with many steps. */
@@ -36,6 +39,17 @@ class PagedOperationsTest {
     private static final OperationStep BEGUN = DRAIN.steps().get(40).begun(new NodeId("hv2"), Instant.EPOCH);
 
     private final KnownRecords records = new KnownRecords();
+
+    @BeforeEach
+    void commitUpgrade() {
+        read(RecordKey.CONFIG, ClusterSettings.DEFAULTS.withFeatureLevel(FeatureLevel.STEP_PAGES));
+    }
+
+    @Test
+    void noPageIsWrittenAtTheFirstLevel() {
+        read(RecordKey.CONFIG, ClusterSettings.DEFAULTS);
+        assertThat(changes(new Proposal.Put.Op(DRAIN), true)).containsExactly("Create operations/1-1");
+    }
 
     @Test
     void aChangedStepRewritesOnlyItsPage() {

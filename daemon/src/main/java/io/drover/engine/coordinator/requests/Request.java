@@ -103,6 +103,9 @@ public sealed interface Request {
      */
     record Configure(Context context, UnaryOperator<ClusterSettings> change, String what) implements Request {}
 
+    /** Raise the feature level to the newest, if all nodes know it. */
+    record CommitUpgrade(Context context) implements Request {}
+
     /** Turn automatic action back on. */
     record Arm(Context context) implements Request {}
 

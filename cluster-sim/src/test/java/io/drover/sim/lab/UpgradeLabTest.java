@@ -1,0 +1,126 @@
+package io.drover.sim.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.model.FeatureLevel;
+import io.drover.proto.v1.ClusterHealth;
+import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.NodeStatus;
+import io.drover.proto.v1.OperationRecord;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/** Upgrades a cluster of an earlier release and downgrades it again, one agent at a time, while a guest is moving. */
+@Tag("laboratory")
+@EnabledIfSystemProperty(named = "drover.released", matches = ".+", disabledReason = "run by deploy/check-upgrade")
+class UpgradeLabTest {
+    private static final Map<String, String> OLD = Map.of("CLASSPATH", System.getProperty("drover.released", ""));
+    private static final Map<String, String> NEW = Map.of();
+    private static final List<String> VMS = List.of("vm1", "vm2", "vm3", "moving");
+
+    private Lab lab;
+
+    @BeforeEach
+    void startOldCluster() {
+        lab = Lab.start(OLD, 512, 512, 512);
+        lab.awaitVoters();
+        // The first release announces no planned stop, so the lease must outlast a restart.
+        lab.setLease(Duration.ofMinutes(1));
+        for (int i = 0; i < VMS.size(); i++) {
+            lab.addGuest(VMS.get(i), "node" + (i % 3 + 1), 32, 4);
+        }
+        lab.awaitAllUp();
+        succeeds(OLD, "config", "set", "failover.quarantineAfter=0", "migrationBandwidth=2MiB");
+        succeeds(OLD, "rules", "add", "apart", "separate", "vm1", "vm2");
+        succeeds(OLD, "vm", "add", "spare", "--memory", "32MiB", "--state", "off");
+    }
+
+    @AfterEach
+    void end() {
+        Lab.end(lab);
+    }
+
+    @Test
+    @Timeout(value = 15, unit = TimeUnit.MINUTES)
+    void noGuestRestartsAndNothingIsLost() throws IOException {
+        String stored = backup();
+
+        List<ProcessHandle> guards =
+                lab.nodes().stream().map(node -> node.guard().orElseThrow()).toList();
+        upgrade();
+        assertThat(guards).as("the old guards").noneMatch(ProcessHandle::isAlive);
+        assertThat(backup()).isEqualTo(stored);
+        List<OperationRecord> operations = lab.operations();
+        lab.nodes().forEach(node -> restart(node, OLD));
+        assertThat(backup()).isEqualTo(stored);
+        assertThat(lab.operations()).containsAll(operations);
+
+        upgrade();
+        assertThat(lab.drover("upgrade", "status").out()).contains("feature level 1; raise it");
+        succeeds(NEW, "upgrade", "commit");
+        assertThat(lab.status().getSettings().getFeatureLevel()).isEqualTo(FeatureLevel.NEWEST);
+        Guests.assertCounting(lab, VMS);
+        Guests.assertUnharmed(lab, VMS);
+    }
+
+    private void upgrade() {
+        for (LabNode node : lab.nodes()) {
+            assertThat(lab.drover("upgrade", "commit").code())
+                    .as("a commit before %s is upgraded", node)
+                    .isNotZero();
+            restart(node, NEW);
+        }
+    }
+
+    /** Restarts an agent during a migration. Then both versions of the command must work against it. */
+    private void restart(LabNode node, Map<String, String> version) {
+        long incarnation = incarnation(lab.status(), node);
+        succeeds(NEW, "vm", "migrate", "moving");
+        node.stopAgent();
+        node.startAgent(version);
+        lab.awaitStatus(
+                node + " is back",
+                status -> incarnation(status, node) > incarnation
+                        && Statuses.isAllUp(status, 3)
+                        && status.getHealth() == ClusterHealth.CLUSTER_HEALTH_HEALTHY
+                        && status.getOperationsList().stream().allMatch(OperationRecord::hasFinishedAt));
+        succeeds(OLD, "--agents", node.address(), "vm", "migrate", "moving", "--wait");
+        succeeds(OLD, "--agents", node.address(), "status", "-o", "json");
+        succeeds(NEW, "--agents", node.address(), "events");
+    }
+
+    private static long incarnation(GetStatusResponse status, LabNode node) {
+        return status.getNodesList().stream()
+                .filter(each -> each.getName().equals(node.name()))
+                .mapToLong(NodeStatus::getIncarnation)
+                .sum();
+    }
+
+    private String backup() throws IOException {
+        Path file = lab.root().resolve("cluster.backup");
+        succeeds(NEW, "backup", file.toString());
+        return Files.readString(file);
+    }
+
+    private void succeeds(Map<String, String> version, String... arguments) {
+        Map<String, String> environment = new HashMap<>(version);
+        environment.put(
+                "DROVER_CLIENT_CONFIG", LabConfiguration.clientFile(lab.root()).toString());
+        try (Command command = Command.start(lab.root(), environment, List.of(arguments))) {
+            Command.Result result = command.result();
+            assertThat(result.code()).as(() -> result.all() + lab.logs()).isZero();
+        }
+    }
+}

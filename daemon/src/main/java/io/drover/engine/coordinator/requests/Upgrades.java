@@ -1,0 +1,79 @@
+package io.drover.engine.coordinator.requests;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.Plan;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.ClusterSettings;
+import io.drover.model.FeatureLevel;
+import io.drover.model.NodeReport;
+import io.drover.model.Operation;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
+import java.util.Optional;
+
+/** Raises the cluster's {@link FeatureLevel}. That rules out a downgrade, so a cluster in use needs a request. */
+public final class Upgrades {
+    private static final String REFUSED = "the upgrade is not committed";
+
+    private Upgrades() {}
+
+    /** Starts a new cluster at the newest level. One without VMs and settings has nothing to go back to. */
+    public static void advance(Round round) {
+        ClusterView view = round.view();
+        if (view.vms().isEmpty()
+                && view.unreadable().isEmpty()
+                && view.settings().equals(ClusterSettings.DEFAULTS)) {
+            raise(round, Operation.SELF);
+        }
+    }
+
+    static Verdict commit(ClusterView view, Request.CommitUpgrade request) {
+        Round round = new Round(view);
+        if (view.settings().featureLevel() < FeatureLevel.NEWEST) {
+            if (!view.unreadable().isEmpty()) {
+                return Verdicts.unreadable("the feature level");
+            }
+            Optional<Verdict> refusal = view.nodes().values().stream()
+                    .flatMap(node -> refusal(node, view).stream())
+                    .findFirst();
+            if (refusal.isPresent()) {
+                return refusal.get();
+            }
+            raise(round, request.context().actor());
+        }
+        return request.context().dryRun()
+                ? new Verdict.Planned(Plan.EMPTY)
+                : new Verdict.Accepted(round.together(Optional.empty()), Optional.empty(), Plan.EMPTY);
+    }
+
+    /** A node that is down counts too, because it could return with any version. */
+    private static Optional<Verdict> refusal(NodeView node, ClusterView view) {
+        String name = "node " + node.id();
+        if (NodeStates.isGone(node.record()) || !NodeStates.isHeard(node, view.now())) {
+            return Optional.of(Verdicts.refused(
+                    REFUSED,
+                    name + " does not report, so its version is unknown",
+                    "start its agent",
+                    "if it is gone for good: drover node remove " + node.id()));
+        }
+        NodeReport report = node.report().orElseThrow();
+        if (report.featureLevel() < FeatureLevel.NEWEST) {
+            return Optional.of(Verdicts.refused(
+                    REFUSED, name + " knows only feature level " + report.featureLevel(), "upgrade it first"));
+        }
+        // This is where a missing or outdated guard is reported.
+        return report.closedFor().stream()
+                .findFirst()
+                .map(why -> Verdicts.refused(REFUSED, name + " " + why, "drover node show " + node.id()));
+    }
+
+    private static void raise(Round round, String actor) {
+        round.put(
+                round.view().settings().withFeatureLevel(FeatureLevel.NEWEST),
+                Reason.of(Severity.INFO, Topic.OPERATION, Reason.CLUSTER, "has feature level " + FeatureLevel.NEWEST)
+                        .by(actor));
+    }
+}
