@@ -79,12 +79,20 @@ final class OnlyWithLease extends Invariant {
                 .forEach((vm, hosts) -> hosts.forEach((host, execution) -> {
                     long sinceBegun = now - execution.since();
                     if (over(host) > killTime
-                            && sinceBegun > killTime
+                            && sinceBegun > allowed(host, execution)
                             && executions.record(vm).isPresent()) {
                         broken(vm + " executes on " + host + ", whose lease ended " + over(host) / 1_000_000
                                 + " ms ago");
                     }
                 }));
+    }
+
+    /** A slow host begins to self-fence earlier, but it cannot turn a guest off before a hung call has started it. */
+    private long allowed(NodeId host, Executions.Execution execution) {
+        return killTime
+                + (execution.isLate()
+                        ? cluster.machine(host).hypervisor().calls().slowestTurnOff()
+                        : 0);
     }
 
     /**

@@ -26,6 +26,7 @@ public final class HypervisorCalls {
     private long nextCallHangs;
     private long pausing;
     private long turningOff;
+    private long slowestTurnOff;
     private long patience = Long.MAX_VALUE;
     private final SimHypervisor host;
 
@@ -59,6 +60,12 @@ public final class HypervisorCalls {
     public void letsGoIn(long pausing, long turningOff) {
         this.pausing = pausing;
         this.turningOff = turningOff;
+        slowestTurnOff = Math.max(slowestTurnOff, turningOff);
+    }
+
+    /** Returns the longest time to turn off one guest that was ever set; zero if the host was never slow. */
+    public long slowestTurnOff() {
+        return slowestTurnOff;
     }
 
     /** Returns whether pausing or turning off takes longer than usual. */

@@ -88,4 +88,10 @@ class FuzzTest {
 
         play(6_800_000_889L, 1);
     }
+
+    /** A start hangs until the lease has expired, on a host that needs two seconds to turn a guest off. */
+    @Test
+    void aGuestThatStartsLateIsTurnedOffAsFastAsItsHostCan() {
+        play(6_900_009_282L, 1);
+    }
 }
