@@ -82,7 +82,7 @@ class ArchitectureTest {
                         "proto.."),
                 room(
                         "coordination.ensemble..",
-                        "files",
+                        "files", "proto..",
                         "coordination.zookeeper",
                         "tls",
                         "coordination",

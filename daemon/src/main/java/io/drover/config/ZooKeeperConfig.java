@@ -1,5 +1,7 @@
 package io.drover.config;
 
+import java.util.Objects;
+
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +24,9 @@ public record ZooKeeperConfig(String connect, Duration sessionTimeout, Optional<
         public EmbeddedServer {
             servers = Map.copyOf(servers);
         }
+
+/** Returns this server's own address. */
+public ServerAddress address() { return Objects.requireNonNull(servers.get(id)); }
     }
 
     /**

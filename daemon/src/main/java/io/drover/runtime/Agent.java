@@ -155,6 +155,7 @@ final class Agent implements AutoCloseable {
         supervise(config, configFile, data, clock, node);
         BooleanSupplier isVoter = () -> lease.desk().voters().members().contains(config.node());
         closing.add("backups", new ScheduledBackups(data.path(), isVoter, service, clock, reasons).start());
+        closing.add("ensemble", new AgentEnsemble(config, folder.id(), coordination, clock)).start();
         coordination.start();
         closing.add("node", node);
         node.start();

@@ -133,11 +133,9 @@ final class AgentTls implements AutoCloseable {
     }
 
     private SortedMap<Integer, ServerAddress> servers(ZooKeeperCoordination coordination) {
-        if (config.zookeeper().embedded().isEmpty()) {
-            return new TreeMap<>();
-        }
         try {
-            return coordination.servers();
+            boolean isEmbedded = config.zookeeper().embedded().isPresent() || coordination.ensemble().isEmbedded();
+            return isEmbedded ? coordination.ensemble().members().servers() : new TreeMap<>();
         } catch (IOException e) {
             throw new ProblemException(Problem.of(
                     ProblemKind.NO_COORDINATOR,

@@ -1,10 +1,11 @@
 package io.drover.coordination.ensemble;
 
+import io.drover.coordination.zookeeper.ServerList;
+
 import io.drover.config.ZooKeeperConfig.EmbeddedServer;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
 import io.drover.coordination.EnsembleMembers;
 import io.drover.coordination.zookeeper.ClientSettings;
-import io.drover.coordination.zookeeper.ServerLines;
 import io.drover.tls.AccessRole;
 import io.drover.tls.NodeTls;
 import java.io.IOException;
@@ -166,7 +167,7 @@ final class ServerMembership {
 
     private static SortedMap<Integer, ServerAddress> members(ZooKeeperAdmin own)
             throws KeeperException, InterruptedException {
-        return ServerLines.parse(own.getConfig(false, new Stat()));
+        return ServerList.read(own).servers();
     }
 
     /** Returns the other servers that are following or leading. */

@@ -1,7 +1,8 @@
 package io.drover.coordination.ensemble;
 
+import io.drover.coordination.zookeeper.ServerList;
+
 import io.drover.config.ZooKeeperConfig.EmbeddedServer;
-import io.drover.coordination.zookeeper.ServerLines;
 import io.drover.tls.NodeTls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -42,7 +43,7 @@ final class StrictPeer extends QuorumPeer {
     @Override
     public QuorumVerifier setQuorumVerifier(QuorumVerifier next, boolean writeToDisk) {
         try {
-            files.remember(ServerLines.parse(next.toString().getBytes(StandardCharsets.UTF_8)), server);
+            files.remember(ServerList.parse(next.toString()).servers(), server);
         } catch (IOException e) {
             onDiskError.accept(e);
         }

@@ -42,7 +42,8 @@ public final class ZooKeeperCoordination implements Coordination {
     private final ZooKeeperRecordStore records;
     private final ZooKeeperElection election;
     private final ZooKeeperMembership membership;
-    private boolean closed;
+    private final EnsembleStore ensemble;
+private boolean closed;
 
     /**
      * Creates the connection without starting it.
@@ -74,7 +75,10 @@ public final class ZooKeeperCoordination implements Coordination {
         PathLayout layout = PathLayout.of(cluster);
         Access access = new Access();
         thread = new AdapterThread("drover-coordination");
-        curator = framework(connect, sessionTimeout, access, tls);
+        ClientSettings settings = new ClientSettings(tls);
+ServerRotation rotation = new ServerRotation(connect, settings);
+curator = framework(connect, sessionTimeout, access).zkClientConfig(settings).zookeeperFactory(rotation).build();
+ensemble = new EnsembleStore(curator, rotation, access, layout);
         client = new AsyncClient(curator, thread, access, sessionTimeout);
         ParentPaths folders = new ParentPaths(client, layout);
         Writer writer = new Writer(self.value());
@@ -88,20 +92,9 @@ public final class ZooKeeperCoordination implements Coordination {
         curator.start();
     }
 
-    /**
-     * Reads the ensemble's current servers, by ID. Blocks.
-     *
-     * @throws IOException if ZooKeeper does not answer
-     */
-    public SortedMap<Integer, ServerAddress> servers() throws IOException {
-        try {
-            return ServerLines.parse(curator.getConfig().forEnsemble());
-        } catch (Exception e) {
-            throw new IOException(e.getMessage(), e);
-        }
-    }
+    public EnsembleStore ensemble() { return ensemble; }
 
-    @Override
+@Override
     public RecordStore records() {
         return records;
     }
@@ -138,8 +131,7 @@ public final class ZooKeeperCoordination implements Coordination {
         }
     }
 
-    private static CuratorFramework framework(
-            String connect, Duration sessionTimeout, Access access, Optional<NodeTls> tls) {
+    private static CuratorFrameworkFactory.Builder framework(String connect, Duration sessionTimeout, Access access) {
         Duration connectionTimeout = TimeOrder.shorter(sessionTimeout, CONNECTION_TIMEOUT_MAX);
         return CuratorFrameworkFactory.builder()
                 // Use our own server list: the ensemble may publish addresses that clients cannot reach.
@@ -153,7 +145,6 @@ public final class ZooKeeperCoordination implements Coordination {
                 .dontUseContainerParents()
                 .maxCloseWaitMs(1000)
                 .aclProvider(access)
-                .zkClientConfig(new ClientSettings(tls))
-                .build();
+                ;
     }
 }

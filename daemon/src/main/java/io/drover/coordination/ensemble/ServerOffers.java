@@ -1,0 +1,71 @@
+package io.drover.coordination.ensemble;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import io.drover.coordination.RecordKey;
+import java.util.concurrent.ExecutionException;
+import io.drover.config.ZooKeeperConfig.EmbeddedServer;
+import java.io.IOException;
+import io.drover.proto.v1.ZooKeeperServer;
+import io.drover.coordination.RecordStore;
+import io.drover.model.NodeId;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import io.drover.config.ZooKeeperConfig.ServerAddress;
+import io.drover.coordination.zookeeper.EnsembleStore;
+
+import io.drover.proto.v1.ServerOffer;
+
+/** Publishes which server this node runs. Blocks; not thread-safe. */
+public final class ServerOffers {
+    private static final long READ_SECONDS = 10;
+
+    private final EnsembleStore store;
+    private final RecordStore records;
+    private final NodeId node;
+    private final String folder;
+
+    /** Takes the node's name and the ID of its data folder. */
+    public ServerOffers(EnsembleStore store, RecordStore records, NodeId node, String folder) {
+        this.store = store;
+        this.records = records;
+        this.node = node;
+        this.folder = folder;
+    }
+
+    /**
+     * Stores the offer if it is missing or differs, once the node has joined.
+     *
+     * @throws IOException if ZooKeeper does not answer
+     */
+    public void publish(EmbeddedServer server) throws IOException {
+        ServerOffer own = offer(server).build();
+        if (!store.offer(server.id()).equals(Optional.of(own)) && hasJoined()) {
+            store.put(own);
+        }
+    }
+
+    private ServerOffer.Builder offer(EmbeddedServer server) {
+        ServerAddress address = server.address();
+        return ServerOffer.newBuilder()
+                .setNode(node.value())
+                .setFolder(folder)
+                .setServer(ZooKeeperServer.newBuilder().setId(server.id()).setHost(address.host())
+                        .setClientPort(address.clientPort()).setQuorumPort(address.quorumPort()).setElectionPort(address.electionPort()));
+    }
+
+    private boolean hasJoined() throws IOException {
+        return await(records.read(RecordKey.of(node))).filter(found -> found.value().home().folder().equals(folder)).isPresent();
+    }
+
+    static <T> T await(CompletionStage<T> read) throws IOException {
+        try {
+            return read.toCompletableFuture().get(READ_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        } catch (ExecutionException | TimeoutException e) {
+            throw new IOException("the records cannot be read", e);
+        }
+    }
+}
