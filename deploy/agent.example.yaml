@@ -49,6 +49,9 @@ zookeeper:
   embedded:
     # ID of this node's server, 1 to 255.
     id: 1
+    # Lets the ensemble choose up to five of the nodes that set this to run their servers, and replace this one once its
+    # node has been down this long: 5s to 365d. Allow for a reboot. Default: the server always runs.
+    # replaceAfter: 15m
     # All servers of the ensemble, the same on all nodes. Each listens only on its host's address, or on all addresses
     # if its machine resolves that name to loopback, as Debian does in /etc/hosts.
     servers:

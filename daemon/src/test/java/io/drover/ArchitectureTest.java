@@ -82,7 +82,7 @@ class ArchitectureTest {
                         "proto.."),
                 room(
                         "coordination.ensemble..",
-                        "files", "proto..",
+                        "files", "engine.ensemble", "coordination.codec..", "proto..",
                         "coordination.zookeeper",
                         "tls",
                         "coordination",

@@ -1,5 +1,7 @@
 package io.drover.cli;
 
+import io.drover.cli.output.Quantities;
+
 import io.drover.api.json.ProtoJson;
 import io.drover.cli.client.AgentList;
 import io.drover.cli.client.ClusterClient;
@@ -30,6 +32,9 @@ import picocli.CommandLine.Option;
 
 /** Turns this host into a node. Everything that can be checked is checked before a token is used up. */
 abstract class SetupCommand extends BaseCommand {
+/** Long enough for a host to reboot. */
+private static final Duration REPLACE_AFTER = Duration.ofMinutes(15);
+
     @Option(
             names = "--address",
             paramLabel = "HOST",
@@ -86,7 +91,7 @@ abstract class SetupCommand extends BaseCommand {
         return JoinResponse.newBuilder()
                 .setCluster("CLUSTER")
                 .setNode("NODE")
-                .setServerId(1)
+                .setServerId(1).setReplaceAfter(Quantities.toProto(REPLACE_AFTER))
                 .addServers(host.server().toBuilder().setId(1))
                 .build();
     }

@@ -19,11 +19,18 @@ public record ZooKeeperConfig(String connect, Duration sessionTimeout, Optional<
      *
      * @param id this server's number in {@code servers}
      * @param servers all servers of the ensemble, by number
+     * @param replaceAfter how long this node may be down before its server is replaced; empty if the server always runs
      */
-    public record EmbeddedServer(int id, Map<Integer, ServerAddress> servers) {
+    public record EmbeddedServer(int id, Map<Integer, ServerAddress> servers, Optional<Duration> replaceAfter) {
         public EmbeddedServer {
             servers = Map.copyOf(servers);
         }
+
+/** Creates a server that always runs. */
+public EmbeddedServer(int id, Map<Integer, ServerAddress> servers) { this(id, servers, Optional.empty()); }
+
+/** Returns whether the ensemble decides when this server runs and is a member. */
+public boolean isManaged() { return replaceAfter.isPresent(); }
 
 /** Returns this server's own address. */
 public ServerAddress address() { return Objects.requireNonNull(servers.get(id)); }

@@ -152,10 +152,10 @@ final class Agent implements AutoCloseable {
         security.ifPresent(own -> services.add(own.start(access, coordination)));
         closing.add("grpc", GrpcPort.open(config.grpc(), tls, services));
         closing.add("http", StatusPages.open(config, tls, access, service, metrics, loop, node));
-        supervise(config, configFile, data, clock, node);
+        OwnServer server = closing.add("zookeeper", supervise(config, configFile, data, clock, node));
+closing.add("ensemble", new AgentEnsemble(config, folder.id(), server, tls, coordination, clock, reasons));
         BooleanSupplier isVoter = () -> lease.desk().voters().members().contains(config.node());
         closing.add("backups", new ScheduledBackups(data.path(), isVoter, service, clock, reasons).start());
-        closing.add("ensemble", new AgentEnsemble(config, folder.id(), coordination, clock)).start();
         coordination.start();
         closing.add("node", node);
         node.start();
@@ -193,7 +193,8 @@ final class Agent implements AutoCloseable {
         throw new AssertionError("unhandled hypervisor: " + config.hypervisor());
     }
 
-    private void supervise(
+    /** Starts the guard, and returns the ZooKeeper server without starting it. */
+private OwnServer supervise(
             AgentConfig config, Path configFile, DataDirectory data, InstantSource clock, AgentNode node) {
         ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(task -> {
             Thread thread = new Thread(task, "drover-supervisor");
@@ -213,18 +214,9 @@ final class Agent implements AutoCloseable {
             var unused = executor.scheduleWithFixedDelay(
                     () -> check.reasonToReplace().ifPresent(guard::replace), 1, 1, TimeUnit.SECONDS);
         }
-        if (config.zookeeper().embedded().isPresent()) {
-            Path zookeeper = data.path().resolve("zookeeper");
-            Supervisor server = new Supervisor(
-                    "ZooKeeper server", command(List.of(), "zookeeper", configFile), zookeeper, executor, clock);
-            closing.add("zookeeper", () -> {
-                if (node.othersStay()) {
-                    EnsembleServer.leavesAtItsEnd(zookeeper);
-                }
-                server.stop();
-            });
-            start(server, "its ZooKeeper server", zookeeper);
-        }
+        Path zookeeper = data.path().resolve("zookeeper");
+List<String> command = command(List.of(), "zookeeper", configFile);
+return new OwnServer(zookeeper, () -> new Supervisor("ZooKeeper server", command, zookeeper, executor, clock), node::othersStay);
     }
 
     private static List<String> command(List<String> flags, String what, Path configFile) {

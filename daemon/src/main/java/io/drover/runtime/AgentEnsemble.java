@@ -1,5 +1,16 @@
 package io.drover.runtime;
 
+import io.drover.engine.ensemble.ServerDuty;
+import io.drover.coordination.zookeeper.ServerList;
+import io.drover.coordination.zookeeper.EnsembleStore;
+import java.util.Set;
+import io.drover.model.ProblemKind;
+import io.drover.coordination.ensemble.EnsembleKeeper;
+import io.drover.tls.NodeTls;
+import io.drover.model.ProblemException;
+import io.drover.model.Problem;
+
+import io.drover.config.ZooKeeperConfig.EmbeddedServer;
 import org.slf4j.Logger;
 import io.drover.coordination.ensemble.ServerOffers;
 import io.drover.coordination.zookeeper.ZooKeeperCoordination;
@@ -18,34 +29,79 @@ final class AgentEnsemble implements AutoCloseable {
     private static final Duration EVERY = Duration.ofSeconds(2);
 
     private final Optional<EmbeddedServer> own;
+    private final OwnServer process;
+    private final EnsembleStore store;
     private final EnsembleFollower follower;
     private final ServerOffers offers;
+    private final Optional<EnsembleKeeper> keeper;
+    private final ServerDuty duty;
     private final EventLoop loop;
+    private String warned = "";
 
-    AgentEnsemble(AgentConfig config, String folderId, ZooKeeperCoordination coordination, InstantSource clock) {
+    /**
+     * Points the connection at the known members, and starts the node's server if it is one of them.
+     *
+     * @throws ProblemException if the server's files cannot be used
+     */
+    AgentEnsemble(AgentConfig config, String folderId, OwnServer process, Optional<NodeTls> tls, ZooKeeperCoordination coordination, InstantSource clock, Reasons reasons) {
+        this.process = process;
         own = config.zookeeper().embedded();
-        follower = new EnsembleFollower(config.zookeeper(), config.dataDirectory().resolve("zookeeper"), coordination.ensemble());
-        offers = new ServerOffers(coordination.ensemble(), coordination.records(), config.node(), folderId);
+        store = coordination.ensemble();
+        follower = new EnsembleFollower(config.zookeeper(), process.folder(), store);
+        offers = new ServerOffers(store, coordination.records(), config.node(), folderId);
+        keeper = own.filter(EmbeddedServer::isManaged).map(server -> new EnsembleKeeper(server, process.folder(), tls, coordination, reasons::tell));
+        try {
+            Optional<ServerList> known = follower.recall();
+            duty = new ServerDuty(own.isPresent() && runsAtFirst(own.get(), known, process), clock.instant());
+            process.setRunning(duty.runs());
+        } catch (IOException e) {
+            throw new ProblemException(Problem.of(ProblemKind.FAILED, "the agent does not start",
+                    "its ZooKeeper server cannot be started: " + e.getMessage(), "look at " + process.folder()));
+        }
         loop = new EventLoop("drover-ensemble", clock, Thread.NORM_PRIORITY);
+        loop.every(EVERY, this::round);
     }
 
-    void start() {
-        try {
-            follower.recall();
-        } catch (IOException e) {
-            LOG.warn("only the configured ZooKeeper servers are known: {}", e.toString());
-        }
-        loop.every(EVERY, this::round);
+    private static boolean runsAtFirst(EmbeddedServer server, Optional<ServerList> known, OwnServer process) {
+        return !server.isManaged() || process.isLeftOver() || known.isEmpty() || known.get().servers().containsKey(server.id());
     }
 
     private void round() {
         try {
-            follower.refresh();
-            if (own.isPresent()) {
-                offers.publish(own.get());
+            Optional<ServerList> members = follower.refresh();
+            if (own.isPresent() && members.isPresent()) {
+                takePart(own.get(), members.get());
             }
         } catch (IOException e) {
             LOG.debug("the ensemble is not read: {}", e.getMessage());
+            duty.unanswered(keeper.isPresent() && process.hasEverRun(), loop.instant());
+        }
+        try {
+            process.setRunning(duty.runs());
+        } catch (IOException e) {
+            warn("the ZooKeeper server cannot be started: " + e);
+        }
+    }
+
+    private void takePart(EmbeddedServer server, ServerList members) throws IOException {
+        boolean isMember = members.servers().containsKey(server.id());
+        Optional<String> rival = offers.publish(server);
+        if (rival.isPresent()) {
+            warn("this node runs no ZooKeeper server, because " + rival.get() + " has the ID " + server.id() + "; choose another zookeeper.embedded.id");
+            duty.answered(false, loop.instant());
+        } else if (keeper.isPresent()) {
+            Set<Integer> called = store.called();
+            duty.answered(isMember || called.contains(server.id()), loop.instant());
+            if (isMember) {
+                keeper.get().round(members, called, loop.instant());
+            }
+        }
+    }
+
+    private void warn(String text) {
+        if (!text.equals(warned)) {
+            warned = text;
+            LOG.warn(text);
         }
     }
 

@@ -109,7 +109,7 @@ final class AgentTls implements AutoCloseable {
         Invitations invitations = new Invitations(
                 config.advertisedGrpc().toString(),
                 config.zookeeper().connect(),
-                () -> servers(coordination),
+                new StoredEnsemble(config.zookeeper(), coordination.ensemble()),
                 wallClock);
         return new AccessServer(
                 certificates,
@@ -130,19 +130,6 @@ final class AgentTls implements AutoCloseable {
                     ? Optional.empty()
                     : Optional.of(peers.get(ThreadLocalRandom.current().nextInt(peers.size())));
         });
-    }
-
-    private SortedMap<Integer, ServerAddress> servers(ZooKeeperCoordination coordination) {
-        try {
-            boolean isEmbedded = config.zookeeper().embedded().isPresent() || coordination.ensemble().isEmbedded();
-            return isEmbedded ? coordination.ensemble().members().servers() : new TreeMap<>();
-        } catch (IOException e) {
-            throw new ProblemException(Problem.of(
-                    ProblemKind.NO_COORDINATOR,
-                    "no host can join now",
-                    "the coordination service does not answer: " + e.getMessage(),
-                    "drover status"));
-        }
     }
 
     private void refresh(LedgerExchange exchange) {

@@ -1,5 +1,7 @@
 package io.drover.sim.lab;
 
+import io.drover.coordination.zookeeper.ServerList;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -114,6 +116,7 @@ class ClosedClusterLabTest {
                         .doesNotContain("OutOfMemoryError"));
 
         // The ensemble has grown, so the cluster outlives its founder.
+await().atMost(Lab.LIMIT).untilAsserted(() -> assertThat(ServerList.parse(Files.readString(root.resolve("node3/zookeeper.members"))).servers()).hasSize(3));
         nodes.get(0).crash();
         awaitStatus(nodes.get(1), "(?s)coordinator +node[23].*vm1 +Running");
 

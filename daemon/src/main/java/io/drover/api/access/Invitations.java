@@ -1,5 +1,7 @@
 package io.drover.api.access;
 
+import io.drover.proto.v1.ServerOffer;
+
 import io.drover.config.HostPort;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
 import io.drover.coordination.codec.Times;
@@ -36,11 +38,14 @@ public final class Invitations {
     /** More servers would slow every write without covering any more likely failure. */
     private static final int SERVERS_MAX = 5;
 
-    private static final int SERVER_ID_MAX = 255;
+    /** The members read all offers every few seconds, so a large cluster has only some nodes in reserve. */
+private static final int OFFERS_MAX = 16;
+
+private static final int SERVER_ID_MAX = 255;
 
     private final String address;
     private final String connect;
-    private final Supplier<SortedMap<Integer, ServerAddress>> servers;
+    private final EnsembleAccess ensemble;
     private final InstantSource clock;
     private final Map<NodeId, Invitation> open = new HashMap<>();
 
@@ -51,13 +56,12 @@ public final class Invitations {
      *
      * @param address where other hosts reach this agent
      * @param connect this node's ZooKeeper connect string
-     * @param servers reads the servers that agents run, by ID; yields none for an external ensemble, and may block
      */
     public Invitations(
-            String address, String connect, Supplier<SortedMap<Integer, ServerAddress>> servers, InstantSource clock) {
+            String address, String connect, EnsembleAccess ensemble, InstantSource clock) {
         this.address = address;
         this.connect = connect;
-        this.servers = servers;
+        this.ensemble = ensemble;
         this.clock = clock;
     }
 
@@ -79,7 +83,7 @@ public final class Invitations {
     }
 
     private int idOf(String host) {
-        SortedMap<Integer, ServerAddress> all = servers.get();
+        Map<Integer, ServerAddress> all = ensemble.read().members();
         List<Integer> found = all.entrySet().stream()
                 .filter(server -> server.getValue().host().equalsIgnoreCase(host))
                 .map(Map.Entry::getKey)
@@ -115,11 +119,12 @@ public final class Invitations {
 
     private JoinResponse.Builder place(ZooKeeperServer offered, Optional<Integer> replaces) {
         Map<Integer, ZooKeeperServer> all = new TreeMap<>();
-        servers.get().forEach((id, server) -> all.put(id, toProto(id, server)));
+        EnsembleAccess.Servers servers = ensemble.read();
+servers.members().forEach((id, server) -> all.put(id, toProto(id, server)));
         // IDs are random, because a server that has left for a while, or is joining elsewhere, is not listed.
         int fresh = ThreadLocalRandom.current()
                 .ints(SERVERS_MAX + 1, SERVER_ID_MAX + 1)
-                .filter(id -> !all.containsKey(id))
+                .filter(id -> !all.containsKey(id) && !servers.offers().containsKey(id))
                 .findFirst()
                 .orElseThrow();
         // A reinstalled host takes its own place again.
@@ -127,16 +132,23 @@ public final class Invitations {
                 .filter(server -> client(server).equals(client(offered)))
                 .map(ZooKeeperServer::getId)
                 .findAny();
-        replaces.ifPresent(all::remove);
+        Optional<ServerOffer> managed = servers.offers().values().stream().filter(ServerOffer::hasReplaceAfter).findFirst();
+if (managed.isPresent() && !replaces.equals(known)) {
+replaces.filter(all::containsKey).ifPresent(ensemble::retire);
+}
+replaces.ifPresent(all::remove);
+boolean isFull = all.size() >= SERVERS_MAX && (managed.isEmpty() || servers.offers().size() >= OFFERS_MAX);
         if (all.isEmpty()) {
             return JoinResponse.newBuilder().setConnect(connect);
-        } else if (known.isEmpty() && all.size() >= SERVERS_MAX) {
+        } else if (known.isEmpty() && isFull) {
             return JoinResponse.newBuilder()
                     .setConnect(all.values().stream().map(Invitations::client).collect(Collectors.joining(",")));
         }
         int id = known.orElse(fresh);
         all.put(id, offered.toBuilder().setId(id).build());
-        return JoinResponse.newBuilder().setServerId(id).addAllServers(all.values());
+        JoinResponse.Builder place = JoinResponse.newBuilder().setServerId(id).addAllServers(all.values());
+managed.ifPresent(other -> place.setReplaceAfter(other.getReplaceAfter()).setMembers(servers.listing()));
+return place;
     }
 
     private static String client(ZooKeeperServer server) {

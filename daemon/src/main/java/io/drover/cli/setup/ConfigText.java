@@ -49,12 +49,16 @@ public final class ConfigText {
                         + server.getQuorumPort() + ", electionPort: " + server.getElectionPort() + ", clientPort: "
                         + server.getClientPort() + "}")
                 .collect(Collectors.joining("\n"));
-        return """
+        long seconds = place.getReplaceAfter().getSeconds();
+String managed = place.hasReplaceAfter()
+ ? "  # Up to five nodes run their servers. Another takes over once this one has been down this long.\n"
+ + "  replaceAfter: " + (seconds % 60 == 0 ? seconds / 60 + "m" : seconds + "s") : "";
+return """
                 embedded:
                   id: %s
                   # The servers when this node was set up. The ensemble keeps track of later ones.
                   servers:
-                %s""".formatted(place.getServerId(), servers.indent(4));
+                %s""".formatted(place.getServerId(), servers.indent(4) + managed);
     }
 
     private static String hypervisor(String kind, NewHost host) {

@@ -112,7 +112,10 @@ public record NewHost(String address, List<Integer> ports, Optional<String> hype
         PrivateFiles.write(tls().authority(), place.getAuthority());
         PrivateFiles.write(tls().ledger(), place.getLedger());
         PrivateFiles.handOver(tls().path(), data);
-        Files.createDirectories(config.resolveSibling(""));
+        Path members = data.resolve("zookeeper.members");
+PrivateFiles.write(members, place.getMembers());
+PrivateFiles.handOver(members, data);
+Files.createDirectories(config.resolveSibling(""));
         Files.writeString(config, ConfigText.of(this, place));
         // The file holds no secret, and the service must read it whatever this account's umask is.
         config.toFile().setReadable(true, false);

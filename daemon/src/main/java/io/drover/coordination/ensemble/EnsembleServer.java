@@ -1,5 +1,7 @@
 package io.drover.coordination.ensemble;
 
+import io.drover.files.PrivateFiles;
+
 import io.drover.config.ZooKeeperConfig.EmbeddedServer;
 import io.drover.tls.NodeTls;
 import io.drover.tls.TlsMode;
@@ -80,11 +82,15 @@ public final class EnsembleServer {
                 },
                 "drover-zookeeper-stop");
         Runtime.getRuntime().addShutdownHook(stop);
-        Thread join = new Thread(
+        if (server.isManaged()) {
+PrivateFiles.write(files.secret(), membership.secret());
+} else {
+Thread join = new Thread(
                 () -> membership.stayMember(isNew, () -> member.getVotingView().containsKey((long) server.id())),
                 "drover-zookeeper-join");
         join.setDaemon(true);
         join.start();
+}
         purge.start();
         try {
             peer.runFromConfig(config);

@@ -38,22 +38,19 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Removes the local server from its ensemble before a clean shutdown, if {@link EnsembleMembers#beforeEndOf} calls for
- * it, and adds it back on restart. Requests go to the local server, authenticated by a secret that is never shared.
+ * it, and adds it back on restart. Requests go to the local server, authenticated by a secret that never leaves this host.
  */
 final class ServerMembership {
     private static final Logger LOG = LoggerFactory.getLogger(ServerMembership.class);
 
     private static final String SERVER = "server.";
-    private static final Duration SESSION = Duration.ofSeconds(5);
-    private static final Duration CONNECT = Duration.ofSeconds(2);
     private static final Duration AGAIN = Duration.ofSeconds(1);
     private static final Duration ASK_AGAIN = Duration.ofMillis(100);
     private static final Duration LEAVING_LIMIT = Duration.ofSeconds(4);
-    private static final int ANSWER_MILLIS = 500;
+    private static final Duration ANSWER = Duration.ofMillis(500);
 
     private final EmbeddedServer server;
-    private final Optional<NodeTls> tls;
-    private final String address;
+    private final ServerAdmin admin;
     private final String secret;
     private final CountDownLatch stopped = new CountDownLatch(1);
 
@@ -62,15 +59,15 @@ final class ServerMembership {
         byte[] random = new byte[16];
         new SecureRandom().nextBytes(random);
         this.server = server;
-        this.tls = tls;
-        this.address = ServerProperties.client(
-                Optional.ofNullable(server.servers().get(server.id())).orElseThrow());
+        this.admin = new ServerAdmin(server, tls, ANSWER);
         this.secret = "super:" + HexFormat.of().formatHex(random);
         // ZooKeeper's digest provider reads this property when its class is loaded.
         System.setProperty("zookeeper.DigestAuthenticationProvider.superDigest", "super:" + digest(secret));
     }
 
-    private static String digest(String secret) {
+    String secret() { return secret; }
+
+private static String digest(String secret) {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-1").digest(secret.getBytes(StandardCharsets.US_ASCII));
             return Base64.getEncoder().encodeToString(digest);
@@ -90,7 +87,7 @@ final class ServerMembership {
         while (!isStoppedWithin(AGAIN)) {
             if (!hasJoined || !isVoting.getAsBoolean()) {
                 boolean mayReplace = isNew && !hasJoined;
-                hasJoined |= isDone(own -> joinNow(own, mayReplace));
+                hasJoined |= admin.isDone(secret, own -> joinNow(own, mayReplace));
             }
         }
     }
@@ -101,7 +98,7 @@ final class ServerMembership {
 
             List<String> replaced = members.entrySet().stream()
                     .filter(each ->
-                            mayReplace && !server.servers().containsKey(each.getKey()) && !isServing(each.getValue()))
+                            mayReplace && !server.servers().containsKey(each.getKey()) && !admin.isServing(each.getValue()))
                     .map(each -> each.getKey().toString())
                     .toList();
             String line = SERVER + server.id() + "="
@@ -116,53 +113,22 @@ final class ServerMembership {
     void leave() {
         stopped.countDown();
         long end = System.nanoTime() + LEAVING_LIMIT.toNanos();
-        while (!isDone(this::leaveNow) && System.nanoTime() - end < 0) {
+        while (!admin.isDone(secret, this::leaveNow) && System.nanoTime() - end < 0) {
             LockSupport.parkNanos(ASK_AGAIN.toNanos());
         }
     }
 
     private boolean leaveNow(ZooKeeperAdmin own) throws KeeperException, InterruptedException {
-        SortedMap<Integer, ServerAddress> addresses = members(own);
+        ServerList current = ServerList.read(own);
+SortedMap<Integer, ServerAddress> addresses = current.servers();
         EnsembleMembers members = new EnsembleMembers(new TreeSet<>(addresses.keySet()));
         SortedSet<Integer> leaving = new TreeSet<>(members.servers());
         leaving.removeAll(members.beforeEndOf(server.id(), serving(addresses)).servers());
         if (!leaving.isEmpty()) {
             LOG.info("servers {} leave the ensemble: those that stay go on by themselves", leaving);
-            own.reconfigure(null, leaving.stream().map(String::valueOf).toList(), null, -1, new Stat());
+            own.reconfigure(null, leaving.stream().map(String::valueOf).toList(), null, current.version(), new Stat());
         }
         return true;
-    }
-
-    private interface Question {
-        boolean ask(ZooKeeperAdmin own) throws KeeperException, InterruptedException;
-    }
-
-    /** Sends a request to the local server and returns whether it was carried out. */
-    private boolean isDone(Question question) {
-        CountDownLatch connected = new CountDownLatch(1);
-        try {
-            ZooKeeperAdmin own = new ZooKeeperAdmin(
-                    address,
-                    (int) SESSION.toMillis(),
-                    event -> {
-                        if (event.getState() == KeeperState.SyncConnected) {
-                            connected.countDown();
-                        }
-                    },
-                    new ClientSettings(tls));
-            try {
-                own.addAuthInfo("digest", secret.getBytes(StandardCharsets.US_ASCII));
-                return connected.await(CONNECT.toMillis(), TimeUnit.MILLISECONDS) && question.ask(own);
-            } finally {
-                own.close();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return true;
-        } catch (IOException | KeeperException e) {
-            LOG.warn("the ensemble is not changed yet: {}", e.toString());
-            return false;
-        }
     }
 
     private static SortedMap<Integer, ServerAddress> members(ZooKeeperAdmin own)
@@ -174,25 +140,11 @@ final class ServerMembership {
     private SortedSet<Integer> serving(Map<Integer, ServerAddress> members) {
         SortedSet<Integer> serving = new TreeSet<>();
         members.forEach((id, address) -> {
-            if (id != server.id() && isServing(address)) {
+            if (id != server.id() && admin.isServing(address)) {
                 serving.add(id);
             }
         });
         return serving;
-    }
-
-    private boolean isServing(ServerAddress address) {
-        SocketFactory sockets = tls.filter(own -> own.mode().connectsWithTls())
-                .<SocketFactory>map(own -> own.keys().context(AccessRole.AGENT).getSocketFactory())
-                .orElseGet(SocketFactory::getDefault);
-        try (Socket socket = sockets.createSocket()) {
-            socket.connect(new InetSocketAddress(address.host(), address.clientPort()), ANSWER_MILLIS);
-            socket.setSoTimeout(ANSWER_MILLIS);
-            socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
-            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8).contains("Mode: ");
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     private boolean isStoppedWithin(Duration time) {

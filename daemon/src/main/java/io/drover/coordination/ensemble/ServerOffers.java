@@ -1,5 +1,7 @@
 package io.drover.coordination.ensemble;
 
+import io.drover.coordination.codec.Times;
+
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import io.drover.coordination.RecordKey;
@@ -16,7 +18,7 @@ import io.drover.coordination.zookeeper.EnsembleStore;
 
 import io.drover.proto.v1.ServerOffer;
 
-/** Publishes which server this node runs. Blocks; not thread-safe. */
+/** Publishes which server this node runs or could run. Blocks; not thread-safe. */
 public final class ServerOffers {
     private static final long READ_SECONDS = 10;
 
@@ -36,18 +38,32 @@ public final class ServerOffers {
     /**
      * Stores the offer if it is missing or differs, once the node has joined.
      *
+     * @return the other node that has this server's ID, if there is one; nothing is stored then
      * @throws IOException if ZooKeeper does not answer
      */
-    public void publish(EmbeddedServer server) throws IOException {
+    public Optional<String> publish(EmbeddedServer server) throws IOException {
         ServerOffer own = offer(server).build();
-        if (!store.offer(server.id()).equals(Optional.of(own)) && hasJoined()) {
+        Optional<ServerOffer> stored = store.offer(server.id());
+        Optional<String> rival = stored
+                .filter(other -> server.isManaged() && !other.getNode().isEmpty() && !other.getNode().equals(own.getNode()) && !other.getServer().equals(own.getServer()))
+                .map(ServerOffer::getNode);
+        if (rival.isEmpty() && !stored.equals(Optional.of(own)) && hasJoined()) {
+            // An administrator may have given this node's server another ID.
+            for (ServerOffer earlier : store.offers().values()) {
+                if (earlier.getFolder().equals(folder) && earlier.getServer().getId() != server.id()) {
+                    store.retire(earlier.getServer().getId());
+                }
+            }
             store.put(own);
         }
+        return rival;
     }
 
     private ServerOffer.Builder offer(EmbeddedServer server) {
         ServerAddress address = server.address();
-        return ServerOffer.newBuilder()
+        ServerOffer.Builder offer = ServerOffer.newBuilder();
+        server.replaceAfter().map(Times::toProto).ifPresent(offer::setReplaceAfter);
+        return offer
                 .setNode(node.value())
                 .setFolder(folder)
                 .setServer(ZooKeeperServer.newBuilder().setId(server.id()).setHost(address.host())

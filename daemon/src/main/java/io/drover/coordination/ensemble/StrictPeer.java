@@ -43,7 +43,11 @@ final class StrictPeer extends QuorumPeer {
     @Override
     public QuorumVerifier setQuorumVerifier(QuorumVerifier next, boolean writeToDisk) {
         try {
-            files.remember(ServerList.parse(next.toString()).servers(), server);
+            ServerList members = ServerList.parse(next.toString());
+files.remember(members.servers(), server);
+if (server.isManaged() && writeToDisk && next.getVersion() > getQuorumVerifier().getVersion()) {
+files.known(server).write(members);
+}
         } catch (IOException e) {
             onDiskError.accept(e);
         }

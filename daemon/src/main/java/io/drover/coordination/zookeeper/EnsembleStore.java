@@ -1,5 +1,9 @@
 package io.drover.coordination.zookeeper;
 
+import java.util.Set;
+
+import io.drover.proto.v1.CalledServers;
+
 import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.SortedMap;
@@ -74,7 +78,29 @@ public final class EnsembleStore {
         }
     }
 
-    private void create(String path, byte[] data) throws IOException {
+    /** Asks for a server to leave. Its own agent, if it is running, takes that back. */
+public void retire(int id) throws IOException {
+    ServerOffer.Builder offer = offer(id).orElse(ServerOffer.getDefaultInstance()).toBuilder();
+    offer.getServerBuilder().setId(id);
+    put(offer.setRetired(true).build());
+}
+
+public void delete(int id) throws IOException {
+    ask(client -> { client.delete(folder + "/" + id, ANY_VERSION); return id; });
+}
+
+/** Returns the servers that are asked to start. */
+public Set<Integer> called() throws IOException {
+    return ask(client -> Set.copyOf(CalledServers.parseFrom(client.getData(folder, false, null)).getIdsList())).orElse(Set.of());
+}
+
+/** Replaces the servers that are asked to start. */
+public void call(Set<Integer> ids) throws IOException {
+    byte[] data = CalledServers.newBuilder().addAllIds(ids).build().toByteArray();
+    ask(client -> client.setData(folder, data, ANY_VERSION));
+}
+
+private void create(String path, byte[] data) throws IOException {
         ask(client -> client.create(path, data, access.getAclForPath(path), CreateMode.PERSISTENT));
     }
 

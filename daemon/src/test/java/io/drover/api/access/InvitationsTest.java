@@ -1,5 +1,12 @@
 package io.drover.api.access;
 
+import io.drover.proto.v1.ServerOffer;
+import java.util.stream.IntStream;
+import java.util.List;
+import io.drover.coordination.codec.Times;
+import java.util.Map;
+import java.util.ArrayList;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -26,7 +33,14 @@ import org.junit.jupiter.api.io.TempDir;
 class InvitationsTest {
     private final SortedMap<Integer, ServerAddress> servers = new TreeMap<>();
     private Instant now = Instant.now();
-    private final Invitations invitations = new Invitations("hv1:7443", "zk:2181", () -> servers, () -> now);
+    private final Map<Integer, ServerOffer> offers = new TreeMap<>();
+private final List<Integer> retired = new ArrayList<>();
+private final EnsembleAccess ensemble = new EnsembleAccess() {
+@Override public Servers read() { return new Servers(servers, "the members", offers); }
+
+@Override public void retire(int id) { retired.add(id); }
+};
+private final Invitations invitations = new Invitations("hv1:7443", "zk:2181", ensemble, () -> now);
     private TlsKeys keys;
 
     @BeforeEach
@@ -102,4 +116,22 @@ class InvitationsTest {
                 .containsExactly("hv1", "hv3", "hv4");
         assertThatThrownBy(() -> invite("hv4", "hv9")).hasMessageContaining("0 ZooKeeper servers");
     }
+
+@Test
+void managedEnsembleTakesHostsIntoReserveAndRetiresAReplacedServer() {
+ensembleOf(5);
+ServerOffer managed = ServerOffer.newBuilder().setReplaceAfter(Times.toProto(Duration.ofMinutes(3))).build();
+offers.put(1, managed);
+
+JoinResponse.Builder place = invitations.redeem(invite("hv6", ""));
+assertThat(place.getReplaceAfter()).isEqualTo(managed.getReplaceAfter());
+assertThat(place.getMembers()).isEqualTo("the members");
+
+invitations.redeem(invite("hv3", "hv3"));
+invitations.redeem(invite("hv7", "hv2"));
+assertThat(retired).containsExactly(2);
+
+IntStream.rangeClosed(2, 16).forEach(id -> offers.put(id, managed));
+assertThat(invitations.redeem(invite("hv17", "")).getServerId()).isZero();
+}
 }

@@ -1,0 +1,145 @@
+package io.drover.coordination.ensemble;
+
+import java.util.stream.Collectors;
+import java.util.SortedMap;
+import java.util.Set;
+import java.util.TreeMap;
+import io.drover.coordination.zookeeper.ZooKeeperCoordination;
+import java.time.Duration;
+import io.drover.coordination.RecordStore;
+import org.apache.zookeeper.data.Stat;
+import io.drover.model.Severity;
+import io.drover.coordination.zookeeper.EnsembleStore;
+import java.time.Instant;
+import java.io.IOException;
+import io.drover.model.Reason;
+import io.drover.engine.ensemble.ServerHost;
+import io.drover.proto.v1.ZooKeeperServer;
+import io.drover.coordination.zookeeper.ServerList;
+import io.drover.model.Topic;
+import io.drover.engine.ensemble.ServerChoice;
+import io.drover.config.ZooKeeperConfig.EmbeddedServer;
+import io.drover.coordination.codec.Times;
+import io.drover.model.NodeId;
+import java.nio.file.Files;
+import io.drover.tls.NodeTls;
+import io.drover.coordination.RecordKey;
+import io.drover.config.ZooKeeperConfig.ServerAddress;
+import java.util.SortedSet;
+import io.drover.coordination.Versioned;
+import java.util.function.Consumer;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+
+import io.drover.proto.v1.ServerOffer;
+
+/** Carries out {@link ServerChoice} on a node whose server is a member. Blocks; not thread-safe. */
+public final class EnsembleKeeper {
+    private static final Duration ANSWER = Duration.ofSeconds(2);
+
+    private final ServerChoice choice = new ServerChoice();
+    private final int self;
+    private final ServerAdmin admin;
+    private final Path secret;
+    private final EnsembleStore store;
+    private final RecordStore records;
+    private final Consumer<Reason> events;
+
+    public EnsembleKeeper(EmbeddedServer server, Path serverFolder, Optional<NodeTls> tls, ZooKeeperCoordination coordination, Consumer<Reason> events) {
+        this.self = server.id();
+        this.admin = new ServerAdmin(server, tls, ANSWER);
+        this.secret = new ServerFiles(serverFolder).secret();
+        this.store = coordination.ensemble();
+        this.records = coordination.records();
+        this.events = events;
+    }
+
+    /**
+     * Makes at most one change. One whose outcome is unknown needs no recovery, because each round reads everything anew.
+     *
+     * @throws IOException if ZooKeeper does not answer, or a record is unreadable
+     */
+    public void round(ServerList current, Set<Integer> called, Instant now) throws IOException {
+        Set<Integer> members = current.servers().keySet();
+        SortedMap<Integer, ServerOffer> offers = store.offers();
+        SortedMap<Integer, ServerHost> hosts = new TreeMap<>();
+        SortedMap<Integer, ServerAddress> addresses = new TreeMap<>(current.servers());
+        for (ServerOffer offer : offers.values()) {
+            ZooKeeperServer server = offer.getServer();
+            ServerHost host = hostOf(offer);
+            hosts.put(server.getId(), host);
+            addresses.putIfAbsent(server.getId(), new ServerAddress(server.getHost(), server.getQuorumPort(), server.getElectionPort(), server.getClientPort()));
+            if (host.equals(ServerHost.RETIRED) && !members.contains(server.getId())) {
+                store.delete(server.getId());
+            }
+        }
+        SortedSet<Integer> wanted = choice.wanted(members, called, hosts, now);
+        if (wanted.equals(members) && called.isEmpty()) {
+            return;
+        }
+        addresses.keySet().removeIf(id -> !members.contains(id) && !wanted.contains(id));
+        Set<Integer> serving = addresses.entrySet().stream()
+                .filter(each -> admin.isServing(each.getValue()))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+        if (!ServerChoice.isKeeper(self, members, serving, hosts)) {
+            return;
+        }
+        call(without(wanted, members), called, members, offers);
+        Optional<SortedSet<Integer>> next = ServerChoice.next(members, wanted, serving);
+        if (next.isPresent()) {
+            addresses.keySet().retainAll(next.get());
+            change(current, addresses, offers);
+        }
+    }
+
+    /** An offer is stored only after its node's record, so a missing record was removed. */
+    private ServerHost hostOf(ServerOffer offer) throws IOException {
+        if (offer.getRetired()) {
+            return ServerHost.RETIRED;
+        }
+        return ServerOffers.await(records.read(RecordKey.of(new NodeId(offer.getNode()))))
+                .map(Versioned::value)
+                .filter(node -> node.home().folder().isEmpty() || node.home().folder().equals(offer.getFolder()))
+                .map(node -> offer.hasReplaceAfter() ? ServerHost.of(node, Times.fromProto(offer.getReplaceAfter())) : ServerHost.UNCERTAIN)
+                .orElse(ServerHost.RETIRED);
+    }
+
+    private void call(Set<Integer> missing, Set<Integer> called, Set<Integer> members, Map<Integer, ServerOffer> offers) throws IOException {
+        if (missing.equals(called)) {
+            return;
+        }
+        store.call(missing);
+        Set<Integer> givenUp = without(without(called, members), missing);
+        if (!givenUp.isEmpty()) {
+            tell(Severity.WARNING, "no longer waits for " + names(givenUp, offers) + " to join; see zookeeper/server.log in the data folder there");
+        }
+    }
+
+    private void change(ServerList current, SortedMap<Integer, ServerAddress> next, Map<Integer, ServerOffer> offers) throws IOException {
+        boolean isDone = admin.isDone(Files.readString(secret), own -> {
+            own.reconfigure(null, null, new ServerList(0, next).lines(), current.version(), new Stat());
+            return true;
+        });
+        Set<Integer> left = without(current.servers().keySet(), next.keySet());
+        if (isDone) {
+            tell(Severity.INFO, "runs on " + names(next.keySet(), offers) + (left.isEmpty() ? "" : "; " + names(left, offers) + " has left or was down too long"));
+        }
+    }
+
+    private void tell(Severity severity, String text) {
+        events.accept(Reason.of(severity, Topic.QUORUM, "ZooKeeper", text));
+    }
+
+    private static Set<Integer> without(Set<Integer> all, Set<Integer> some) {
+        return all.stream().filter(id -> !some.contains(id)).collect(Collectors.toSet());
+    }
+
+    private static String names(Set<Integer> ids, Map<Integer, ServerOffer> offers) {
+        return ids.stream()
+                .map(id -> Optional.ofNullable(offers.get(id)).map(ServerOffer::getNode).filter(name -> !name.isEmpty()).orElse("server " + id))
+                .sorted()
+                .collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,97 @@
+package io.drover.coordination.ensemble;
+
+import io.drover.coordination.zookeeper.ServerList;
+import io.drover.config.ZooKeeperConfig.EmbeddedServer;
+import io.drover.config.ZooKeeperConfig.ServerAddress;
+import io.drover.coordination.EnsembleMembers;
+import io.drover.coordination.zookeeper.ClientSettings;
+import io.drover.tls.AccessRole;
+import io.drover.tls.NodeTls;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import javax.net.SocketFactory;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Watcher.Event.KeeperState;
+import org.apache.zookeeper.admin.ZooKeeperAdmin;
+import org.apache.zookeeper.data.Stat;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Changes the ensemble through this host's server, and asks other servers how they are. Methods block. Thread-safe.
+ *
+ * @param patience how long a server may take to answer
+ */
+record ServerAdmin(EmbeddedServer server, Optional<NodeTls> tls, Duration patience) {
+    private static final Logger LOG = LoggerFactory.getLogger(ServerAdmin.class);
+    private static final Duration SESSION = Duration.ofSeconds(5);
+
+    /** A session takes several round trips, and a write. */
+    private static final int ANSWERS_PER_SESSION = 4;
+
+    interface Question {
+        boolean ask(ZooKeeperAdmin own) throws KeeperException, InterruptedException;
+    }
+
+    /** Sends a request to the local server and returns whether it was carried out. */
+    boolean isDone(String secret, Question question) {
+        CountDownLatch connected = new CountDownLatch(1);
+        try {
+            ZooKeeperAdmin own = new ZooKeeperAdmin(
+                ServerProperties.client(server.address()),
+                    (int) SESSION.toMillis(),
+                    event -> {
+                        if (event.getState() == KeeperState.SyncConnected) {
+                            connected.countDown();
+                        }
+                    },
+                    new ClientSettings(tls));
+            try {
+                own.addAuthInfo("digest", secret.getBytes(StandardCharsets.US_ASCII));
+                return connected.await(ANSWERS_PER_SESSION * patience.toMillis(), TimeUnit.MILLISECONDS) && question.ask(own);
+            } finally {
+                own.close();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        } catch (IOException | KeeperException e) {
+            LOG.warn("the ensemble is not changed yet: {}", e.toString());
+            return false;
+        }
+    }
+
+/** Returns whether a server leads or follows. One that is not a member yet follows without a vote. */
+    boolean isServing(ServerAddress address) {
+        SocketFactory sockets = tls.filter(own -> own.mode().connectsWithTls())
+                .<SocketFactory>map(own -> own.keys().context(AccessRole.AGENT).getSocketFactory())
+                .orElseGet(SocketFactory::getDefault);
+        try (Socket socket = sockets.createSocket()) {
+            socket.connect(new InetSocketAddress(address.host(), address.clientPort()), (int) patience.toMillis());
+            socket.setSoTimeout((int) patience.toMillis());
+            socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8).contains("Mode: ");
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+}

@@ -1,0 +1,117 @@
+package io.drover.engine.ensemble;
+
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import java.util.HashMap;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Comparator;
+import java.util.SortedSet;
+import java.util.Map;
+import java.util.Optional;
+
+import io.drover.engine.ensemble.ServerHost.Standing;
+
+/**
+ * Chooses the ensemble's members, by server ID. Only the records make a member unwanted; a server's silence can merely
+ * hold a change up. Times count from when this instance first saw a state, so a new one waits afresh. Not thread-safe.
+ */
+public final class ServerChoice {
+    /** More servers would slow every write without covering any more likely failure. */
+    public static final int MOST = 5;
+
+    /** A called server that has not joined by then gives way to the next. */
+    private static final Duration JOIN_LIMIT = Duration.ofMinutes(2);
+
+    private static final Duration CALL_AGAIN = Duration.ofMinutes(15);
+
+    private record Since(ServerHost host, Instant at) {}
+
+    private final Map<Integer, Since> down = new HashMap<>();
+    private final Map<Integer, Since> calls = new HashMap<>();
+
+    /**
+     * Returns the members to aim for; never none.
+     *
+     * @param called the servers that are asked to start
+     * @param hosts a server that is missing here stays as it is
+     * @param now from a clock that never jumps
+     */
+    public SortedSet<Integer> wanted(Set<Integer> members, Set<Integer> called, SortedMap<Integer, ServerHost> hosts, Instant now) {
+        note(members, called, hosts, now);
+        List<Integer> dead = hosts.entrySet().stream()
+                .filter(each -> members.contains(each.getKey()) && hasLasted(down.get(each.getKey()), each.getValue().replaceAfter(), now))
+                .map(Map.Entry::getKey)
+                .toList();
+        SortedSet<Integer> wanted = new TreeSet<>(members);
+        wanted.removeIf(id -> dead.contains(id) || is(Standing.RETIRED, id, hosts));
+        hosts.keySet().stream()
+                .filter(id -> !members.contains(id) && is(Standing.READY, id, hosts) && !hasLasted(calls.get(id), JOIN_LIMIT, now))
+                .sorted(Comparator.comparing(id -> !called.contains(id)))
+                .limit(Math.max(0, MOST - wanted.size()))
+                .forEach(wanted::add);
+        if (wanted.isEmpty()) {
+            return new TreeSet<>(members);
+        }
+        if (wanted.size() % 2 == 0 && !dead.isEmpty()) {
+            // The majority is the same with it, and it counts at once if it returns.
+            wanted.add(dead.get(0));
+        }
+        return wanted;
+    }
+
+    private void note(Set<Integer> members, Set<Integer> called, Map<Integer, ServerHost> hosts, Instant now) {
+        down.entrySet().removeIf(each -> !each.getValue().host.equals(hosts.get(each.getKey())));
+        calls.entrySet().removeIf(each -> !each.getValue().host.equals(hosts.get(each.getKey()))
+                || members.contains(each.getKey())
+                || hasLasted(each.getValue(), CALL_AGAIN, now));
+        hosts.forEach((id, host) -> {
+            if (host.standing() == Standing.DOWN) {
+                down.putIfAbsent(id, new Since(host, now));
+            } else if (called.contains(id) && !members.contains(id)) {
+                calls.putIfAbsent(id, new Since(host, now));
+            }
+        });
+    }
+
+    /**
+     * Returns whether this member makes the changes. Two that both think so do no harm, because each change names the
+     * membership that it replaces.
+     */
+    public static boolean isKeeper(int self, Set<Integer> members, Set<Integer> serving, Map<Integer, ServerHost> hosts) {
+        return members.stream()
+                .filter(id -> serving.contains(id) && is(Standing.READY, id, hosts))
+                .min(Comparator.naturalOrder())
+                .orElse(self) == self;
+    }
+
+    /**
+     * Returns the next membership, in which at most one server joins and one leaves, and a majority is serving. Empty if
+     * there is none now.
+     *
+     * @param serving the servers that have just answered as leader or follower
+     */
+    public static Optional<SortedSet<Integer>> next(Set<Integer> members, SortedSet<Integer> wanted, Set<Integer> serving) {
+        Optional<Integer> joining = wanted.stream().filter(id -> !members.contains(id) && serving.contains(id)).findFirst();
+        boolean isSuccessorAwaited = joining.isEmpty() && !members.containsAll(wanted);
+        SortedSet<Integer> next = new TreeSet<>(members);
+        next.stream()
+                .filter(id -> !wanted.contains(id) && !(isSuccessorAwaited && serving.contains(id)))
+                .min(Comparator.comparing(serving::contains))
+                .ifPresent(next::remove);
+        joining.ifPresent(next::add);
+        boolean hasMajority = next.stream().filter(serving::contains).count() > next.size() / 2;
+        return hasMajority && !next.equals(members) ? Optional.of(next) : Optional.empty();
+    }
+
+    private static boolean is(Standing standing, int id, Map<Integer, ServerHost> hosts) {
+        return hosts.getOrDefault(id, ServerHost.UNCERTAIN).standing() == standing;
+    }
+
+    private static boolean hasLasted(@Nullable Since since, Duration time, Instant now) {
+        return since != null && !now.isBefore(since.at.plus(time));
+    }
+}

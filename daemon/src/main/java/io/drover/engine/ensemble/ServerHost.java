@@ -1,0 +1,38 @@
+package io.drover.engine.ensemble;
+
+import java.time.Duration;
+import io.drover.model.NodeRecord;
+import io.drover.model.NodeMode;
+
+/**
+ * What the records say about the node behind a server.
+ *
+ * @param incarnation tells one absence from the next
+ * @param replaceAfter how long the node may be down before its server is replaced
+ */
+public record ServerHost(Standing standing, long incarnation, Duration replaceAfter) {
+    public static final ServerHost UNCERTAIN = new ServerHost(Standing.UNCERTAIN, 0, Duration.ZERO);
+    public static final ServerHost RETIRED = new ServerHost(Standing.RETIRED, 0, Duration.ZERO);
+
+    /** Whether a server may join or must leave. */
+    public enum Standing {
+        /** It may join. */
+        READY,
+        /** It stays as it is: its node is stopping or being fenced, or manages the server itself. */
+        UNCERTAIN,
+        /** Its node is fenced, or has recorded that it stopped. */
+        DOWN,
+        /** Its node was removed, or has given the server up. */
+        RETIRED
+    }
+
+    public static ServerHost of(NodeRecord node, Duration replaceAfter) {
+        boolean isStopping = node.expectedBack().isPresent() || node.mode() == NodeMode.LEAVING;
+        Standing standing = switch (node.fencing()) {
+            case CLEAR -> isStopping ? Standing.UNCERTAIN : Standing.READY;
+            case FENCING -> Standing.UNCERTAIN;
+            case FENCED, LEFT -> Standing.DOWN;
+        };
+        return new ServerHost(standing, node.incarnation(), replaceAfter);
+    }
+}

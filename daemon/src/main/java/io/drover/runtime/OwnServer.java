@@ -1,0 +1,61 @@
+package io.drover.runtime;
+
+import io.drover.coordination.ensemble.EnsembleServer;
+import java.util.function.Supplier;
+import java.io.IOException;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import io.drover.supervision.Supervisor;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** The process of an agent's ZooKeeper server, which may be started and stopped many times. Thread-safe. */
+final class OwnServer implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(OwnServer.class);
+
+    private final Path folder;
+    private final Supplier<Supervisor> supervisors;
+    private final BooleanSupplier othersStay;
+    private @Nullable Supervisor running;
+    private boolean isClosed;
+
+    /** Takes the source of new supervisors, and whether other nodes go on after this agent has stopped. */
+    OwnServer(Path folder, Supplier<Supervisor> supervisors, BooleanSupplier othersStay) {
+        this.folder = folder;
+        this.supervisors = supervisors;
+        this.othersStay = othersStay;
+    }
+
+    Path folder() { return folder; }
+
+    boolean hasEverRun() { return Files.exists(folder); }
+
+    /** Returns whether an earlier agent ended without stopping the server. */
+    boolean isLeftOver() { return Files.exists(folder.resolve("server.pid")); }
+
+    /** Starts or stops the process. Its data always stays, because it is what keeps outdated servers from a majority. */
+    synchronized void setRunning(boolean runs) throws IOException {
+        if (runs && running == null && !isClosed) {
+            Supervisor next = supervisors.get();
+            next.start();
+            running = next;
+        } else if (!runs && running != null) {
+            LOG.info("the ZooKeeper server stops: the ensemble does not need it");
+            running.stop();
+            running = null;
+        }
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        isClosed = true;
+        if (running != null) {
+            if (othersStay.getAsBoolean()) {
+                EnsembleServer.leavesAtItsEnd(folder);
+            }
+            running.stop();
+        }
+    }
+}
