@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
             NodeCommand.Evacuate.class,
             ClusterCommand.Token.class,
             ClusterCommand.Join.class,
-            NodeLeaveCommand.class,
+            NodeLeaveCommand.class, NodeReplaceCommand.class,
             FencingCommands.Fence.class,
             FencingCommands.ConfirmDead.class,
             FencingCommands.ClearQuarantine.class,

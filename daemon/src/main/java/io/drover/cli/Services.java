@@ -31,8 +31,10 @@ public interface Services {
      *
      * @param address host:port of the agent from its own host, with an IPv6 address in brackets
      * @param tls the folder of its keys; empty if it is open
+     * @param node its name; empty if the data folder is new or unreadable
+     * @param hasFixedServer whether it runs a ZooKeeper server that the ensemble cannot take away
      */
-    record LocalAgent(String address, Optional<TlsFolder> tls) {}
+    record LocalAgent(String address, Optional<TlsFolder> tls, Path dataDirectory, Optional<String> node, boolean hasFixedServer) {}
 
     /**
      * Reads an agent's configuration file.

@@ -1,5 +1,7 @@
 package io.drover.runtime;
 
+import io.drover.cli.setup.LeaveMarks;
+
 import io.drover.api.ClusterServiceServer;
 import io.drover.api.EventFeed;
 import io.drover.api.HostServer;
@@ -153,7 +155,8 @@ final class Agent implements AutoCloseable {
         closing.add("grpc", GrpcPort.open(config.grpc(), tls, services));
         closing.add("http", StatusPages.open(config, tls, access, service, metrics, loop, node));
         OwnServer server = closing.add("zookeeper", supervise(config, configFile, data, clock, node));
-closing.add("ensemble", new AgentEnsemble(config, folder.id(), server, tls, coordination, clock, reasons));
+LeaveForGood leave = new LeaveForGood(new LeaveMarks(data.path()), config.node(), coordination.records(), () -> ended.complete(AgentProcess.LEFT));
+closing.add("ensemble", new AgentEnsemble(config, folder.id(), server, tls, coordination, leave, clock, reasons));
         BooleanSupplier isVoter = () -> lease.desk().voters().members().contains(config.node());
         closing.add("backups", new ScheduledBackups(data.path(), isVoter, service, clock, reasons).start());
         coordination.start();

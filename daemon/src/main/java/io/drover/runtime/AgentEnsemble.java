@@ -35,6 +35,7 @@ final class AgentEnsemble implements AutoCloseable {
     private final ServerOffers offers;
     private final Optional<EnsembleKeeper> keeper;
     private final ServerDuty duty;
+private final LeaveForGood leave;
     private final EventLoop loop;
     private String warned = "";
 
@@ -43,8 +44,8 @@ final class AgentEnsemble implements AutoCloseable {
      *
      * @throws ProblemException if the server's files cannot be used
      */
-    AgentEnsemble(AgentConfig config, String folderId, OwnServer process, Optional<NodeTls> tls, ZooKeeperCoordination coordination, InstantSource clock, Reasons reasons) {
-        this.process = process;
+    AgentEnsemble(AgentConfig config, String folderId, OwnServer process, Optional<NodeTls> tls, ZooKeeperCoordination coordination, LeaveForGood leave, InstantSource clock, Reasons reasons) {
+        this.process = process; this.leave = leave;
         own = config.zookeeper().embedded();
         store = coordination.ensemble();
         follower = new EnsembleFollower(config.zookeeper(), process.folder(), store);
@@ -69,9 +70,9 @@ final class AgentEnsemble implements AutoCloseable {
     private void round() {
         try {
             Optional<ServerList> members = follower.refresh();
-            if (own.isPresent() && members.isPresent()) {
-                takePart(own.get(), members.get());
-            }
+            boolean isLeaving = leave.isAsked();
+if (own.isPresent() && members.isPresent()) { takePart(own.get(), members.get(), isLeaving); }
+if (isLeaving && !duty.runs()) { process.setRunning(false); leave.finish(); }
         } catch (IOException e) {
             LOG.debug("the ensemble is not read: {}", e.getMessage());
             duty.unanswered(keeper.isPresent() && process.hasEverRun(), loop.instant());
@@ -83,9 +84,9 @@ final class AgentEnsemble implements AutoCloseable {
         }
     }
 
-    private void takePart(EmbeddedServer server, ServerList members) throws IOException {
+    private void takePart(EmbeddedServer server, ServerList members, boolean isLeaving) throws IOException {
         boolean isMember = members.servers().containsKey(server.id());
-        Optional<String> rival = offers.publish(server);
+        Optional<String> rival = offers.publish(server, isLeaving);
         if (rival.isPresent()) {
             warn("this node runs no ZooKeeper server, because " + rival.get() + " has the ID " + server.id() + "; choose another zookeeper.embedded.id");
             duty.answered(false, loop.instant());

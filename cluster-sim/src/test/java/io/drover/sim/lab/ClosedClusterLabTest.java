@@ -124,7 +124,11 @@ await().atMost(Lab.LIMIT).untilAsserted(() -> assertThat(ServerList.parse(Files.
         Files.move(root.resolve("node1/zookeeper"), root.resolve("lost"));
         nodes.get(0).startAgent();
         awaitStatus(nodes.get(0), "(?s)node1 +Paused.*vm1 +Running");
-        assertThat(guests.truth("vm1", nodes).said().boots()).isEqualTo(1);
+        assertThat(run("node", "replace", "node2").err()).contains("it is not down");
+admin("node", "leave", "--for-good", "--config", nodes.get(0).config().toString());
+assertThat(nodes.get(0).zookeeper()).isEmpty();
+await().atMost(Lab.LIMIT).until(() -> run("status", "--agents", nodes.get(1).address()).code() == UNREACHABLE);
+assertThat(guests.truth("vm1", nodes).said().boots()).isEqualTo(1);
     }
 
     private void assertZooKeeperAdmitsOnlyAgents() throws IOException {

@@ -69,7 +69,7 @@ private static final int SERVER_ID_MAX = 255;
     synchronized CreateJoinTokenResponse create(NodeId node, CreateJoinTokenRequest request, TlsKeys keys) {
         Optional<Integer> replaces = Optional.of(request.getReplaces())
                 .filter(host -> !host.isEmpty())
-                .map(this::idOf);
+                .map(this::idOf).or(() -> Optional.of(request.getReplacesNode()).filter(name -> !name.isEmpty()).flatMap(this::serverOf));
         Instant expires = clock.instant().plus(LIFETIME);
         CreateJoinTokenResponse.Builder answer =
                 CreateJoinTokenResponse.newBuilder().setExpires(Times.toProto(expires));
@@ -82,7 +82,13 @@ private static final int SERVER_ID_MAX = 255;
         return answer.build();
     }
 
-    private int idOf(String host) {
+    private Optional<Integer> serverOf(String node) {
+EnsembleAccess.Servers servers = ensemble.read();
+return servers.offers().entrySet().stream().filter(offer -> offer.getValue().getNode().equals(node))
+.map(Map.Entry::getKey).filter(servers.members()::containsKey).findFirst();
+}
+
+private int idOf(String host) {
         Map<Integer, ServerAddress> all = ensemble.read().members();
         List<Integer> found = all.entrySet().stream()
                 .filter(server -> server.getValue().host().equalsIgnoreCase(host))

@@ -106,7 +106,8 @@ public record NewHost(String address, List<Integer> ports, Optional<String> hype
     public void install(JoinResponse place) throws IOException {
         PrivateFiles.createFolder(data);
         PrivateFiles.createFolder(tls().path());
-        for (Path stale : List.of(tls().trusted(), tls().identity())) {
+        LeaveMarks marks = new LeaveMarks(data);
+for (Path stale : List.of(tls().trusted(), tls().identity(), marks.leaving(), marks.left())) {
             Files.deleteIfExists(stale);
         }
         PrivateFiles.write(tls().authority(), place.getAuthority());

@@ -99,8 +99,7 @@ public final class EnsembleKeeper {
         if (offer.getRetired()) {
             return ServerHost.RETIRED;
         }
-        return ServerOffers.await(records.read(RecordKey.of(new NodeId(offer.getNode()))))
-                .map(Versioned::value)
+        return ServerOffers.recordOf(new NodeId(offer.getNode()), records)
                 .filter(node -> node.home().folder().isEmpty() || node.home().folder().equals(offer.getFolder()))
                 .map(node -> offer.hasReplaceAfter() ? ServerHost.of(node, Times.fromProto(offer.getReplaceAfter())) : ServerHost.UNCERTAIN)
                 .orElse(ServerHost.RETIRED);

@@ -1,5 +1,8 @@
 package io.drover.coordination.ensemble;
 
+import io.drover.coordination.Versioned;
+import io.drover.model.NodeRecord;
+
 import io.drover.coordination.codec.Times;
 
 import java.util.concurrent.TimeUnit;
@@ -41,8 +44,8 @@ public final class ServerOffers {
      * @return the other node that has this server's ID, if there is one; nothing is stored then
      * @throws IOException if ZooKeeper does not answer
      */
-    public Optional<String> publish(EmbeddedServer server) throws IOException {
-        ServerOffer own = offer(server).build();
+    public Optional<String> publish(EmbeddedServer server, boolean isRetired) throws IOException {
+        ServerOffer own = offer(server).setRetired(isRetired).build();
         Optional<ServerOffer> stored = store.offer(server.id());
         Optional<String> rival = stored
                 .filter(other -> server.isManaged() && !other.getNode().isEmpty() && !other.getNode().equals(own.getNode()) && !other.getServer().equals(own.getServer()))
@@ -71,12 +74,13 @@ public final class ServerOffers {
     }
 
     private boolean hasJoined() throws IOException {
-        return await(records.read(RecordKey.of(node))).filter(found -> found.value().home().folder().equals(folder)).isPresent();
+        return recordOf(node, records).filter(found -> found.home().folder().equals(folder)).isPresent();
     }
 
-    static <T> T await(CompletionStage<T> read) throws IOException {
+    /** Reads a node's record, and waits for the answer. */
+public static Optional<NodeRecord> recordOf(NodeId node, RecordStore records) throws IOException {
         try {
-            return read.toCompletableFuture().get(READ_SECONDS, TimeUnit.SECONDS);
+            return records.read(RecordKey.of(node)).toCompletableFuture().get(READ_SECONDS, TimeUnit.SECONDS).map(Versioned::value);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);

@@ -34,7 +34,7 @@ class EnsembleFollowerTest {
                 client.start();
                 await("an external ensemble").atMost(LIMIT).ignoreExceptions().until(() -> follower.refresh().isEmpty());
                 NodeRecord node = NodeRecord.unseen(new NodeId("a"), true);
-                ServerOffers.await(client.records().commit(Transaction.ofAgent(new Change.Create<>(RecordKey.of(node.id()), node))));
+                client.records().commit(Transaction.ofAgent(new Change.Create<>(RecordKey.of(node.id()), node))).toCompletableFuture().join();
                 client.ensemble().put(ServerOffer.newBuilder().setServer(ZooKeeperServer.newBuilder().setId(1)).build());
                 ensemble.servers().put(7, TestEnsemble.freeAddresses(1).get(1));
                 ensemble.restart(7);

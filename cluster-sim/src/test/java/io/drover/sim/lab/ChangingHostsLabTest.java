@@ -1,0 +1,197 @@
+package io.drover.sim.lab;
+
+import java.util.stream.Stream;
+import java.nio.file.Files;
+import java.util.List;
+import io.drover.coordination.zookeeper.ServerList;
+import java.util.ArrayList;
+import org.junit.jupiter.api.Test;
+import java.util.stream.IntStream;
+import java.util.stream.Collectors;
+import io.drover.config.ConfigFile;
+import org.junit.jupiter.api.io.TempDir;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import io.drover.coordination.ensemble.TestPorts;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import java.io.IOException;
+import java.util.Arrays;
+import java.time.Duration;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.io.CleanupMode;
+
+import static org.awaitility.Awaitility.await;
+
+/** Closed clusters whose hosts come and go, by the commands that people type. */
+@Tag("laboratory")
+@EnabledIfSystemProperty(named = "drover.slow", matches = "true", disabledReason = "each takes minutes")
+class ChangingHostsLabTest {
+    private final List<LabNode> nodes = new ArrayList<>();
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path root;
+
+    /** The node on whose host the commands are typed. */
+    private int asked = 1;
+
+    @AfterEach
+    void end() {
+        nodes.forEach(LabNode::crash);
+    }
+
+    @Test
+    void nodeInReserveTakesOverAndTheReplacedFounderReturnsHarmlessly() throws IOException {
+        grow(5, "5s");
+        add("5s", "node", "join", admin("node", "token", "node6"));
+        awaitStatus("node6 +Up");
+        assertThat(node(6).zookeeper()).isEmpty();
+        asked = 6;
+
+        node(1).crash();
+        awaitMembers(2, 3, 4, 5, 6);
+
+        node(1).startAgent();
+        awaitStatus("node1 +Up");
+        await().atMost(Lab.LIMIT).until(() -> node(1).zookeeper().isEmpty());
+        awaitMembers(2, 3, 4, 5, 6);
+
+        node(2).crash();
+        awaitMembers(1, 3, 4, 5, 6);
+    }
+
+    @Test
+    void fiveHostsEndOneAfterAnotherAndReturnInAnotherOrder() throws IOException {
+        grow(5, "5s");
+        asked = 5;
+        node(1).crash();
+        awaitStatus("node1 +Down");
+        node(2).crash();
+        awaitMembers(3, 4, 5);
+        awaitStatus("3 of 3 answer");
+        node(3).crash();
+        awaitStatus("node3 +Down");
+        node(4).stopAgent();
+        awaitMembers(5);
+        admin("vm", "add", "late", "--memory", "32MiB", "--state", "off");
+
+        // These three were a majority when the first of them last ran.
+        Stream.of(2, 1, 3, 4).map(this::node).forEach(LabNode::startAgent);
+
+        asked = 1;
+        awaitMembers(1, 2, 3, 4, 5);
+        awaitStatus("late");
+    }
+
+    @Test
+    void deadHostIsReplacedAndTheOthersLeaveForGood() throws IOException {
+        grow(3, "15m");
+        asked = 2;
+        node(1).crash();
+        awaitStatus("node1 +Down");
+        admin("node", "replace", "node1", "--with", "node4", "--dry-run");
+        assertThat(run("node", "replace", "node9").err()).contains("unknown node");
+        awaitMembers(1, 2, 3);
+
+        admin("node", "replace", "node1", "--with", "node4");
+        add("15m", "node", "join", admin("node", "replace", "node1", "--with", "node4"));
+        awaitMembers(2, 3, 4);
+        asked = 4;
+        admin("vm", "add", "vm1", "--memory", "32MiB", "--node", "node2");
+        awaitStatus("3 of 3 answer.*vm1 +Running");
+
+        assertThat(leave(2, "--dry-run").err()).contains("drain node2", "nothing was changed");
+        try (Command interrupted = Command.start(root, Map.of(), List.of("node", "leave", "--for-good", "--config", node(2).config().toString()))) {
+            await(interrupted.toString()).atMost(Lab.LIMIT).until(() -> Files.exists(root.resolve("node2/leaving")));
+        }
+        await().atMost(Lab.LIMIT).until(() -> !node(2).agentRuns());
+        for (int leaving : List.of(2, 2, 3)) {
+            assertThat(leave(leaving, "--limit=1m").all()).contains("exit code 0", "has left");
+        }
+
+        awaitMembers(4);
+        awaitStatus("1 of 1 answer.*vm1 +Running +node4");
+        assertThat(leave(4, "--yes").err()).contains("no other host");
+        assertThat(admin("certs", "list").lines().filter(line -> line.matches(".*node[123].*"))).hasSize(6).allSatisfy(line -> assertThat(line).endsWith("yes"));
+        node(2).startAgent();
+        assertThat(node(2).agent().onExit().join().exitValue()).isEqualTo(3);
+    }
+
+    @Test
+    void ensembleFormsAndChangesAgainAfterAllItsDataIsLost() throws IOException {
+        grow(3, "15m");
+        for (LabNode node : nodes) {
+            node.crash();
+            Files.move(root.resolve(node.name() + "/zookeeper"), root.resolve(node.name() + ".lost"));
+        }
+        nodes.forEach(LabNode::startAgent);
+        awaitStatus("safe mode");
+
+        add("15m", "node", "join", admin("node", "token", "node4"));
+
+        awaitMembers(1, 2, 3, 4);
+    }
+
+    private Command.Result leave(int number, String option) {
+        return run("node", "leave", "--for-good", "--config", node(number).config().toString(), option);
+    }
+
+    private void grow(int size, String replaceAfter) throws IOException {
+        synchronized (Lab.STARTING) {
+            add(replaceAfter, "cluster", "create", "prod", "--node", "node1");
+            awaitStatus("Healthy");
+            admin("config", "set", "lease.duration=6s", "failover.suspectAfter=6s");
+            while (nodes.size() < size) {
+                add(replaceAfter, "node", "join", admin("node", "token", "node" + (nodes.size() + 1)));
+                awaitStatus("node" + nodes.size() + " +Up");
+            }
+            awaitMembers(IntStream.rangeClosed(1, size).toArray());
+            awaitStatus(size + " of " + size + " answer");
+        }
+    }
+
+    private void add(String replaceAfter, String... command) throws IOException {
+        int[] ports = TestPorts.of(5);
+        LabNode node = new LabNode(root, LabSite.LOOPBACK, nodes.size() + 1, ports[0], ports[1], Map.of(), 1, false);
+        nodes.add(node);
+        List<String> arguments = new ArrayList<>(List.of(command));
+        arguments.addAll(List.of("--address=127.0.0.1", "--hypervisor=sim", "--no-start", "--config=" + node.config(), "--data=" + root.resolve(node.name())));
+        arguments.add(IntStream.of(ports).mapToObj(Integer::toString).collect(Collectors.joining(",", "--ports=", "")));
+        admin(arguments.toArray(String[]::new));
+        Files.writeString(node.config(), Files.readString(node.config())
+                .replace("replaceAfter: 15m", "replaceAfter: " + replaceAfter)
+                .replace(node.guests().toString(), root.resolve("guests").toString()));
+        node.startAgent();
+    }
+
+    private LabNode node(int number) {
+        return nodes.get(number - 1);
+    }
+
+    private void awaitMembers(int... numbers) {
+        List<Integer> ids = IntStream.of(numbers)
+                .mapToObj(number -> ConfigFile.read(node(number).config()).zookeeper().embedded().orElseThrow().id())
+                .toList();
+        Path known = root.resolve(node(asked).name() + "/zookeeper.members");
+        await("servers on nodes " + Arrays.toString(numbers) + " of " + root).atMost(Lab.LIMIT)
+                .untilAsserted(() -> assertThat(ServerList.parse(Files.readString(known)).servers()).containsOnlyKeys(ids));
+    }
+
+    private void awaitStatus(String pattern) {
+        await(root.toString()).atMost(Lab.LIMIT).pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThat(run("status").all()).containsPattern("(?s)" + pattern));
+    }
+
+    private Command.Result run(String... arguments) {
+        Path credentials = root.resolve(node(asked).name() + "/tls/admin.pem");
+        return Command.run(root, Map.of("DROVER_AGENTS", node(asked).address(), "DROVER_CREDENTIALS", credentials.toString()), List.of(arguments));
+    }
+
+    private String admin(String... arguments) {
+        Command.Result result = run(arguments);
+        assertThat(result.code()).as(result.all()).isZero();
+        return result.out();
+    }
+}
