@@ -1,0 +1,77 @@
+package io.drover.sim.lab;
+
+import java.util.stream.Stream;
+import java.nio.file.Files;
+import java.util.List;
+import io.drover.coordination.ensemble.TestEnsemble;
+import org.junit.jupiter.api.Test;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import java.nio.file.Path;
+import java.io.IOException;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static org.awaitility.Awaitility.await;
+import org.apache.zookeeper.ZKUtil;
+
+/** Moves a cluster's records to an ensemble that no agent runs, as the manual says, while a guest runs. */
+@Tag("laboratory")
+@EnabledIfSystemProperty(named = "drover.slow", matches = "true", disabledReason = "it starts a cluster twice")
+class ExternalEnsembleLabTest {
+    private static final int SERVERS = 3;
+
+    @Test
+    void recordsMoveWithoutRestartingAGuest(@TempDir Path folder) throws Exception {
+        try (Lab lab = Lab.start(false, 256, 256, 256)) {
+            lab.awaitVoters();
+            lab.addGuest("vm1", "node1", 32, 1);
+            long epoch = lab.awaitAllUp().getEpoch();
+            succeeds(lab, "disarm", "--reason", "moving ZooKeeper");
+
+            lab.nodes().forEach(LabNode::stopAgent);
+            for (int id = 1; id <= SERVERS; id++) {
+                copy(lab.root().resolve("node3/zookeeper/version-2"), folder.resolve("server" + id + "/version-2"));
+            }
+            try (TestEnsemble external = TestEnsemble.start(folder, SERVERS)) {
+                deleteOffers(external.connect());
+                for (LabNode node : lab.nodes()) {
+                    Files.writeString(node.config(), Files.readString(node.config()).replaceFirst("embedded:\\R( {4}.*\\R)+", "connect: " + external.connect() + "\n"));
+                    node.startAgent();
+                }
+
+                assertThat(lab.awaitAllUp().getEpoch()).isGreaterThan(epoch);
+                succeeds(lab, "arm");
+                lab.awaitVoters();
+                assertThat(lab.nodes()).allMatch(node -> node.zookeeper().isEmpty());
+                succeeds(lab, "node", "drain", "node1", "--wait");
+                Guests.assertCounting(lab, List.of("vm1"));
+                Guests.assertUnharmed(lab, List.of("vm1"));
+            }
+        }
+    }
+
+    private static void deleteOffers(String connect) throws Exception {
+        ZooKeeper client = new ZooKeeper(connect, 20_000, event -> {});
+        try {
+            ZKUtil.deleteRecursive(client, "/drover/lab/ensemble");
+        } finally {
+            client.close();
+        }
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        Files.createDirectories(to);
+        try (Stream<Path> files = Files.list(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(file.getFileName()));
+            }
+        }
+    }
+
+    private static void succeeds(Lab lab, String... arguments) {
+        Command.Result result = lab.drover(arguments);
+        assertThat(result.code()).as(result.all()).isZero();
+    }
+}
