@@ -82,7 +82,10 @@ class ArchitectureTest {
                         "proto.."),
                 room(
                         "coordination.ensemble..",
-                        "files", "engine.ensemble", "coordination.codec..", "proto..",
+                        "files",
+                        "engine.ensemble",
+                        "coordination.codec..",
+                        "proto..",
                         "coordination.zookeeper",
                         "tls",
                         "coordination",

@@ -1,26 +1,22 @@
 package io.drover.cli;
 
-import io.drover.tls.CertifiedKey;
-import io.drover.cli.client.ClusterClient;
-import java.nio.file.Files;
-import io.drover.cli.shell.ExitCode;
-import java.util.List;
-import io.drover.tls.TlsFolder;
 import io.drover.cli.client.AgentAddress;
-import io.drover.tls.CertificateLedger;
-import io.drover.cli.setup.LeaveMarks;
-import io.drover.files.PrivateFiles;
-import java.nio.file.Path;
-import io.drover.tls.AccessRole;
-import io.drover.proto.v1.NodeStatus;
 import io.drover.cli.client.AgentList;
+import io.drover.cli.client.ClusterClient;
+import io.drover.cli.setup.LeaveMarks;
 import io.drover.cli.shell.CommandException;
+import io.drover.cli.shell.ExitCode;
+import io.drover.files.PrivateFiles;
+import io.drover.proto.v1.NodeStatus;
+import io.drover.tls.AccessRole;
+import io.drover.tls.CertificateLedger;
+import io.drover.tls.CertifiedKey;
+import io.drover.tls.TlsFolder;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
-
-import io.drover.proto.v1.NodeState;
-import io.drover.proto.v1.DrainStatus;
-import io.drover.proto.v1.Plan;
+import java.util.List;
 
 /** {@code drover node leave --for-good}. It calls the other agents with this node's keys, because its own agent ends. */
 final class HostRetirement {
@@ -41,10 +37,18 @@ final class HostRetirement {
         this.program = command.program();
         this.file = file;
         this.marks = new LeaveMarks(data);
-        this.name = file.content().node().filter(found -> Files.isWritable(data)).orElseThrow(() -> CommandException.of(
-                ExitCode.USAGE, "this host does not leave", data + " holds no node, or this account cannot write there", "run this on the node's host, as an administrator"));
+        this.name = file.content()
+                .node()
+                .filter(found -> Files.isWritable(data))
+                .orElseThrow(() -> CommandException.of(
+                        ExitCode.USAGE,
+                        "this host does not leave",
+                        data + " holds no node, or this account cannot write there",
+                        "run this on the node's host, as an administrator"));
         if (file.content().hasFixedServer()) {
-            throw refused("its ZooKeeper server is a fixed member of the ensemble", "add zookeeper.embedded.replaceAfter to " + file.file() + ", and restart the agent");
+            throw refused(
+                    "its ZooKeeper server is a fixed member of the ensemble",
+                    "add zookeeper.embedded.replaceAfter to " + file.file() + ", and restart the agent");
         }
     }
 
@@ -53,7 +57,8 @@ final class HostRetirement {
         boolean isOver = Files.exists(marks.left()) && !Files.exists(marks.leaving());
         List<String> others = isOver ? List.of() : others(own);
         String origin = "the other nodes of " + name;
-        List<AgentAddress> addresses = others.stream().map(each -> AgentAddress.parse(each, origin)).toList();
+        List<AgentAddress> addresses =
+                others.stream().map(each -> AgentAddress.parse(each, origin)).toList();
         try (ClusterClient client = program.client(new AgentList(addresses, origin, own.credentials()))) {
             NodeRemoval removal = new NodeRemoval(command, client, name, limit);
             if (!isOver) {
@@ -62,7 +67,12 @@ final class HostRetirement {
             if (!removal.carryOut(isDryRun)) {
                 return ExitCode.FAILED;
             }
-            program.printer().print(removal::effects, () -> isDryRun && !isOver ? List.of() : List.of(name + " has left; uninstall Drover here, or disable its services"));
+            program.printer()
+                    .print(
+                            removal::effects,
+                            () -> isDryRun && !isOver
+                                    ? List.of()
+                                    : List.of(name + " has left; uninstall Drover here, or disable its services"));
             return ExitCode.DONE;
         }
     }
@@ -77,7 +87,9 @@ final class HostRetirement {
         }
         try (ClusterClient client = program.client(own)) {
             List<String> others = client.status().getNodesList().stream()
-                    .filter(node -> !node.getName().equals(name) && !node.getWitness() && !node.getGrpcAddress().isEmpty())
+                    .filter(node -> !node.getName().equals(name)
+                            && !node.getWitness()
+                            && !node.getGrpcAddress().isEmpty())
                     .map(NodeStatus::getGrpcAddress)
                     .toList();
             if (others.isEmpty()) {
@@ -112,8 +124,10 @@ final class HostRetirement {
         }
         removal.planRevocation("admin@" + name, AccessRole.ADMINISTRATOR);
         if (removal.certificatesOf(name, AccessRole.AGENT).isEmpty()) {
-            removal.plan("revoke the certificate in " + tls.identity(),
-                    () -> removal.revoke(CertificateLedger.serialOf(CertifiedKey.read(tls.identity()).certificate())));
+            removal.plan(
+                    "revoke the certificate in " + tls.identity(),
+                    () -> removal.revoke(CertificateLedger.serialOf(
+                            CertifiedKey.read(tls.identity()).certificate())));
         } else {
             removal.planRevocation(name, AccessRole.AGENT);
         }

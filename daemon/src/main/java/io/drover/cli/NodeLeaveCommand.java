@@ -47,20 +47,28 @@ final class NodeLeaveCommand extends BaseCommand {
     @Option(names = "--stay", description = "The shutdown was called off: the node is in service again.")
     private boolean stay;
 
-@Option(names = "--for-good", description = "Leave the cluster: drain, give up the vote and the ZooKeeper server, end the agent, remove the node and" + " revoke its certificates. It may be repeated after an interruption.")
-private boolean forGood;
+    @Option(
+            names = "--for-good",
+            description =
+                    "Leave the cluster: drain, give up the vote and the ZooKeeper server, end the agent, remove the node and"
+                            + " revoke its certificates. It may be repeated after an interruption.")
+    private boolean forGood;
 
-@Option(names = "--dry-run", description = "With --for-good: show what would be done; change nothing.")
-private boolean dryRun;
+    @Option(names = "--dry-run", description = "With --for-good: show what would be done; change nothing.")
+    private boolean dryRun;
 
     @Override
     ExitCode run() {
         Quiet.libraries(program().surroundings());
-if (forGood ? stay : dryRun) {
-throw CommandException.of(ExitCode.USAGE, forGood ? "--stay cannot be combined with --for-good" : "--dry-run needs --for-good", "", "drover node leave --help");
-} else if (forGood) {
-return new HostRetirement(this, AgentFile.read(RequiredPath.of(config))).run(dryRun, limit);
-}
+        if (forGood ? stay : dryRun) {
+            throw CommandException.of(
+                    ExitCode.USAGE,
+                    forGood ? "--stay cannot be combined with --for-good" : "--dry-run needs --for-good",
+                    "",
+                    "drover node leave --help");
+        } else if (forGood) {
+            return new HostRetirement(this, AgentFile.read(RequiredPath.of(config))).run(dryRun, limit);
+        }
         try (ClusterClient client = program()
                 .client(AgentFile.read(RequiredPath.of(config))
                         .agent(program().surroundings().clock()))) {

@@ -1,36 +1,33 @@
 package io.drover.cli;
 
-import io.drover.proto.v1.ListCertificatesRequest;
-import io.drover.proto.v1.RequestContext;
-import io.drover.cli.client.ClusterClient;
-import io.drover.proto.v1.DrainNodeRequest;
-import io.drover.proto.v1.RevokeCertificateRequest;
-import io.drover.cli.shell.ExitCode;
-import io.drover.proto.v1.RemoveVoterRequest;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.drover.proto.v1.ClusterHealth;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.drover.proto.v1.RemoveNodeRequest;
-import io.drover.proto.v1.NodeStatus;
-import io.drover.tls.AccessRole;
-import java.util.Optional;
-import io.drover.cli.shell.CommandException;
-import java.io.IOException;
-import java.time.Duration;
-import java.util.List;
-import java.util.ArrayList;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.drover.cli.client.ClusterClient;
 import io.drover.cli.local.ClusterPoller;
 import io.drover.cli.output.Quantities;
+import io.drover.cli.shell.CommandException;
+import io.drover.cli.shell.ExitCode;
 import io.drover.proto.v1.CertificateStatus;
-import java.util.UUID;
+import io.drover.proto.v1.ClusterHealth;
+import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.DrainNodeResponse;
-import io.drover.proto.v1.GetStatusResponse;
-
-import java.util.function.BiPredicate;
-
-import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.DrainStatus;
-import io.drover.proto.v1.Plan;
+import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.ListCertificatesRequest;
+import io.drover.proto.v1.NodeState;
+import io.drover.proto.v1.NodeStatus;
+import io.drover.proto.v1.RemoveNodeRequest;
+import io.drover.proto.v1.RemoveVoterRequest;
+import io.drover.proto.v1.RequestContext;
+import io.drover.proto.v1.RevokeCertificateRequest;
+import io.drover.tls.AccessRole;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BiPredicate;
 
 /**
  * The steps that take a node out of its cluster. They are planned from the cluster's present state and made by ordinary
@@ -69,13 +66,19 @@ final class NodeRemoval {
     private GetStatusResponse status() {
         GetStatusResponse status = client.status();
         if (status.getHealth() == ClusterHealth.CLUSTER_HEALTH_NO_COORDINATOR) {
-            throw CommandException.of(ExitCode.NO_COORDINATOR, "node " + name + " is not removed", "there is no coordinator", "drover status");
+            throw CommandException.of(
+                    ExitCode.NO_COORDINATOR,
+                    "node " + name + " is not removed",
+                    "there is no coordinator",
+                    "drover status");
         }
         return status;
     }
 
     private Optional<NodeStatus> find(GetStatusResponse status) {
-        return status.getNodesList().stream().filter(node -> node.getName().equals(name)).findFirst();
+        return status.getNodesList().stream()
+                .filter(node -> node.getName().equals(name))
+                .findFirst();
     }
 
     void plan(String text, Action action) {
@@ -83,24 +86,37 @@ final class NodeRemoval {
     }
 
     void planDrain(NodeStatus node) {
-        if (node.getWitness() || node.getState() == NodeState.NODE_STATE_DOWN || (node.getState() == NodeState.NODE_STATE_PAUSED && node.getVmsCount() == 0)) {
+        if (node.getWitness()
+                || node.getState() == NodeState.NODE_STATE_DOWN
+                || (node.getState() == NodeState.NODE_STATE_PAUSED && node.getVmsCount() == 0)) {
             return;
         }
         boolean hasBegun = node.getDrainStatus() == DrainStatus.DRAIN_STATUS_IN_PROGRESS;
         if (!hasBegun && drain(true).getPlan().getBlockedCount() > 0) {
-            throw CommandException.of(ExitCode.REFUSED, "node " + name + " stays", "some of its VMs cannot move", "drover node drain " + name + " --dry-run");
+            throw CommandException.of(
+                    ExitCode.REFUSED,
+                    "node " + name + " stays",
+                    "some of its VMs cannot move",
+                    "drover node drain " + name + " --dry-run");
         }
         plan("drain " + name, () -> {
-            String operation = hasBegun ? node.getDrainOperation() : drain(false).getOperation().getId();
+            String operation = hasBegun
+                    ? node.getDrainOperation()
+                    : drain(false).getOperation().getId();
             ExitCode code = OperationWatch.verdict(program, new OperationWatch(program, client).untilEnd(operation));
             if (code != ExitCode.DONE) {
-                throw CommandException.of(code, "node " + name + " stays", "it is not empty", "move or stop its VMs, then repeat this");
+                throw CommandException.of(
+                        code, "node " + name + " stays", "it is not empty", "move or stop its VMs, then repeat this");
             }
         });
     }
 
     private DrainNodeResponse drain(boolean isDry) {
-        DrainNodeRequest request = DrainNodeRequest.newBuilder().setContext(context(isDry)).setNode(name).setDeadline(Quantities.toProto(limit)).build();
+        DrainNodeRequest request = DrainNodeRequest.newBuilder()
+                .setContext(context(isDry))
+                .setNode(name)
+                .setDeadline(Quantities.toProto(limit))
+                .build();
         return client.write(stub -> stub.drainNode(request));
     }
 
@@ -108,14 +124,19 @@ final class NodeRemoval {
         if (removeVoter(true) || node.getVoter()) {
             plan("take the vote from " + name, () -> {
                 removeVoter(false);
-                await("it still votes", (status, now) -> !now.getVoter() && status.getQuorum().getKnown());
+                await(
+                        "it still votes",
+                        (status, now) -> !now.getVoter() && status.getQuorum().getKnown());
             });
         }
     }
 
     /** Returns false if the node is not configured to vote. */
     private boolean removeVoter(boolean isDry) {
-        RemoveVoterRequest request = RemoveVoterRequest.newBuilder().setContext(context(isDry)).setNode(name).build();
+        RemoveVoterRequest request = RemoveVoterRequest.newBuilder()
+                .setContext(context(isDry))
+                .setNode(name)
+                .build();
         try {
             client.write(stub -> stub.removeVoter(request));
             return true;
@@ -129,30 +150,44 @@ final class NodeRemoval {
 
     /** Waits until the node is down and its session has ended. */
     void awaitDown(String otherwise) {
-        await(otherwise, (status, node) -> node.getState() == NodeState.NODE_STATE_DOWN && node.getGrpcAddress().isEmpty());
+        await(
+                otherwise,
+                (status, node) -> node.getState() == NodeState.NODE_STATE_DOWN
+                        && node.getGrpcAddress().isEmpty());
     }
 
     private void await(String otherwise, BiPredicate<GetStatusResponse, NodeStatus> isDone) {
         try {
             new ClusterPoller(name, this::status, limit, () -> {})
-                    .until(status -> find(status).filter(node -> !isDone.test(status, node)).map(node -> otherwise));
+                    .until(status -> find(status)
+                            .filter(node -> !isDone.test(status, node))
+                            .map(node -> otherwise));
         } catch (CommandException e) {
-            throw CommandException.of(ExitCode.DEADLINE, "node " + name + " is not removed after " + limit.toSeconds() + " s", e.why(),
-                    "bring back or remove the other nodes that are down, then repeat this", "drover quorum show");
+            throw CommandException.of(
+                    ExitCode.DEADLINE,
+                    "node " + name + " is not removed after " + limit.toSeconds() + " s",
+                    e.why(),
+                    "bring back or remove the other nodes that are down, then repeat this",
+                    "drover quorum show");
         }
     }
 
     void planRemoval() {
         plan("remove node " + name, () -> {
             awaitDown("its agent is running");
-            RemoveNodeRequest request = RemoveNodeRequest.newBuilder().setContext(context(false)).setNode(name).build();
+            RemoveNodeRequest request = RemoveNodeRequest.newBuilder()
+                    .setContext(context(false))
+                    .setNode(name)
+                    .build();
             client.write(stub -> stub.removeNode(request));
         });
     }
 
     List<CertificateStatus> certificatesOf(String holder, AccessRole role) {
-        return client.read(stub -> ClusterClient.access(stub).listCertificates(ListCertificatesRequest.getDefaultInstance()))
-                .getCertificatesList().stream()
+        return client
+                .read(stub -> ClusterClient.access(stub).listCertificates(ListCertificatesRequest.getDefaultInstance()))
+                .getCertificatesList()
+                .stream()
                 .filter(each -> each.getName().equals(holder) && each.getRole().equals(role.toString()))
                 .toList();
     }
@@ -165,9 +200,15 @@ final class NodeRemoval {
 
     /** Takes a name or a serial number. Forces it, because an agent may not have noticed yet that the node is gone. */
     void revoke(String certificate) {
-        RevokeCertificateRequest request = RevokeCertificateRequest.newBuilder().setContext(context(false)).setCertificate(certificate).setForce(true).build();
+        RevokeCertificateRequest request = RevokeCertificateRequest.newBuilder()
+                .setContext(context(false))
+                .setCertificate(certificate)
+                .setForce(true)
+                .build();
         try {
-            client.write(stub -> ClusterClient.access(stub).revokeCertificate(request)).getEffectsList().forEach(program::note);
+            client.write(stub -> ClusterClient.access(stub).revokeCertificate(request))
+                    .getEffectsList()
+                    .forEach(program::note);
         } catch (CommandException e) {
             // Whoever revokes their own certificate is refused the answer.
             if (e.code() != ExitCode.REFUSED || !String.valueOf(e.getMessage()).contains("is revoked")) {
@@ -177,8 +218,12 @@ final class NodeRemoval {
     }
 
     private RequestContext context(boolean isDry) {
-        return RequestContext.newBuilder().setActor(program.surroundings().account()).setReason(program.reason())
-                .setDryRun(isDry).setRequestId(UUID.randomUUID().toString()).build();
+        return RequestContext.newBuilder()
+                .setActor(program.surroundings().account())
+                .setReason(program.reason())
+                .setDryRun(isDry)
+                .setRequestId(UUID.randomUUID().toString())
+                .build();
     }
 
     /** Shows the steps, or carries them out. Returns false if the operator declines. */
@@ -196,7 +241,8 @@ final class NodeRemoval {
             try {
                 step.action.run();
             } catch (IOException e) {
-                throw CommandException.of(ExitCode.FAILED, "not done: " + step.text, e.toString(), "remove the cause, then repeat this");
+                throw CommandException.of(
+                        ExitCode.FAILED, "not done: " + step.text, e.toString(), "remove the cause, then repeat this");
             }
             program.note("done: " + step.text);
         }

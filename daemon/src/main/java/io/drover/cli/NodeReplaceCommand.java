@@ -1,25 +1,25 @@
 package io.drover.cli;
 
 import io.drover.cli.client.ClusterClient;
-import io.drover.cli.shell.ExitCode;
-import picocli.CommandLine.Option;
-import java.util.Optional;
-import io.drover.proto.v1.CreateJoinTokenRequest;
-import io.drover.tls.AccessRole;
-import io.drover.proto.v1.NodeStatus;
 import io.drover.cli.shell.CommandException;
-import org.jspecify.annotations.Nullable;
-import java.time.Duration;
-
+import io.drover.cli.shell.ExitCode;
+import io.drover.proto.v1.CreateJoinTokenRequest;
 import io.drover.proto.v1.NodeState;
-import io.drover.proto.v1.DrainStatus;
-import io.drover.proto.v1.Plan;
+import io.drover.proto.v1.NodeStatus;
+import io.drover.tls.AccessRole;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code drover node replace}. */
-@Command(name = "replace", description = {
-  "Removes a dead node, revokes its certificates, and prints the token with which its successor joins.",
-  "It may be repeated after an interruption."})
+@Command(
+        name = "replace",
+        description = {
+            "Removes a dead node, revokes its certificates, and prints the token with which its successor joins.",
+            "It may be repeated after an interruption."
+        })
 final class NodeReplaceCommand extends WriteCommand.OfNode {
     /** Allows for several changes of the voters, a lease apart. */
     private static final Duration LIMIT = Duration.ofMinutes(5);
@@ -38,34 +38,53 @@ final class NodeReplaceCommand extends WriteCommand.OfNode {
             removal.planVote(node.get());
             removal.planRemoval();
         } else if (removal.certificatesOf(name, AccessRole.AGENT).isEmpty()) {
-            throw CommandException.of(ExitCode.USAGE, "unknown node '" + name + "'", "", "list them with: drover node list");
+            throw CommandException.of(
+                    ExitCode.USAGE, "unknown node '" + name + "'", "", "list them with: drover node list");
         }
         String next = successor == null ? name : successor;
         createToken(client, next, true);
         removal.planRevocation(name, AccessRole.AGENT);
-        removal.plan("create a token for 'drover node join' on " + next, () -> token = createToken(client, next, false));
+        removal.plan(
+                "create a token for 'drover node join' on " + next, () -> token = createToken(client, next, false));
         // These may be the caller's own credentials.
         removal.planRevocation("admin@" + name, AccessRole.ADMINISTRATOR);
         if (!removal.carryOut(isDryRun())) {
             return ExitCode.FAILED;
         }
-        program().printer().print(() -> removal.effects().put("token", token), () -> token.lines().toList());
+        program()
+                .printer()
+                .print(
+                        () -> removal.effects().put("token", token),
+                        () -> token.lines().toList());
         return ExitCode.DONE;
     }
 
     private void requireDead(NodeStatus node) {
         String what = "node " + name + " is not replaced";
         if (node.getState() != NodeState.NODE_STATE_DOWN) {
-            throw CommandException.of(ExitCode.REFUSED, what, "it is not down",
+            throw CommandException.of(
+                    ExitCode.REFUSED,
+                    what,
+                    "it is not down",
                     "if it works: add the new host, then run 'drover node leave --for-good' on the old one",
                     "if it is off for good: drover node confirm-dead " + name + " --reason TEXT");
         } else if (node.getVmsCount() > 0) {
-            throw CommandException.of(ExitCode.REFUSED, what, "it still owns " + node.getVmsCount() + " VMs", "drover arm, if automatic action is off");
+            throw CommandException.of(
+                    ExitCode.REFUSED,
+                    what,
+                    "it still owns " + node.getVmsCount() + " VMs",
+                    "drover arm, if automatic action is off");
         }
     }
 
     private String createToken(ClusterClient client, String next, boolean isDry) {
-        CreateJoinTokenRequest.Builder request = CreateJoinTokenRequest.newBuilder().setNode(next).setReplacesNode(name);
-        return write(client, (stub, context) -> ClusterClient.access(stub).createJoinToken(request.setContext(context).build()), isDry).getToken();
+        CreateJoinTokenRequest.Builder request =
+                CreateJoinTokenRequest.newBuilder().setNode(next).setReplacesNode(name);
+        return write(
+                        client,
+                        (stub, context) -> ClusterClient.access(stub)
+                                .createJoinToken(request.setContext(context).build()),
+                        isDry)
+                .getToken();
     }
 }

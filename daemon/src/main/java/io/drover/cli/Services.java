@@ -34,7 +34,12 @@ public interface Services {
      * @param node its name; empty if the data folder is new or unreadable
      * @param hasFixedServer whether it runs a ZooKeeper server that the ensemble cannot take away
      */
-    record LocalAgent(String address, Optional<TlsFolder> tls, Path dataDirectory, Optional<String> node, boolean hasFixedServer) {}
+    record LocalAgent(
+            String address,
+            Optional<TlsFolder> tls,
+            Path dataDirectory,
+            Optional<String> node,
+            boolean hasFixedServer) {}
 
     /**
      * Reads an agent's configuration file.

@@ -1,11 +1,10 @@
 package io.drover.cli;
 
-import io.drover.cli.output.Quantities;
-
 import io.drover.api.json.ProtoJson;
 import io.drover.cli.client.AgentList;
 import io.drover.cli.client.ClusterClient;
 import io.drover.cli.local.ClusterPoller;
+import io.drover.cli.output.Quantities;
 import io.drover.cli.output.StatusView;
 import io.drover.cli.setup.AgentStarter;
 import io.drover.cli.setup.ConfigText;
@@ -32,8 +31,8 @@ import picocli.CommandLine.Option;
 
 /** Turns this host into a node. Everything that can be checked is checked before a token is used up. */
 abstract class SetupCommand extends BaseCommand {
-/** Long enough for a host to reboot. */
-private static final Duration REPLACE_AFTER = Duration.ofMinutes(15);
+    /** Long enough for a host to reboot. */
+    private static final Duration REPLACE_AFTER = Duration.ofMinutes(15);
 
     @Option(
             names = "--address",
@@ -91,7 +90,8 @@ private static final Duration REPLACE_AFTER = Duration.ofMinutes(15);
         return JoinResponse.newBuilder()
                 .setCluster("CLUSTER")
                 .setNode("NODE")
-                .setServerId(1).setReplaceAfter(Quantities.toProto(REPLACE_AFTER))
+                .setServerId(1)
+                .setReplaceAfter(Quantities.toProto(REPLACE_AFTER))
                 .addServers(host.server().toBuilder().setId(1))
                 .build();
     }

@@ -1,9 +1,8 @@
 package io.drover.config;
 
-import java.util.Objects;
-
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -26,14 +25,20 @@ public record ZooKeeperConfig(String connect, Duration sessionTimeout, Optional<
             servers = Map.copyOf(servers);
         }
 
-/** Creates a server that always runs. */
-public EmbeddedServer(int id, Map<Integer, ServerAddress> servers) { this(id, servers, Optional.empty()); }
+        /** Creates a server that always runs. */
+        public EmbeddedServer(int id, Map<Integer, ServerAddress> servers) {
+            this(id, servers, Optional.empty());
+        }
 
-/** Returns whether the ensemble decides when this server runs and is a member. */
-public boolean isManaged() { return replaceAfter.isPresent(); }
+        /** Returns whether the ensemble decides when this server runs and is a member. */
+        public boolean isManaged() {
+            return replaceAfter.isPresent();
+        }
 
-/** Returns this server's own address. */
-public ServerAddress address() { return Objects.requireNonNull(servers.get(id)); }
+        /** Returns this server's own address. */
+        public ServerAddress address() {
+            return Objects.requireNonNull(servers.get(id));
+        }
     }
 
     /**

@@ -16,8 +16,9 @@ final class ZooKeeperReader {
     // Any shorter and a GC pause expires sessions; any longer and failures are detected too late.
     private static final ValueKind<Duration> SESSION_TIMEOUT =
             ValueKind.duration(Duration.ofSeconds(2), Duration.ofSeconds(60));
-    private static final ValueKind<Duration> REPLACE_AFTER = ValueKind.duration(Duration.ofSeconds(5), Duration.ofDays(365));
-// ZooKeeper accepts no other server IDs.
+    private static final ValueKind<Duration> REPLACE_AFTER =
+            ValueKind.duration(Duration.ofSeconds(5), Duration.ofDays(365));
+    // ZooKeeper accepts no other server IDs.
     private static final ValueKind<Integer> SERVER_ID = ValueKind.integer(1, 255);
     private static final ValueKind<String> CONNECT =
             new ValueKind<>("host:port for each server, separated by commas", "", ZooKeeperReader::connectString);
@@ -67,7 +68,8 @@ final class ZooKeeperReader {
             section.reject("id", id + " is not among the servers", "one of " + servers.keySet());
         }
         Optional<Duration> replaceAfter = section.optional("replaceAfter", REPLACE_AFTER);
-section.finish(); return new EmbeddedServer(id, servers, replaceAfter);
+        section.finish();
+        return new EmbeddedServer(id, servers, replaceAfter);
     }
 
     /** Two servers on one machine, or two services of one server, cannot share a port. */

@@ -1,15 +1,13 @@
 package io.drover.runtime;
 
-import io.drover.cli.setup.LeaveMarks;
-
 import io.drover.api.ClusterServiceServer;
 import io.drover.api.EventFeed;
 import io.drover.api.HostServer;
 import io.drover.api.ReportServer;
 import io.drover.api.events.EventJournal;
+import io.drover.cli.setup.LeaveMarks;
 import io.drover.config.AgentConfig;
 import io.drover.config.HypervisorConfig;
-import io.drover.coordination.ensemble.EnsembleServer;
 import io.drover.coordination.zookeeper.ZooKeeperCoordination;
 import io.drover.fencing.FencingDevices;
 import io.drover.fencing.fenceagent.FenceAgentDevice;
@@ -155,8 +153,13 @@ final class Agent implements AutoCloseable {
         closing.add("grpc", GrpcPort.open(config.grpc(), tls, services));
         closing.add("http", StatusPages.open(config, tls, access, service, metrics, loop, node));
         OwnServer server = closing.add("zookeeper", supervise(config, configFile, data, clock, node));
-LeaveForGood leave = new LeaveForGood(new LeaveMarks(data.path()), config.node(), coordination.records(), () -> ended.complete(AgentProcess.LEFT));
-closing.add("ensemble", new AgentEnsemble(config, folder.id(), server, tls, coordination, leave, clock, reasons));
+        LeaveForGood leave = new LeaveForGood(
+                new LeaveMarks(data.path()),
+                config.node(),
+                coordination.records(),
+                () -> ended.complete(AgentProcess.LEFT));
+        closing.add(
+                "ensemble", new AgentEnsemble(config, folder.id(), server, tls, coordination, leave, clock, reasons));
         BooleanSupplier isVoter = () -> lease.desk().voters().members().contains(config.node());
         closing.add("backups", new ScheduledBackups(data.path(), isVoter, service, clock, reasons).start());
         coordination.start();
@@ -197,7 +200,7 @@ closing.add("ensemble", new AgentEnsemble(config, folder.id(), server, tls, coor
     }
 
     /** Starts the guard, and returns the ZooKeeper server without starting it. */
-private OwnServer supervise(
+    private OwnServer supervise(
             AgentConfig config, Path configFile, DataDirectory data, InstantSource clock, AgentNode node) {
         ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(task -> {
             Thread thread = new Thread(task, "drover-supervisor");
@@ -218,8 +221,11 @@ private OwnServer supervise(
                     () -> check.reasonToReplace().ifPresent(guard::replace), 1, 1, TimeUnit.SECONDS);
         }
         Path zookeeper = data.path().resolve("zookeeper");
-List<String> command = command(List.of(), "zookeeper", configFile);
-return new OwnServer(zookeeper, () -> new Supervisor("ZooKeeper server", command, zookeeper, executor, clock), node::othersStay);
+        List<String> command = command(List.of(), "zookeeper", configFile);
+        return new OwnServer(
+                zookeeper,
+                () -> new Supervisor("ZooKeeper server", command, zookeeper, executor, clock),
+                node::othersStay);
     }
 
     private static List<String> command(List<String> flags, String what, Path configFile) {

@@ -1,27 +1,25 @@
 package io.drover.runtime;
 
-import io.drover.engine.ensemble.ServerDuty;
-import io.drover.coordination.zookeeper.ServerList;
-import io.drover.coordination.zookeeper.EnsembleStore;
-import java.util.Set;
-import io.drover.model.ProblemKind;
-import io.drover.coordination.ensemble.EnsembleKeeper;
-import io.drover.tls.NodeTls;
-import io.drover.model.ProblemException;
-import io.drover.model.Problem;
-
-import io.drover.config.ZooKeeperConfig.EmbeddedServer;
-import org.slf4j.Logger;
-import io.drover.coordination.ensemble.ServerOffers;
-import io.drover.coordination.zookeeper.ZooKeeperCoordination;
-import io.drover.config.ZooKeeperConfig.EmbeddedServer;
 import io.drover.config.AgentConfig;
-import java.io.IOException;
-import java.time.InstantSource;
+import io.drover.config.ZooKeeperConfig.EmbeddedServer;
 import io.drover.coordination.ensemble.EnsembleFollower;
-import org.slf4j.LoggerFactory;
-import java.util.Optional;
+import io.drover.coordination.ensemble.EnsembleKeeper;
+import io.drover.coordination.ensemble.ServerOffers;
+import io.drover.coordination.zookeeper.EnsembleStore;
+import io.drover.coordination.zookeeper.ServerList;
+import io.drover.coordination.zookeeper.ZooKeeperCoordination;
+import io.drover.engine.ensemble.ServerDuty;
+import io.drover.model.Problem;
+import io.drover.model.ProblemException;
+import io.drover.model.ProblemKind;
+import io.drover.tls.NodeTls;
+import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** An agent's part in the embedded ensemble. Its rounds block, so they have a thread of their own. */
 final class AgentEnsemble implements AutoCloseable {
@@ -35,7 +33,7 @@ final class AgentEnsemble implements AutoCloseable {
     private final ServerOffers offers;
     private final Optional<EnsembleKeeper> keeper;
     private final ServerDuty duty;
-private final LeaveForGood leave;
+    private final LeaveForGood leave;
     private final EventLoop loop;
     private String warned = "";
 
@@ -44,35 +42,56 @@ private final LeaveForGood leave;
      *
      * @throws ProblemException if the server's files cannot be used
      */
-    AgentEnsemble(AgentConfig config, String folderId, OwnServer process, Optional<NodeTls> tls, ZooKeeperCoordination coordination, LeaveForGood leave, InstantSource clock, Reasons reasons) {
-        this.process = process; this.leave = leave;
+    AgentEnsemble(
+            AgentConfig config,
+            String folderId,
+            OwnServer process,
+            Optional<NodeTls> tls,
+            ZooKeeperCoordination coordination,
+            LeaveForGood leave,
+            InstantSource clock,
+            Reasons reasons) {
+        this.process = process;
+        this.leave = leave;
         own = config.zookeeper().embedded();
         store = coordination.ensemble();
         follower = new EnsembleFollower(config.zookeeper(), process.folder(), store);
         offers = new ServerOffers(store, coordination.records(), config.node(), folderId);
-        keeper = own.filter(EmbeddedServer::isManaged).map(server -> new EnsembleKeeper(server, process.folder(), tls, coordination, reasons::tell));
+        keeper = own.filter(EmbeddedServer::isManaged)
+                .map(server -> new EnsembleKeeper(server, process.folder(), tls, coordination, reasons::tell));
         try {
             Optional<ServerList> known = follower.recall();
             duty = new ServerDuty(own.isPresent() && runsAtFirst(own.get(), known, process), clock.instant());
             process.setRunning(duty.runs());
         } catch (IOException e) {
-            throw new ProblemException(Problem.of(ProblemKind.FAILED, "the agent does not start",
-                    "its ZooKeeper server cannot be started: " + e.getMessage(), "look at " + process.folder()));
+            throw new ProblemException(Problem.of(
+                    ProblemKind.FAILED,
+                    "the agent does not start",
+                    "its ZooKeeper server cannot be started: " + e.getMessage(),
+                    "look at " + process.folder()));
         }
         loop = new EventLoop("drover-ensemble", clock, Thread.NORM_PRIORITY);
         loop.every(EVERY, this::round);
     }
 
     private static boolean runsAtFirst(EmbeddedServer server, Optional<ServerList> known, OwnServer process) {
-        return !server.isManaged() || process.isLeftOver() || known.isEmpty() || known.get().servers().containsKey(server.id());
+        return !server.isManaged()
+                || process.isLeftOver()
+                || known.isEmpty()
+                || known.get().servers().containsKey(server.id());
     }
 
     private void round() {
         try {
             Optional<ServerList> members = follower.refresh();
             boolean isLeaving = leave.isAsked();
-if (own.isPresent() && members.isPresent()) { takePart(own.get(), members.get(), isLeaving); }
-if (isLeaving && !duty.runs()) { process.setRunning(false); leave.finish(); }
+            if (own.isPresent() && members.isPresent()) {
+                takePart(own.get(), members.get(), isLeaving);
+            }
+            if (isLeaving && !duty.runs()) {
+                process.setRunning(false);
+                leave.finish();
+            }
         } catch (IOException e) {
             LOG.debug("the ensemble is not read: {}", e.getMessage());
             duty.unanswered(keeper.isPresent() && process.hasEverRun(), loop.instant());
@@ -88,7 +107,8 @@ if (isLeaving && !duty.runs()) { process.setRunning(false); leave.finish(); }
         boolean isMember = members.servers().containsKey(server.id());
         Optional<String> rival = offers.publish(server, isLeaving);
         if (rival.isPresent()) {
-            warn("this node runs no ZooKeeper server, because " + rival.get() + " has the ID " + server.id() + "; choose another zookeeper.embedded.id");
+            warn("this node runs no ZooKeeper server, because " + rival.get() + " has the ID " + server.id()
+                    + "; choose another zookeeper.embedded.id");
             duty.answered(false, loop.instant());
         } else if (keeper.isPresent()) {
             Set<Integer> called = store.called();

@@ -1,9 +1,7 @@
 package io.drover.runtime;
 
-import java.nio.file.Files;
-import io.drover.cli.setup.LeaveMarks;
-
 import io.drover.cli.Services;
+import io.drover.cli.setup.LeaveMarks;
 import io.drover.config.AgentConfig;
 import io.drover.config.ConfigException;
 import io.drover.config.ConfigFile;
@@ -15,6 +13,7 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.model.ProblemException;
 import io.drover.tls.NodeTls;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -33,8 +32,8 @@ public final class AgentProcess {
     /** Not started: the configuration is wrong, or something that it names cannot be used. */
     public static final int NOT_STARTED = 2;
 
-/** The node has left its cluster for good, so a restart is pointless. */
-public static final int LEFT = 3;
+    /** The node has left its cluster for good, so a restart is pointless. */
+    public static final int LEFT = 3;
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentProcess.class);
 
@@ -68,10 +67,11 @@ public static final int LEFT = 3;
                         asWitness ? "role: witness; or start it by 'drover agent'" : "start it by 'drover witness'");
             }
             if (Files.exists(new LeaveMarks(config.dataDirectory()).left())) {
-System.err.println("drover: this node has left its cluster for good; to join one again, delete " + configFile + " and empty " + config.dataDirectory());
-return LEFT;
-}
-Agent agent = Agent.start(config, configFile);
+                System.err.println("drover: this node has left its cluster for good; to join one again, delete "
+                        + configFile + " and empty " + config.dataDirectory());
+                return LEFT;
+            }
+            Agent agent = Agent.start(config, configFile);
             CountDownLatch stopped = new CountDownLatch(1);
             Thread stop = new Thread(
                     () -> {
@@ -158,18 +158,30 @@ Agent agent = Agent.start(config, configFile);
             HostPort listening = config.grpc();
             boolean isWildcard = AgentConfig.WILDCARDS.contains(listening.host());
             HostPort local = new HostPort(isWildcard ? "127.0.0.1" : listening.host(), listening.port());
-            return new Services.LocalAgent(local.toString(), config.tls().map(TlsConfig::folder), config.dataDirectory(), storedName(config), config.zookeeper().embedded().filter(server -> !server.isManaged()).isPresent());
+            return new Services.LocalAgent(
+                    local.toString(),
+                    config.tls().map(TlsConfig::folder),
+                    config.dataDirectory(),
+                    storedName(config),
+                    config.zookeeper()
+                            .embedded()
+                            .filter(server -> !server.isManaged())
+                            .isPresent());
         } catch (ConfigException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
     }
 
     private static Optional<String> storedName(AgentConfig config) {
-try { return FolderIdentity.read(config.dataDirectory()).map(found -> found.node().value()); }
-catch (IOException e) { return Optional.empty(); }
-}
+        try {
+            return FolderIdentity.read(config.dataDirectory())
+                    .map(found -> found.node().value());
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
 
-private static int notStarted(RuntimeException failure) {
+    private static int notStarted(RuntimeException failure) {
         if (failure instanceof ProblemException known) {
             // Use the same error format as every other command.
             System.err.println("drover: " + known.problem().what());

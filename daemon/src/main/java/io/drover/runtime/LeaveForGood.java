@@ -4,14 +4,14 @@ import io.drover.cli.setup.LeaveMarks;
 import io.drover.coordination.RecordStore;
 import io.drover.coordination.ensemble.ServerOffers;
 import io.drover.files.PrivateFiles;
-import java.nio.file.Files;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import io.drover.model.NodeRecord;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
-import java.util.Optional;
+import io.drover.model.NodeRecord;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The agent's side of {@code node leave --for-good}. Methods block.
@@ -27,7 +27,8 @@ record LeaveForGood(LeaveMarks marks, NodeId node, RecordStore records, Runnable
             return false;
         }
         Optional<NodeRecord> own = ServerOffers.recordOf(node, records);
-        if (own.filter(found -> !found.witness() && found.mode() == NodeMode.ACTIVE).isPresent()) {
+        if (own.filter(found -> !found.witness() && found.mode() == NodeMode.ACTIVE)
+                .isPresent()) {
             LOG.info("node {}: stays, because it was resumed", node);
             Files.deleteIfExists(marks.leaving());
             return false;

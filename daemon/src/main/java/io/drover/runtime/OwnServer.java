@@ -1,15 +1,15 @@
 package io.drover.runtime;
 
 import io.drover.coordination.ensemble.EnsembleServer;
-import java.util.function.Supplier;
-import java.io.IOException;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.drover.supervision.Supervisor;
-import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The process of an agent's ZooKeeper server, which may be started and stopped many times. Thread-safe. */
 final class OwnServer implements AutoCloseable {
@@ -28,12 +28,18 @@ final class OwnServer implements AutoCloseable {
         this.othersStay = othersStay;
     }
 
-    Path folder() { return folder; }
+    Path folder() {
+        return folder;
+    }
 
-    boolean hasEverRun() { return Files.exists(folder); }
+    boolean hasEverRun() {
+        return Files.exists(folder);
+    }
 
     /** Returns whether an earlier agent ended without stopping the server. */
-    boolean isLeftOver() { return Files.exists(folder.resolve("server.pid")); }
+    boolean isLeftOver() {
+        return Files.exists(folder.resolve("server.pid"));
+    }
 
     /** Starts or stops the process. Its data always stays, because it is what keeps outdated servers from a majority. */
     synchronized void setRunning(boolean runs) throws IOException {

@@ -1,16 +1,15 @@
 package io.drover.runtime;
 
 import io.drover.api.access.EnsembleAccess;
-import io.drover.coordination.zookeeper.ServerList;
-import io.drover.coordination.zookeeper.EnsembleStore;
-import java.io.IOException;
-import io.drover.model.ProblemKind;
-import java.util.Map;
-import io.drover.model.ProblemException;
 import io.drover.config.ZooKeeperConfig;
+import io.drover.coordination.zookeeper.EnsembleStore;
+import io.drover.coordination.zookeeper.ServerList;
 import io.drover.model.Problem;
-
+import io.drover.model.ProblemException;
+import io.drover.model.ProblemKind;
 import io.drover.proto.v1.ServerOffer;
+import java.io.IOException;
+import java.util.Map;
 
 /** Serves join tokens from what the ensemble stores about itself. Thread-safe. */
 record StoredEnsemble(ZooKeeperConfig config, EnsembleStore store) implements EnsembleAccess {
@@ -44,6 +43,7 @@ record StoredEnsemble(ZooKeeperConfig config, EnsembleStore store) implements En
     }
 
     private static ProblemException notNow(String why) {
-        return new ProblemException(Problem.of(ProblemKind.NO_COORDINATOR, "no host can join now", why, "drover status"));
+        return new ProblemException(
+                Problem.of(ProblemKind.NO_COORDINATOR, "no host can join now", why, "drover status"));
     }
 }

@@ -1,29 +1,28 @@
 package io.drover.sim.lab;
 
-import java.util.stream.Stream;
-import java.nio.file.Files;
-import java.util.List;
-import io.drover.coordination.zookeeper.ServerList;
-import java.util.ArrayList;
-import org.junit.jupiter.api.Test;
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
-import io.drover.config.ConfigFile;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.Map;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import io.drover.coordination.ensemble.TestPorts;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
-import java.io.IOException;
-import java.util.Arrays;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
-
-import org.junit.jupiter.api.io.CleanupMode;
-
 import static org.awaitility.Awaitility.await;
+
+import io.drover.config.ConfigFile;
+import io.drover.coordination.ensemble.TestPorts;
+import io.drover.coordination.zookeeper.ServerList;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Closed clusters whose hosts come and go, by the commands that people type. */
 @Tag("laboratory")
@@ -103,8 +102,19 @@ class ChangingHostsLabTest {
         awaitStatus("3 of 3 answer.*vm1 +Running");
 
         assertThat(leave(2, "--dry-run").err()).contains("drain node2", "nothing was changed");
-        try (Command interrupted = Command.start(root, Map.of(), List.of("node", "leave", "--for-good", "--config", node(2).config().toString()))) {
-            await(interrupted.toString()).atMost(Lab.LIMIT).until(() -> Files.exists(root.resolve("node2/leaving")));
+        Command interrupted = Command.start(
+                root,
+                Map.of(),
+                List.of(
+                        "node",
+                        "leave",
+                        "--for-good",
+                        "--config",
+                        node(2).config().toString()));
+        try {
+            await().atMost(Lab.LIMIT).until(() -> Files.exists(root.resolve("node2/leaving")));
+        } finally {
+            interrupted.close();
         }
         await().atMost(Lab.LIMIT).until(() -> !node(2).agentRuns());
         for (int leaving : List.of(2, 2, 3)) {
@@ -114,7 +124,9 @@ class ChangingHostsLabTest {
         awaitMembers(4);
         awaitStatus("1 of 1 answer.*vm1 +Running +node4");
         assertThat(leave(4, "--yes").err()).contains("no other host");
-        assertThat(admin("certs", "list").lines().filter(line -> line.matches(".*node[123].*"))).hasSize(6).allSatisfy(line -> assertThat(line).endsWith("yes"));
+        assertThat(admin("certs", "list").lines().filter(line -> line.matches(".*node[123].*")))
+                .hasSize(6)
+                .allSatisfy(line -> assertThat(line).endsWith("yes"));
         node(2).startAgent();
         assertThat(node(2).agent().onExit().join().exitValue()).isEqualTo(3);
     }
@@ -135,7 +147,8 @@ class ChangingHostsLabTest {
     }
 
     private Command.Result leave(int number, String option) {
-        return run("node", "leave", "--for-good", "--config", node(number).config().toString(), option);
+        return run(
+                "node", "leave", "--for-good", "--config", node(number).config().toString(), option);
     }
 
     private void grow(int size, String replaceAfter) throws IOException {
@@ -157,12 +170,20 @@ class ChangingHostsLabTest {
         LabNode node = new LabNode(root, LabSite.LOOPBACK, nodes.size() + 1, ports[0], ports[1], Map.of(), 1, false);
         nodes.add(node);
         List<String> arguments = new ArrayList<>(List.of(command));
-        arguments.addAll(List.of("--address=127.0.0.1", "--hypervisor=sim", "--no-start", "--config=" + node.config(), "--data=" + root.resolve(node.name())));
+        arguments.addAll(List.of(
+                "--address=127.0.0.1",
+                "--hypervisor=sim",
+                "--no-start",
+                "--config=" + node.config(),
+                "--data=" + root.resolve(node.name())));
         arguments.add(IntStream.of(ports).mapToObj(Integer::toString).collect(Collectors.joining(",", "--ports=", "")));
         admin(arguments.toArray(String[]::new));
-        Files.writeString(node.config(), Files.readString(node.config())
-                .replace("replaceAfter: 15m", "replaceAfter: " + replaceAfter)
-                .replace(node.guests().toString(), root.resolve("guests").toString()));
+        Files.writeString(
+                node.config(),
+                Files.readString(node.config())
+                        .replace("replaceAfter: 15m", "replaceAfter: " + replaceAfter)
+                        .replace(
+                                node.guests().toString(), root.resolve("guests").toString()));
         node.startAgent();
     }
 
@@ -172,21 +193,33 @@ class ChangingHostsLabTest {
 
     private void awaitMembers(int... numbers) {
         List<Integer> ids = IntStream.of(numbers)
-                .mapToObj(number -> ConfigFile.read(node(number).config()).zookeeper().embedded().orElseThrow().id())
+                .mapToObj(number -> ConfigFile.read(node(number).config())
+                        .zookeeper()
+                        .embedded()
+                        .orElseThrow()
+                        .id())
                 .toList();
         Path known = root.resolve(node(asked).name() + "/zookeeper.members");
-        await("servers on nodes " + Arrays.toString(numbers) + " of " + root).atMost(Lab.LIMIT)
-                .untilAsserted(() -> assertThat(ServerList.parse(Files.readString(known)).servers()).containsOnlyKeys(ids));
+        await("servers on nodes " + Arrays.toString(numbers) + " of " + root)
+                .atMost(Lab.LIMIT)
+                .untilAsserted(() -> assertThat(
+                                ServerList.parse(Files.readString(known)).servers())
+                        .containsOnlyKeys(ids));
     }
 
     private void awaitStatus(String pattern) {
-        await(root.toString()).atMost(Lab.LIMIT).pollInterval(Duration.ofSeconds(1))
+        await(root.toString())
+                .atMost(Lab.LIMIT)
+                .pollInterval(Duration.ofSeconds(1))
                 .untilAsserted(() -> assertThat(run("status").all()).containsPattern("(?s)" + pattern));
     }
 
     private Command.Result run(String... arguments) {
         Path credentials = root.resolve(node(asked).name() + "/tls/admin.pem");
-        return Command.run(root, Map.of("DROVER_AGENTS", node(asked).address(), "DROVER_CREDENTIALS", credentials.toString()), List.of(arguments));
+        return Command.run(
+                root,
+                Map.of("DROVER_AGENTS", node(asked).address(), "DROVER_CREDENTIALS", credentials.toString()),
+                List.of(arguments));
     }
 
     private String admin(String... arguments) {

@@ -1,13 +1,12 @@
 package io.drover.sim.lab;
 
-import io.drover.coordination.zookeeper.ServerList;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.config.ConfigFile;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
 import io.drover.coordination.ensemble.TestPorts;
+import io.drover.coordination.zookeeper.ServerList;
 import io.drover.proto.v1.VmSpec;
 import io.drover.tls.AccessRole;
 import io.drover.tls.CertificateLedger;
@@ -116,7 +115,11 @@ class ClosedClusterLabTest {
                         .doesNotContain("OutOfMemoryError"));
 
         // The ensemble has grown, so the cluster outlives its founder.
-await().atMost(Lab.LIMIT).untilAsserted(() -> assertThat(ServerList.parse(Files.readString(root.resolve("node3/zookeeper.members"))).servers()).hasSize(3));
+        await().atMost(Lab.LIMIT)
+                .untilAsserted(
+                        () -> assertThat(ServerList.parse(Files.readString(root.resolve("node3/zookeeper.members")))
+                                        .servers())
+                                .hasSize(3));
         nodes.get(0).crash();
         awaitStatus(nodes.get(1), "(?s)coordinator +node[23].*vm1 +Running");
 
@@ -125,10 +128,11 @@ await().atMost(Lab.LIMIT).untilAsserted(() -> assertThat(ServerList.parse(Files.
         nodes.get(0).startAgent();
         awaitStatus(nodes.get(0), "(?s)node1 +Paused.*vm1 +Running");
         assertThat(run("node", "replace", "node2").err()).contains("it is not down");
-admin("node", "leave", "--for-good", "--config", nodes.get(0).config().toString());
-assertThat(nodes.get(0).zookeeper()).isEmpty();
-await().atMost(Lab.LIMIT).until(() -> run("status", "--agents", nodes.get(1).address()).code() == UNREACHABLE);
-assertThat(guests.truth("vm1", nodes).said().boots()).isEqualTo(1);
+        admin("node", "leave", "--for-good", "--config", nodes.get(0).config().toString());
+        assertThat(nodes.get(0).zookeeper()).isEmpty();
+        await().atMost(Lab.LIMIT)
+                .until(() -> run("status", "--agents", nodes.get(1).address()).code() == UNREACHABLE);
+        assertThat(guests.truth("vm1", nodes).said().boots()).isEqualTo(1);
     }
 
     private void assertZooKeeperAdmitsOnlyAgents() throws IOException {

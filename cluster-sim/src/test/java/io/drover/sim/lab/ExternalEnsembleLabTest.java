@@ -1,20 +1,19 @@
 package io.drover.sim.lab;
 
-import java.util.stream.Stream;
-import java.nio.file.Files;
-import java.util.List;
-import io.drover.coordination.ensemble.TestEnsemble;
-import org.junit.jupiter.api.Test;
-import org.apache.zookeeper.ZooKeeper;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import java.nio.file.Path;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import static org.awaitility.Awaitility.await;
+import io.drover.coordination.ensemble.TestEnsemble;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.apache.zookeeper.ZKUtil;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Moves a cluster's records to an ensemble that no agent runs, as the manual says, while a guest runs. */
 @Tag("laboratory")
@@ -37,7 +36,10 @@ class ExternalEnsembleLabTest {
             try (TestEnsemble external = TestEnsemble.start(folder, SERVERS)) {
                 deleteOffers(external.connect());
                 for (LabNode node : lab.nodes()) {
-                    Files.writeString(node.config(), Files.readString(node.config()).replaceFirst("embedded:\\R( {4}.*\\R)+", "connect: " + external.connect() + "\n"));
+                    Files.writeString(
+                            node.config(),
+                            Files.readString(node.config())
+                                    .replaceFirst("embedded:\\R( {4}.*\\R)+", "connect: " + external.connect() + "\n"));
                     node.startAgent();
                 }
 

@@ -1,9 +1,8 @@
 package io.drover.api.access;
 
-import java.util.Map;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
-
 import io.drover.proto.v1.ServerOffer;
+import java.util.Map;
 
 /** What a new host's place depends on. Methods block, and throw {@code ProblemException} if ZooKeeper does not answer. */
 public interface EnsembleAccess {

@@ -1,7 +1,5 @@
 package io.drover.api.access;
 
-import io.drover.proto.v1.ServerOffer;
-
 import io.drover.config.HostPort;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
 import io.drover.coordination.codec.Times;
@@ -13,6 +11,7 @@ import io.drover.proto.v1.CreateJoinTokenRequest;
 import io.drover.proto.v1.CreateJoinTokenResponse;
 import io.drover.proto.v1.JoinRequest;
 import io.drover.proto.v1.JoinResponse;
+import io.drover.proto.v1.ServerOffer;
 import io.drover.proto.v1.ZooKeeperServer;
 import io.drover.tls.JoinToken;
 import io.drover.tls.TlsKeys;
@@ -25,10 +24,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The join tokens that this agent has created, and the place that each new host gets. Kept in memory. Thread-safe. */
@@ -39,9 +36,9 @@ public final class Invitations {
     private static final int SERVERS_MAX = 5;
 
     /** The members read all offers every few seconds, so a large cluster has only some nodes in reserve. */
-private static final int OFFERS_MAX = 16;
+    private static final int OFFERS_MAX = 16;
 
-private static final int SERVER_ID_MAX = 255;
+    private static final int SERVER_ID_MAX = 255;
 
     private final String address;
     private final String connect;
@@ -57,8 +54,7 @@ private static final int SERVER_ID_MAX = 255;
      * @param address where other hosts reach this agent
      * @param connect this node's ZooKeeper connect string
      */
-    public Invitations(
-            String address, String connect, EnsembleAccess ensemble, InstantSource clock) {
+    public Invitations(String address, String connect, EnsembleAccess ensemble, InstantSource clock) {
         this.address = address;
         this.connect = connect;
         this.ensemble = ensemble;
@@ -69,7 +65,10 @@ private static final int SERVER_ID_MAX = 255;
     synchronized CreateJoinTokenResponse create(NodeId node, CreateJoinTokenRequest request, TlsKeys keys) {
         Optional<Integer> replaces = Optional.of(request.getReplaces())
                 .filter(host -> !host.isEmpty())
-                .map(this::idOf).or(() -> Optional.of(request.getReplacesNode()).filter(name -> !name.isEmpty()).flatMap(this::serverOf));
+                .map(this::idOf)
+                .or(() -> Optional.of(request.getReplacesNode())
+                        .filter(name -> !name.isEmpty())
+                        .flatMap(this::serverOf));
         Instant expires = clock.instant().plus(LIFETIME);
         CreateJoinTokenResponse.Builder answer =
                 CreateJoinTokenResponse.newBuilder().setExpires(Times.toProto(expires));
@@ -83,12 +82,15 @@ private static final int SERVER_ID_MAX = 255;
     }
 
     private Optional<Integer> serverOf(String node) {
-EnsembleAccess.Servers servers = ensemble.read();
-return servers.offers().entrySet().stream().filter(offer -> offer.getValue().getNode().equals(node))
-.map(Map.Entry::getKey).filter(servers.members()::containsKey).findFirst();
-}
+        EnsembleAccess.Servers servers = ensemble.read();
+        return servers.offers().entrySet().stream()
+                .filter(offer -> offer.getValue().getNode().equals(node))
+                .map(Map.Entry::getKey)
+                .filter(servers.members()::containsKey)
+                .findFirst();
+    }
 
-private int idOf(String host) {
+    private int idOf(String host) {
         Map<Integer, ServerAddress> all = ensemble.read().members();
         List<Integer> found = all.entrySet().stream()
                 .filter(server -> server.getValue().host().equalsIgnoreCase(host))
@@ -126,7 +128,7 @@ private int idOf(String host) {
     private JoinResponse.Builder place(ZooKeeperServer offered, Optional<Integer> replaces) {
         Map<Integer, ZooKeeperServer> all = new TreeMap<>();
         EnsembleAccess.Servers servers = ensemble.read();
-servers.members().forEach((id, server) -> all.put(id, toProto(id, server)));
+        servers.members().forEach((id, server) -> all.put(id, toProto(id, server)));
         // IDs are random, because a server that has left for a while, or is joining elsewhere, is not listed.
         int fresh = ThreadLocalRandom.current()
                 .ints(SERVERS_MAX + 1, SERVER_ID_MAX + 1)
@@ -138,12 +140,15 @@ servers.members().forEach((id, server) -> all.put(id, toProto(id, server)));
                 .filter(server -> client(server).equals(client(offered)))
                 .map(ZooKeeperServer::getId)
                 .findAny();
-        Optional<ServerOffer> managed = servers.offers().values().stream().filter(ServerOffer::hasReplaceAfter).findFirst();
-if (managed.isPresent() && !replaces.equals(known)) {
-replaces.filter(all::containsKey).ifPresent(ensemble::retire);
-}
-replaces.ifPresent(all::remove);
-boolean isFull = all.size() >= SERVERS_MAX && (managed.isEmpty() || servers.offers().size() >= OFFERS_MAX);
+        Optional<ServerOffer> managed = servers.offers().values().stream()
+                .filter(ServerOffer::hasReplaceAfter)
+                .findFirst();
+        if (managed.isPresent() && !replaces.equals(known)) {
+            replaces.filter(all::containsKey).ifPresent(ensemble::retire);
+        }
+        replaces.ifPresent(all::remove);
+        boolean isFull = all.size() >= SERVERS_MAX
+                && (managed.isEmpty() || servers.offers().size() >= OFFERS_MAX);
         if (all.isEmpty()) {
             return JoinResponse.newBuilder().setConnect(connect);
         } else if (known.isEmpty() && isFull) {
@@ -153,8 +158,9 @@ boolean isFull = all.size() >= SERVERS_MAX && (managed.isEmpty() || servers.offe
         int id = known.orElse(fresh);
         all.put(id, offered.toBuilder().setId(id).build());
         JoinResponse.Builder place = JoinResponse.newBuilder().setServerId(id).addAllServers(all.values());
-managed.ifPresent(other -> place.setReplaceAfter(other.getReplaceAfter()).setMembers(servers.listing()));
-return place;
+        managed.ifPresent(
+                other -> place.setReplaceAfter(other.getReplaceAfter()).setMembers(servers.listing()));
+        return place;
     }
 
     private static String client(ZooKeeperServer server) {

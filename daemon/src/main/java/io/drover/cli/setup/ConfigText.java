@@ -50,10 +50,11 @@ public final class ConfigText {
                         + server.getClientPort() + "}")
                 .collect(Collectors.joining("\n"));
         long seconds = place.getReplaceAfter().getSeconds();
-String managed = place.hasReplaceAfter()
- ? "  # Up to five nodes run their servers. Another takes over once this one has been down this long.\n"
- + "  replaceAfter: " + (seconds % 60 == 0 ? seconds / 60 + "m" : seconds + "s") : "";
-return """
+        String managed = place.hasReplaceAfter()
+                ? "  # Up to five nodes run their servers. Another takes over once this one has been down this long.\n"
+                        + "  replaceAfter: " + (seconds % 60 == 0 ? seconds / 60 + "m" : seconds + "s")
+                : "";
+        return """
                 embedded:
                   id: %s
                   # The servers when this node was set up. The ensemble keeps track of later ones.

@@ -107,16 +107,16 @@ public record NewHost(String address, List<Integer> ports, Optional<String> hype
         PrivateFiles.createFolder(data);
         PrivateFiles.createFolder(tls().path());
         LeaveMarks marks = new LeaveMarks(data);
-for (Path stale : List.of(tls().trusted(), tls().identity(), marks.leaving(), marks.left())) {
+        for (Path stale : List.of(tls().trusted(), tls().identity(), marks.leaving(), marks.left())) {
             Files.deleteIfExists(stale);
         }
         PrivateFiles.write(tls().authority(), place.getAuthority());
         PrivateFiles.write(tls().ledger(), place.getLedger());
         PrivateFiles.handOver(tls().path(), data);
         Path members = data.resolve("zookeeper.members");
-PrivateFiles.write(members, place.getMembers());
-PrivateFiles.handOver(members, data);
-Files.createDirectories(config.resolveSibling(""));
+        PrivateFiles.write(members, place.getMembers());
+        PrivateFiles.handOver(members, data);
+        Files.createDirectories(config.resolveSibling(""));
         Files.writeString(config, ConfigText.of(this, place));
         // The file holds no secret, and the service must read it whatever this account's umask is.
         config.toFile().setReadable(true, false);

@@ -1,13 +1,13 @@
 package io.drover.coordination.ensemble;
 
+import io.drover.config.ZooKeeperConfig;
+import io.drover.coordination.zookeeper.EnsembleStore;
+import io.drover.coordination.zookeeper.ServerList;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.Optional;
-import io.drover.config.ZooKeeperConfig;
-import java.nio.file.Path;
-import io.drover.coordination.zookeeper.EnsembleStore;
-import java.io.IOException;
-import io.drover.coordination.zookeeper.ServerList;
 
 /** Keeps an agent pointed at the members of an embedded ensemble, also across restarts. Blocks; not thread-safe. */
 public final class EnsembleFollower {
@@ -52,7 +52,10 @@ public final class EnsembleFollower {
             try {
                 known.write(members);
             } catch (IOException e) {
-                LOG.warn("the next agent will not know of the ZooKeeper servers {}: {}", members.connect(), e.toString());
+                LOG.warn(
+                        "the next agent will not know of the ZooKeeper servers {}: {}",
+                        members.connect(),
+                        e.toString());
             }
         }
         return last;

@@ -1,38 +1,35 @@
 package io.drover.coordination.ensemble;
 
-import java.util.stream.Collectors;
-import java.util.SortedMap;
-import java.util.Set;
-import java.util.TreeMap;
-import io.drover.coordination.zookeeper.ZooKeeperCoordination;
-import java.time.Duration;
-import io.drover.coordination.RecordStore;
-import org.apache.zookeeper.data.Stat;
-import io.drover.model.Severity;
-import io.drover.coordination.zookeeper.EnsembleStore;
-import java.time.Instant;
-import java.io.IOException;
-import io.drover.model.Reason;
-import io.drover.engine.ensemble.ServerHost;
-import io.drover.proto.v1.ZooKeeperServer;
-import io.drover.coordination.zookeeper.ServerList;
-import io.drover.model.Topic;
-import io.drover.engine.ensemble.ServerChoice;
 import io.drover.config.ZooKeeperConfig.EmbeddedServer;
-import io.drover.coordination.codec.Times;
-import io.drover.model.NodeId;
-import java.nio.file.Files;
-import io.drover.tls.NodeTls;
-import io.drover.coordination.RecordKey;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
-import java.util.SortedSet;
-import io.drover.coordination.Versioned;
-import java.util.function.Consumer;
+import io.drover.coordination.RecordStore;
+import io.drover.coordination.codec.Times;
+import io.drover.coordination.zookeeper.EnsembleStore;
+import io.drover.coordination.zookeeper.ServerList;
+import io.drover.coordination.zookeeper.ZooKeeperCoordination;
+import io.drover.engine.ensemble.ServerChoice;
+import io.drover.engine.ensemble.ServerHost;
+import io.drover.model.NodeId;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
+import io.drover.proto.v1.ServerOffer;
+import io.drover.proto.v1.ZooKeeperServer;
+import io.drover.tls.NodeTls;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-
-import io.drover.proto.v1.ServerOffer;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.apache.zookeeper.data.Stat;
 
 /** Carries out {@link ServerChoice} on a node whose server is a member. Blocks; not thread-safe. */
 public final class EnsembleKeeper {
@@ -46,7 +43,12 @@ public final class EnsembleKeeper {
     private final RecordStore records;
     private final Consumer<Reason> events;
 
-    public EnsembleKeeper(EmbeddedServer server, Path serverFolder, Optional<NodeTls> tls, ZooKeeperCoordination coordination, Consumer<Reason> events) {
+    public EnsembleKeeper(
+            EmbeddedServer server,
+            Path serverFolder,
+            Optional<NodeTls> tls,
+            ZooKeeperCoordination coordination,
+            Consumer<Reason> events) {
         this.self = server.id();
         this.admin = new ServerAdmin(server, tls, ANSWER);
         this.secret = new ServerFiles(serverFolder).secret();
@@ -69,7 +71,13 @@ public final class EnsembleKeeper {
             ZooKeeperServer server = offer.getServer();
             ServerHost host = hostOf(offer);
             hosts.put(server.getId(), host);
-            addresses.putIfAbsent(server.getId(), new ServerAddress(server.getHost(), server.getQuorumPort(), server.getElectionPort(), server.getClientPort()));
+            addresses.putIfAbsent(
+                    server.getId(),
+                    new ServerAddress(
+                            server.getHost(),
+                            server.getQuorumPort(),
+                            server.getElectionPort(),
+                            server.getClientPort()));
             if (host.equals(ServerHost.RETIRED) && !members.contains(server.getId())) {
                 store.delete(server.getId());
             }
@@ -100,30 +108,41 @@ public final class EnsembleKeeper {
             return ServerHost.RETIRED;
         }
         return ServerOffers.recordOf(new NodeId(offer.getNode()), records)
-                .filter(node -> node.home().folder().isEmpty() || node.home().folder().equals(offer.getFolder()))
-                .map(node -> offer.hasReplaceAfter() ? ServerHost.of(node, Times.fromProto(offer.getReplaceAfter())) : ServerHost.UNCERTAIN)
+                .filter(node ->
+                        node.home().folder().isEmpty() || node.home().folder().equals(offer.getFolder()))
+                .map(node -> offer.hasReplaceAfter()
+                        ? ServerHost.of(node, Times.fromProto(offer.getReplaceAfter()))
+                        : ServerHost.UNCERTAIN)
                 .orElse(ServerHost.RETIRED);
     }
 
-    private void call(Set<Integer> missing, Set<Integer> called, Set<Integer> members, Map<Integer, ServerOffer> offers) throws IOException {
+    private void call(Set<Integer> missing, Set<Integer> called, Set<Integer> members, Map<Integer, ServerOffer> offers)
+            throws IOException {
         if (missing.equals(called)) {
             return;
         }
         store.call(missing);
         Set<Integer> givenUp = without(without(called, members), missing);
         if (!givenUp.isEmpty()) {
-            tell(Severity.WARNING, "no longer waits for " + names(givenUp, offers) + " to join; see zookeeper/server.log in the data folder there");
+            tell(
+                    Severity.WARNING,
+                    "no longer waits for " + names(givenUp, offers)
+                            + " to join; see zookeeper/server.log in the data folder there");
         }
     }
 
-    private void change(ServerList current, SortedMap<Integer, ServerAddress> next, Map<Integer, ServerOffer> offers) throws IOException {
+    private void change(ServerList current, SortedMap<Integer, ServerAddress> next, Map<Integer, ServerOffer> offers)
+            throws IOException {
         boolean isDone = admin.isDone(Files.readString(secret), own -> {
             own.reconfigure(null, null, new ServerList(0, next).lines(), current.version(), new Stat());
             return true;
         });
         Set<Integer> left = without(current.servers().keySet(), next.keySet());
         if (isDone) {
-            tell(Severity.INFO, "runs on " + names(next.keySet(), offers) + (left.isEmpty() ? "" : "; " + names(left, offers) + " has left or was down too long"));
+            tell(
+                    Severity.INFO,
+                    "runs on " + names(next.keySet(), offers)
+                            + (left.isEmpty() ? "" : "; " + names(left, offers) + " has left or was down too long"));
         }
     }
 
@@ -137,7 +156,10 @@ public final class EnsembleKeeper {
 
     private static String names(Set<Integer> ids, Map<Integer, ServerOffer> offers) {
         return ids.stream()
-                .map(id -> Optional.ofNullable(offers.get(id)).map(ServerOffer::getNode).filter(name -> !name.isEmpty()).orElse("server " + id))
+                .map(id -> Optional.ofNullable(offers.get(id))
+                        .map(ServerOffer::getNode)
+                        .filter(name -> !name.isEmpty())
+                        .orElse("server " + id))
                 .sorted()
                 .collect(Collectors.joining(", "));
     }

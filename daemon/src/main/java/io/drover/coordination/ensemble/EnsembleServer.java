@@ -1,8 +1,7 @@
 package io.drover.coordination.ensemble;
 
-import io.drover.files.PrivateFiles;
-
 import io.drover.config.ZooKeeperConfig.EmbeddedServer;
+import io.drover.files.PrivateFiles;
 import io.drover.tls.NodeTls;
 import io.drover.tls.TlsMode;
 import java.io.IOException;
@@ -83,14 +82,15 @@ public final class EnsembleServer {
                 "drover-zookeeper-stop");
         Runtime.getRuntime().addShutdownHook(stop);
         if (server.isManaged()) {
-PrivateFiles.write(files.secret(), membership.secret());
-} else {
-Thread join = new Thread(
-                () -> membership.stayMember(isNew, () -> member.getVotingView().containsKey((long) server.id())),
-                "drover-zookeeper-join");
-        join.setDaemon(true);
-        join.start();
-}
+            PrivateFiles.write(files.secret(), membership.secret());
+        } else {
+            Thread join = new Thread(
+                    () -> membership.stayMember(
+                            isNew, () -> member.getVotingView().containsKey((long) server.id())),
+                    "drover-zookeeper-join");
+            join.setDaemon(true);
+            join.start();
+        }
         purge.start();
         try {
             peer.runFromConfig(config);

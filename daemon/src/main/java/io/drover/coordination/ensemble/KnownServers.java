@@ -1,12 +1,12 @@
 package io.drover.coordination.ensemble;
 
-import java.util.Optional;
+import io.drover.coordination.zookeeper.ServerList;
 import io.drover.files.PrivateFiles;
-import java.nio.file.Path;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.io.IOException;
-import io.drover.coordination.zookeeper.ServerList;
+import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * The ensemble's members as this host last saw them. The file lies beside the server's folder, so that it outlasts the
@@ -23,8 +23,10 @@ record KnownServers(Path serverFolder, String configured) {
             return Optional.empty();
         }
         String text = new String(Files.readAllBytes(file()), StandardCharsets.UTF_8);
-        boolean applies = text.lines().filter(line -> line.startsWith(CONFIGURED)).allMatch((CONFIGURED + configured)::equals);
-        return Optional.of(ServerList.parse(text)).filter(found -> applies && !found.servers().isEmpty());
+        boolean applies =
+                text.lines().filter(line -> line.startsWith(CONFIGURED)).allMatch((CONFIGURED + configured)::equals);
+        return Optional.of(ServerList.parse(text))
+                .filter(found -> applies && !found.servers().isEmpty());
     }
 
     void write(ServerList members) throws IOException {

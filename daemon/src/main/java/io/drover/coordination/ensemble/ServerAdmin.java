@@ -1,9 +1,7 @@
 package io.drover.coordination.ensemble;
 
-import io.drover.coordination.zookeeper.ServerList;
 import io.drover.config.ZooKeeperConfig.EmbeddedServer;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
-import io.drover.coordination.EnsembleMembers;
 import io.drover.coordination.zookeeper.ClientSettings;
 import io.drover.tls.AccessRole;
 import io.drover.tls.NodeTls;
@@ -11,27 +9,14 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.Base64;
-import java.util.HexFormat;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import javax.net.SocketFactory;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
-import org.apache.zookeeper.data.Stat;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,7 +41,7 @@ record ServerAdmin(EmbeddedServer server, Optional<NodeTls> tls, Duration patien
         CountDownLatch connected = new CountDownLatch(1);
         try {
             ZooKeeperAdmin own = new ZooKeeperAdmin(
-                ServerProperties.client(server.address()),
+                    ServerProperties.client(server.address()),
                     (int) SESSION.toMillis(),
                     event -> {
                         if (event.getState() == KeeperState.SyncConnected) {
@@ -66,7 +51,8 @@ record ServerAdmin(EmbeddedServer server, Optional<NodeTls> tls, Duration patien
                     new ClientSettings(tls));
             try {
                 own.addAuthInfo("digest", secret.getBytes(StandardCharsets.US_ASCII));
-                return connected.await(ANSWERS_PER_SESSION * patience.toMillis(), TimeUnit.MILLISECONDS) && question.ask(own);
+                return connected.await(ANSWERS_PER_SESSION * patience.toMillis(), TimeUnit.MILLISECONDS)
+                        && question.ask(own);
             } finally {
                 own.close();
             }
@@ -79,7 +65,7 @@ record ServerAdmin(EmbeddedServer server, Optional<NodeTls> tls, Duration patien
         }
     }
 
-/** Returns whether a server leads or follows. One that is not a member yet follows without a vote. */
+    /** Returns whether a server leads or follows. One that is not a member yet follows without a vote. */
     boolean isServing(ServerAddress address) {
         SocketFactory sockets = tls.filter(own -> own.mode().connectsWithTls())
                 .<SocketFactory>map(own -> own.keys().context(AccessRole.AGENT).getSocketFactory())
@@ -93,5 +79,4 @@ record ServerAdmin(EmbeddedServer server, Optional<NodeTls> tls, Duration patien
             return false;
         }
     }
-
 }

@@ -1,17 +1,11 @@
 package io.drover.coordination.ensemble;
 
-import io.drover.coordination.zookeeper.ServerList;
-import java.io.File;
-import java.util.TreeMap;
-import org.apache.zookeeper.server.quorum.QuorumPeer;
-import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
-
-import org.apache.zookeeper.server.util.ZxidUtils;
-
 import io.drover.config.OwnName;
 import io.drover.config.ZooKeeperConfig.EmbeddedServer;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
+import io.drover.coordination.zookeeper.ServerList;
 import io.drover.files.PrivateFiles;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -22,9 +16,13 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.TreeMap;
+import org.apache.zookeeper.server.quorum.QuorumPeer;
+import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
+import org.apache.zookeeper.server.util.ZxidUtils;
 
 /**
- * A ZooKeeper server's configuration files. 
+ * A ZooKeeper server's configuration files.
  *
  * <p>A running server keeps the server list in a separate file and updates it on reconfiguration. If that were lost on
  * restart, the server could come up with an outdated membership. The servers given here therefore apply only on the
@@ -57,9 +55,9 @@ final class ServerFiles {
         Files.createDirectories(directory);
         Optional<String> kept = load(given).equals(servers) ? keptServers() : Optional.empty();
         if (server.isManaged()) {
-kept = caughtUp(kept, known(server).read());
-}
-if (kept.isPresent()) {
+            kept = caughtUp(kept, known(server).read());
+        }
+        if (kept.isPresent()) {
             settings.setProperty(SERVERS_FILE, withItself(kept.get(), "server." + server.id(), servers));
         } else {
             if (Files.exists(given) && !load(given).keySet().equals(servers.keySet())) {
@@ -76,38 +74,44 @@ if (kept.isPresent()) {
     }
 
     /**
- * Returns the file of the newer membership. A server that was away may know none of today's members, and one without
- * data would take any outdated server's list for newer than its own, and form a second ensemble with it.
- */
-private Optional<String> caughtUp(Optional<String> kept, Optional<ServerList> known) throws IOException {
-    long own = kept.map(QuorumPeerConfig::getVersionFromFilename).map(hex -> Long.parseLong(hex, 16)).orElse(0L);
-    if (known.isEmpty() || known.get().version() <= own) {
-        return kept;
+     * Returns the file of the newer membership. A server that was away may know none of today's members, and one without
+     * data would take any outdated server's list for newer than its own, and form a second ensemble with it.
+     */
+    private Optional<String> caughtUp(Optional<String> kept, Optional<ServerList> known) throws IOException {
+        long own = kept.map(QuorumPeerConfig::getVersionFromFilename)
+                .map(hex -> Long.parseLong(hex, 16))
+                .orElse(0L);
+        if (known.isEmpty() || known.get().version() <= own) {
+            return kept;
+        }
+        long version = known.get().version();
+        Path proposed = directory.resolve("zoo.cfg.dynamic.next");
+        if (Long.parseLong(load(proposed).getProperty("version", "0"), 16) <= version) {
+            Files.deleteIfExists(proposed);
+        }
+        // If all servers lose their data, transaction numbers must not restart below this version: later changes would
+        // be
+        // ignored as outdated.
+        Path epoch =
+                Files.createDirectories(directory.resolve("version-2")).resolve(QuorumPeer.ACCEPTED_EPOCH_FILENAME);
+        if (Files.notExists(epoch)) {
+            PrivateFiles.write(epoch, Long.toString(ZxidUtils.getEpochFromZxid(version)));
+        }
+        Path file = directory.resolve("zoo.cfg.dynamic." + Long.toHexString(version));
+        PrivateFiles.write(file, String.join("\n", known.get().lines()));
+        return Optional.of(file.toAbsolutePath().toString().replace(File.separatorChar, '/'));
     }
-    long version = known.get().version();
-    Path proposed = directory.resolve("zoo.cfg.dynamic.next");
-    if (Long.parseLong(load(proposed).getProperty("version", "0"), 16) <= version) {
-        Files.deleteIfExists(proposed);
+
+    KnownServers known(EmbeddedServer server) {
+        return new KnownServers(directory, new ServerList(0, new TreeMap<>(server.servers())).connect());
     }
-    // If all servers lose their data, transaction numbers must not restart below this version: later changes would be
-    // ignored as outdated.
-    Path epoch = Files.createDirectories(directory.resolve("version-2")).resolve(QuorumPeer.ACCEPTED_EPOCH_FILENAME);
-    if (Files.notExists(epoch)) {
-        PrivateFiles.write(epoch, Long.toString(ZxidUtils.getEpochFromZxid(version)));
+
+    /** Returns the private file with which the agent may change the ensemble through the running server. */
+    Path secret() {
+        return directory.resolve("secret");
     }
-    Path file = directory.resolve("zoo.cfg.dynamic." + Long.toHexString(version));
-    PrivateFiles.write(file, String.join("\n", known.get().lines()));
-    return Optional.of(file.toAbsolutePath().toString().replace(File.separatorChar, '/'));
-}
 
-KnownServers known(EmbeddedServer server) {
-    return new KnownServers(directory, new ServerList(0, new TreeMap<>(server.servers())).connect());
-}
-
-/** Returns the private file with which the agent may change the ensemble through the running server. */
-Path secret() { return directory.resolve("secret"); }
-
-/** Returns whether the server has never been started with this folder. */
+    /** Returns whether the server has never been started with this folder. */
     boolean isBlank() {
         return Files.notExists(given);
     }

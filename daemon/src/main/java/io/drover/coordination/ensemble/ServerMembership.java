@@ -1,16 +1,10 @@
 package io.drover.coordination.ensemble;
 
-import io.drover.coordination.zookeeper.ServerList;
-
 import io.drover.config.ZooKeeperConfig.EmbeddedServer;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
 import io.drover.coordination.EnsembleMembers;
-import io.drover.coordination.zookeeper.ClientSettings;
-import io.drover.tls.AccessRole;
+import io.drover.coordination.zookeeper.ServerList;
 import io.drover.tls.NodeTls;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -28,9 +22,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import javax.net.SocketFactory;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.apache.zookeeper.data.Stat;
 import org.slf4j.Logger;
@@ -65,9 +57,11 @@ final class ServerMembership {
         System.setProperty("zookeeper.DigestAuthenticationProvider.superDigest", "super:" + digest(secret));
     }
 
-    String secret() { return secret; }
+    String secret() {
+        return secret;
+    }
 
-private static String digest(String secret) {
+    private static String digest(String secret) {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-1").digest(secret.getBytes(StandardCharsets.US_ASCII));
             return Base64.getEncoder().encodeToString(digest);
@@ -97,8 +91,9 @@ private static String digest(String secret) {
         if (!members.containsKey(server.id())) {
 
             List<String> replaced = members.entrySet().stream()
-                    .filter(each ->
-                            mayReplace && !server.servers().containsKey(each.getKey()) && !admin.isServing(each.getValue()))
+                    .filter(each -> mayReplace
+                            && !server.servers().containsKey(each.getKey())
+                            && !admin.isServing(each.getValue()))
                     .map(each -> each.getKey().toString())
                     .toList();
             String line = SERVER + server.id() + "="
@@ -120,7 +115,7 @@ private static String digest(String secret) {
 
     private boolean leaveNow(ZooKeeperAdmin own) throws KeeperException, InterruptedException {
         ServerList current = ServerList.read(own);
-SortedMap<Integer, ServerAddress> addresses = current.servers();
+        SortedMap<Integer, ServerAddress> addresses = current.servers();
         EnsembleMembers members = new EnsembleMembers(new TreeSet<>(addresses.keySet()));
         SortedSet<Integer> leaving = new TreeSet<>(members.servers());
         leaving.removeAll(members.beforeEndOf(server.id(), serving(addresses)).servers());

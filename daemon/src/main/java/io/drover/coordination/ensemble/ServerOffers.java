@@ -1,25 +1,21 @@
 package io.drover.coordination.ensemble;
 
+import io.drover.config.ZooKeeperConfig.EmbeddedServer;
+import io.drover.config.ZooKeeperConfig.ServerAddress;
+import io.drover.coordination.RecordKey;
+import io.drover.coordination.RecordStore;
 import io.drover.coordination.Versioned;
-import io.drover.model.NodeRecord;
-
 import io.drover.coordination.codec.Times;
-
+import io.drover.coordination.zookeeper.EnsembleStore;
+import io.drover.model.NodeId;
+import io.drover.model.NodeRecord;
+import io.drover.proto.v1.ServerOffer;
+import io.drover.proto.v1.ZooKeeperServer;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import io.drover.coordination.RecordKey;
-import java.util.concurrent.ExecutionException;
-import io.drover.config.ZooKeeperConfig.EmbeddedServer;
-import java.io.IOException;
-import io.drover.proto.v1.ZooKeeperServer;
-import io.drover.coordination.RecordStore;
-import io.drover.model.NodeId;
-import java.util.Optional;
-import java.util.concurrent.CompletionStage;
-import io.drover.config.ZooKeeperConfig.ServerAddress;
-import io.drover.coordination.zookeeper.EnsembleStore;
-
-import io.drover.proto.v1.ServerOffer;
 
 /** Publishes which server this node runs or could run. Blocks; not thread-safe. */
 public final class ServerOffers {
@@ -47,8 +43,10 @@ public final class ServerOffers {
     public Optional<String> publish(EmbeddedServer server, boolean isRetired) throws IOException {
         ServerOffer own = offer(server).setRetired(isRetired).build();
         Optional<ServerOffer> stored = store.offer(server.id());
-        Optional<String> rival = stored
-                .filter(other -> server.isManaged() && !other.getNode().isEmpty() && !other.getNode().equals(own.getNode()) && !other.getServer().equals(own.getServer()))
+        Optional<String> rival = stored.filter(other -> server.isManaged()
+                        && !other.getNode().isEmpty()
+                        && !other.getNode().equals(own.getNode())
+                        && !other.getServer().equals(own.getServer()))
                 .map(ServerOffer::getNode);
         if (rival.isEmpty() && !stored.equals(Optional.of(own)) && hasJoined()) {
             // An administrator may have given this node's server another ID.
@@ -66,21 +64,29 @@ public final class ServerOffers {
         ServerAddress address = server.address();
         ServerOffer.Builder offer = ServerOffer.newBuilder();
         server.replaceAfter().map(Times::toProto).ifPresent(offer::setReplaceAfter);
-        return offer
-                .setNode(node.value())
+        return offer.setNode(node.value())
                 .setFolder(folder)
-                .setServer(ZooKeeperServer.newBuilder().setId(server.id()).setHost(address.host())
-                        .setClientPort(address.clientPort()).setQuorumPort(address.quorumPort()).setElectionPort(address.electionPort()));
+                .setServer(ZooKeeperServer.newBuilder()
+                        .setId(server.id())
+                        .setHost(address.host())
+                        .setClientPort(address.clientPort())
+                        .setQuorumPort(address.quorumPort())
+                        .setElectionPort(address.electionPort()));
     }
 
     private boolean hasJoined() throws IOException {
-        return recordOf(node, records).filter(found -> found.home().folder().equals(folder)).isPresent();
+        return recordOf(node, records)
+                .filter(found -> found.home().folder().equals(folder))
+                .isPresent();
     }
 
     /** Reads a node's record, and waits for the answer. */
-public static Optional<NodeRecord> recordOf(NodeId node, RecordStore records) throws IOException {
+    public static Optional<NodeRecord> recordOf(NodeId node, RecordStore records) throws IOException {
         try {
-            return records.read(RecordKey.of(node)).toCompletableFuture().get(READ_SECONDS, TimeUnit.SECONDS).map(Versioned::value);
+            return records.read(RecordKey.of(node))
+                    .toCompletableFuture()
+                    .get(READ_SECONDS, TimeUnit.SECONDS)
+                    .map(Versioned::value);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);

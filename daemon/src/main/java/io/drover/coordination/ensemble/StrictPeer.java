@@ -1,12 +1,10 @@
 package io.drover.coordination.ensemble;
 
-import io.drover.coordination.zookeeper.ServerList;
-
 import io.drover.config.ZooKeeperConfig.EmbeddedServer;
+import io.drover.coordination.zookeeper.ServerList;
 import io.drover.tls.NodeTls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javax.security.sasl.SaslException;
@@ -44,10 +42,12 @@ final class StrictPeer extends QuorumPeer {
     public QuorumVerifier setQuorumVerifier(QuorumVerifier next, boolean writeToDisk) {
         try {
             ServerList members = ServerList.parse(next.toString());
-files.remember(members.servers(), server);
-if (server.isManaged() && writeToDisk && next.getVersion() > getQuorumVerifier().getVersion()) {
-files.known(server).write(members);
-}
+            files.remember(members.servers(), server);
+            if (server.isManaged()
+                    && writeToDisk
+                    && next.getVersion() > getQuorumVerifier().getVersion()) {
+                files.known(server).write(members);
+            }
         } catch (IOException e) {
             onDiskError.accept(e);
         }

@@ -1,21 +1,18 @@
 package io.drover.coordination.zookeeper;
 
-import java.util.Set;
-
 import io.drover.proto.v1.CalledServers;
-
-import org.jspecify.annotations.Nullable;
+import io.drover.proto.v1.ServerOffer;
+import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.CreateMode;
-import java.util.TreeMap;
-import java.io.IOException;
-import java.util.Optional;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
-
-import io.drover.proto.v1.ServerOffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the ensemble stores about itself. Methods block, and throw {@link IOException} if ZooKeeper does not answer; a
@@ -60,7 +57,10 @@ public final class EnsembleStore {
     }
 
     private List<Integer> offerIds() throws IOException {
-        return ask(client -> client.getChildren(folder, false).stream().map(Integer::valueOf).toList()).orElse(List.of());
+        return ask(client -> client.getChildren(folder, false).stream()
+                        .map(Integer::valueOf)
+                        .toList())
+                .orElse(List.of());
     }
 
     public Optional<ServerOffer> offer(int id) throws IOException {
@@ -73,39 +73,46 @@ public final class EnsembleStore {
             create(folder, new byte[0]);
         }
         String path = folder + "/" + offer.getServer().getId();
-        if (ask(client -> client.setData(path, offer.toByteArray(), ANY_VERSION)).isEmpty()) {
+        if (ask(client -> client.setData(path, offer.toByteArray(), ANY_VERSION))
+                .isEmpty()) {
             create(path, offer.toByteArray());
         }
     }
 
     /** Asks for a server to leave. Its own agent, if it is running, takes that back. */
-public void retire(int id) throws IOException {
-    ServerOffer.Builder offer = offer(id).orElse(ServerOffer.getDefaultInstance()).toBuilder();
-    offer.getServerBuilder().setId(id);
-    put(offer.setRetired(true).build());
-}
+    public void retire(int id) throws IOException {
+        ServerOffer.Builder offer = offer(id).orElse(ServerOffer.getDefaultInstance()).toBuilder();
+        offer.getServerBuilder().setId(id);
+        put(offer.setRetired(true).build());
+    }
 
-public void delete(int id) throws IOException {
-    ask(client -> { client.delete(folder + "/" + id, ANY_VERSION); return id; });
-}
+    public void delete(int id) throws IOException {
+        ask(client -> {
+            client.delete(folder + "/" + id, ANY_VERSION);
+            return id;
+        });
+    }
 
-/** Returns the servers that are asked to start. */
-public Set<Integer> called() throws IOException {
-    return ask(client -> Set.copyOf(CalledServers.parseFrom(client.getData(folder, false, null)).getIdsList())).orElse(Set.of());
-}
+    /** Returns the servers that are asked to start. */
+    public Set<Integer> called() throws IOException {
+        return ask(client -> Set.copyOf(CalledServers.parseFrom(client.getData(folder, false, null))
+                        .getIdsList()))
+                .orElse(Set.of());
+    }
 
-/** Replaces the servers that are asked to start. */
-public void call(Set<Integer> ids) throws IOException {
-    byte[] data = CalledServers.newBuilder().addAllIds(ids).build().toByteArray();
-    ask(client -> client.setData(folder, data, ANY_VERSION));
-}
+    /** Replaces the servers that are asked to start. */
+    public void call(Set<Integer> ids) throws IOException {
+        byte[] data = CalledServers.newBuilder().addAllIds(ids).build().toByteArray();
+        ask(client -> client.setData(folder, data, ANY_VERSION));
+    }
 
-private void create(String path, byte[] data) throws IOException {
+    private void create(String path, byte[] data) throws IOException {
         ask(client -> client.create(path, data, access.getAclForPath(path), CreateMode.PERSISTENT));
     }
 
     private interface Call<T> {
-        @Nullable T on(ZooKeeper client) throws KeeperException, InterruptedException, IOException;
+        @Nullable
+        T on(ZooKeeper client) throws KeeperException, InterruptedException, IOException;
     }
 
     /** Makes one attempt. Returns empty if the path does not exist. */

@@ -1,19 +1,18 @@
 package io.drover.coordination.zookeeper;
 
+import io.drover.config.HostPort;
+import io.drover.config.ZooKeeperConfig.ServerAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.regex.Matcher;
-import io.drover.config.HostPort;
 import java.util.TreeMap;
-import java.util.Collections;
-import java.util.stream.Collectors;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.nio.charset.StandardCharsets;
+import java.util.stream.Collectors;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.ZooKeeper;
-
-import io.drover.config.ZooKeeperConfig.ServerAddress;
+import org.apache.zookeeper.data.Stat;
 
 /**
  * The membership that an ensemble publishes.
@@ -33,9 +32,15 @@ public record ServerList(long version, SortedMap<Integer, ServerAddress> servers
     /** Parses ZooKeeper's format, without looking up names. Other lines are ignored. */
     public static ServerList parse(String text) {
         SortedMap<Integer, ServerAddress> servers = new TreeMap<>();
-        LINE.matcher(text).results().forEach(line -> servers.put(
-                Integer.valueOf(line.group(1)),
-                new ServerAddress(line.group(2), Integer.parseInt(line.group(3)), Integer.parseInt(line.group(4)), Integer.parseInt(line.group(5)))));
+        LINE.matcher(text)
+                .results()
+                .forEach(line -> servers.put(
+                        Integer.valueOf(line.group(1)),
+                        new ServerAddress(
+                                line.group(2),
+                                Integer.parseInt(line.group(3)),
+                                Integer.parseInt(line.group(4)),
+                                Integer.parseInt(line.group(5)))));
         Matcher version = VERSION.matcher(text);
         return new ServerList(version.find() ? Long.parseLong(version.group(1), 16) : 0, servers);
     }
@@ -47,7 +52,9 @@ public record ServerList(long version, SortedMap<Integer, ServerAddress> servers
 
     /** Returns one line for each server, in ZooKeeper's format. */
     public List<String> lines() {
-        return servers.entrySet().stream().map(each -> line(each.getKey(), each.getValue())).toList();
+        return servers.entrySet().stream()
+                .map(each -> line(each.getKey(), each.getValue()))
+                .toList();
     }
 
     private static String line(int id, ServerAddress server) {

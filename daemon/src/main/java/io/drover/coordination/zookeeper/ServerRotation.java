@@ -1,20 +1,19 @@
 package io.drover.coordination.zookeeper;
 
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.Set;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.HashSet;
 import java.util.Collection;
-import org.apache.zookeeper.ZooKeeper;
-
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.curator.utils.ZookeeperFactory;
+import org.apache.zookeeper.Watcher;
+import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.client.HostProvider;
-import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.client.StaticHostProvider;
-import org.apache.zookeeper.Watcher;
+import org.apache.zookeeper.client.ZKClientConfig;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates clients that try the ensemble's current members, and the configured servers too if none of those answers.
@@ -44,12 +43,15 @@ final class ServerRotation implements ZookeeperFactory {
     }
 
     @Override
-    public ZooKeeper newZooKeeper(String connect, int sessionMillis, Watcher watcher, boolean readOnly) throws IOException {
+    public ZooKeeper newZooKeeper(String connect, int sessionMillis, Watcher watcher, boolean readOnly)
+            throws IOException {
         return newZooKeeper(connect, sessionMillis, watcher, readOnly, settings);
     }
 
     @Override
-    public ZooKeeper newZooKeeper(String connect, int sessionMillis, Watcher watcher, boolean readOnly, ZKClientConfig config) throws IOException {
+    public ZooKeeper newZooKeeper(
+            String connect, int sessionMillis, Watcher watcher, boolean readOnly, ZKClientConfig config)
+            throws IOException {
         return new ZooKeeper(connect, sessionMillis, watcher, readOnly, new Hosts(), config);
     }
 

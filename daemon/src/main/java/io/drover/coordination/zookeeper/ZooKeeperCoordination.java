@@ -1,6 +1,5 @@
 package io.drover.coordination.zookeeper;
 
-import io.drover.config.ZooKeeperConfig.ServerAddress;
 import io.drover.coordination.Coordination;
 import io.drover.coordination.Election;
 import io.drover.coordination.Membership;
@@ -8,11 +7,9 @@ import io.drover.coordination.RecordStore;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.tls.NodeTls;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.apache.curator.ensemble.fixed.FixedEnsembleProvider;
 import org.apache.curator.framework.CuratorFramework;
@@ -43,7 +40,7 @@ public final class ZooKeeperCoordination implements Coordination {
     private final ZooKeeperElection election;
     private final ZooKeeperMembership membership;
     private final EnsembleStore ensemble;
-private boolean closed;
+    private boolean closed;
 
     /**
      * Creates the connection without starting it.
@@ -76,9 +73,12 @@ private boolean closed;
         Access access = new Access();
         thread = new AdapterThread("drover-coordination");
         ClientSettings settings = new ClientSettings(tls);
-ServerRotation rotation = new ServerRotation(connect, settings);
-curator = framework(connect, sessionTimeout, access).zkClientConfig(settings).zookeeperFactory(rotation).build();
-ensemble = new EnsembleStore(curator, rotation, access, layout);
+        ServerRotation rotation = new ServerRotation(connect, settings);
+        curator = framework(connect, sessionTimeout, access)
+                .zkClientConfig(settings)
+                .zookeeperFactory(rotation)
+                .build();
+        ensemble = new EnsembleStore(curator, rotation, access, layout);
         client = new AsyncClient(curator, thread, access, sessionTimeout);
         ParentPaths folders = new ParentPaths(client, layout);
         Writer writer = new Writer(self.value());
@@ -92,9 +92,11 @@ ensemble = new EnsembleStore(curator, rotation, access, layout);
         curator.start();
     }
 
-    public EnsembleStore ensemble() { return ensemble; }
+    public EnsembleStore ensemble() {
+        return ensemble;
+    }
 
-@Override
+    @Override
     public RecordStore records() {
         return records;
     }
@@ -144,7 +146,6 @@ ensemble = new EnsembleStore(curator, rotation, access, layout);
                 .simulatedSessionExpirationPercent(LOST_AFTER_PERCENT)
                 .dontUseContainerParents()
                 .maxCloseWaitMs(1000)
-                .aclProvider(access)
-                ;
+                .aclProvider(access);
     }
 }

@@ -1,19 +1,18 @@
 package io.drover.engine.ensemble;
 
-import java.util.SortedMap;
-import java.util.TreeSet;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
-import java.util.HashMap;
+import io.drover.engine.ensemble.ServerHost.Standing;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Comparator;
-import java.util.SortedSet;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-
-import io.drover.engine.ensemble.ServerHost.Standing;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the ensemble's members, by server ID. Only the records make a member unwanted; a server's silence can merely
@@ -40,16 +39,20 @@ public final class ServerChoice {
      * @param hosts a server that is missing here stays as it is
      * @param now from a clock that never jumps
      */
-    public SortedSet<Integer> wanted(Set<Integer> members, Set<Integer> called, SortedMap<Integer, ServerHost> hosts, Instant now) {
+    public SortedSet<Integer> wanted(
+            Set<Integer> members, Set<Integer> called, SortedMap<Integer, ServerHost> hosts, Instant now) {
         note(members, called, hosts, now);
         List<Integer> dead = hosts.entrySet().stream()
-                .filter(each -> members.contains(each.getKey()) && hasLasted(down.get(each.getKey()), each.getValue().replaceAfter(), now))
+                .filter(each -> members.contains(each.getKey())
+                        && hasLasted(down.get(each.getKey()), each.getValue().replaceAfter(), now))
                 .map(Map.Entry::getKey)
                 .toList();
-        SortedSet<Integer> wanted = new TreeSet<>(members);
+        TreeSet<Integer> wanted = new TreeSet<>(members);
         wanted.removeIf(id -> dead.contains(id) || is(Standing.RETIRED, id, hosts));
         hosts.keySet().stream()
-                .filter(id -> !members.contains(id) && is(Standing.READY, id, hosts) && !hasLasted(calls.get(id), JOIN_LIMIT, now))
+                .filter(id -> !members.contains(id)
+                        && is(Standing.READY, id, hosts)
+                        && !hasLasted(calls.get(id), JOIN_LIMIT, now))
                 .sorted(Comparator.comparing(id -> !called.contains(id)))
                 .limit(Math.max(0, MOST - wanted.size()))
                 .forEach(wanted::add);
@@ -65,9 +68,10 @@ public final class ServerChoice {
 
     private void note(Set<Integer> members, Set<Integer> called, Map<Integer, ServerHost> hosts, Instant now) {
         down.entrySet().removeIf(each -> !each.getValue().host.equals(hosts.get(each.getKey())));
-        calls.entrySet().removeIf(each -> !each.getValue().host.equals(hosts.get(each.getKey()))
-                || members.contains(each.getKey())
-                || hasLasted(each.getValue(), CALL_AGAIN, now));
+        calls.entrySet()
+                .removeIf(each -> !each.getValue().host.equals(hosts.get(each.getKey()))
+                        || members.contains(each.getKey())
+                        || hasLasted(each.getValue(), CALL_AGAIN, now));
         hosts.forEach((id, host) -> {
             if (host.standing() == Standing.DOWN) {
                 down.putIfAbsent(id, new Since(host, now));
@@ -81,11 +85,13 @@ public final class ServerChoice {
      * Returns whether this member makes the changes. Two that both think so do no harm, because each change names the
      * membership that it replaces.
      */
-    public static boolean isKeeper(int self, Set<Integer> members, Set<Integer> serving, Map<Integer, ServerHost> hosts) {
+    public static boolean isKeeper(
+            int self, Set<Integer> members, Set<Integer> serving, Map<Integer, ServerHost> hosts) {
         return members.stream()
-                .filter(id -> serving.contains(id) && is(Standing.READY, id, hosts))
-                .min(Comparator.naturalOrder())
-                .orElse(self) == self;
+                        .filter(id -> serving.contains(id) && is(Standing.READY, id, hosts))
+                        .min(Comparator.naturalOrder())
+                        .orElse(self)
+                == self;
     }
 
     /**
@@ -94,10 +100,18 @@ public final class ServerChoice {
      *
      * @param serving the servers that have just answered as leader or follower
      */
-    public static Optional<SortedSet<Integer>> next(Set<Integer> members, SortedSet<Integer> wanted, Set<Integer> serving) {
-        Optional<Integer> joining = wanted.stream().filter(id -> !members.contains(id) && serving.contains(id)).findFirst();
+    public static Optional<SortedSet<Integer>> next(
+            Set<Integer> members, SortedSet<Integer> wanted, Set<Integer> serving) {
+        Optional<Integer> joining = wanted.stream()
+                .filter(id -> !members.contains(id) && serving.contains(id))
+                .findFirst();
         boolean isSuccessorAwaited = joining.isEmpty() && !members.containsAll(wanted);
-        SortedSet<Integer> next = new TreeSet<>(members);
+        long unwanted = members.stream().filter(id -> !wanted.contains(id)).count();
+        if (isSuccessorAwaited && unwanted == 1 && members.size() % 2 == 1) {
+            // The successor may never come, and the majority would be no smaller without this member.
+            return Optional.empty();
+        }
+        TreeSet<Integer> next = new TreeSet<>(members);
         next.stream()
                 .filter(id -> !wanted.contains(id) && !(isSuccessorAwaited && serving.contains(id)))
                 .min(Comparator.comparing(serving::contains))

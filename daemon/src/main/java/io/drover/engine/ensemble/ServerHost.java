@@ -1,8 +1,8 @@
 package io.drover.engine.ensemble;
 
-import java.time.Duration;
-import io.drover.model.NodeRecord;
 import io.drover.model.NodeMode;
+import io.drover.model.NodeRecord;
+import java.time.Duration;
 
 /**
  * What the records say about the node behind a server.

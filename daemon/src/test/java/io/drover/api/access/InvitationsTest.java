@@ -1,20 +1,15 @@
 package io.drover.api.access;
 
-import io.drover.proto.v1.ServerOffer;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.drover.coordination.codec.Times;
-import java.util.Map;
-import java.util.ArrayList;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.drover.config.ZooKeeperConfig.ServerAddress;
+import io.drover.coordination.codec.Times;
 import io.drover.model.NodeId;
 import io.drover.proto.v1.CreateJoinTokenRequest;
 import io.drover.proto.v1.JoinRequest;
 import io.drover.proto.v1.JoinResponse;
+import io.drover.proto.v1.ServerOffer;
 import io.drover.proto.v1.ZooKeeperServer;
 import io.drover.tls.AccessRole;
 import io.drover.tls.JoinToken;
@@ -24,8 +19,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,13 +33,19 @@ class InvitationsTest {
     private final SortedMap<Integer, ServerAddress> servers = new TreeMap<>();
     private Instant now = Instant.now();
     private final Map<Integer, ServerOffer> offers = new TreeMap<>();
-private final List<Integer> retired = new ArrayList<>();
-private final EnsembleAccess ensemble = new EnsembleAccess() {
-@Override public Servers read() { return new Servers(servers, "the members", offers); }
+    private final List<Integer> retired = new ArrayList<>();
+    private final EnsembleAccess ensemble = new EnsembleAccess() {
+        @Override
+        public Servers read() {
+            return new Servers(servers, "the members", offers);
+        }
 
-@Override public void retire(int id) { retired.add(id); }
-};
-private final Invitations invitations = new Invitations("hv1:7443", "zk:2181", ensemble, () -> now);
+        @Override
+        public void retire(int id) {
+            retired.add(id);
+        }
+    };
+    private final Invitations invitations = new Invitations("hv1:7443", "zk:2181", ensemble, () -> now);
     private TlsKeys keys;
 
     @BeforeEach
@@ -117,21 +122,23 @@ private final Invitations invitations = new Invitations("hv1:7443", "zk:2181", e
         assertThatThrownBy(() -> invite("hv4", "hv9")).hasMessageContaining("0 ZooKeeper servers");
     }
 
-@Test
-void managedEnsembleTakesHostsIntoReserveAndRetiresAReplacedServer() {
-ensembleOf(5);
-ServerOffer managed = ServerOffer.newBuilder().setReplaceAfter(Times.toProto(Duration.ofMinutes(3))).build();
-offers.put(1, managed);
+    @Test
+    void managedEnsembleTakesHostsIntoReserveAndRetiresAReplacedServer() {
+        ensembleOf(5);
+        ServerOffer managed = ServerOffer.newBuilder()
+                .setReplaceAfter(Times.toProto(Duration.ofMinutes(3)))
+                .build();
+        offers.put(1, managed);
 
-JoinResponse.Builder place = invitations.redeem(invite("hv6", ""));
-assertThat(place.getReplaceAfter()).isEqualTo(managed.getReplaceAfter());
-assertThat(place.getMembers()).isEqualTo("the members");
+        JoinResponse.Builder place = invitations.redeem(invite("hv6", ""));
+        assertThat(place.getReplaceAfter()).isEqualTo(managed.getReplaceAfter());
+        assertThat(place.getMembers()).isEqualTo("the members");
 
-invitations.redeem(invite("hv3", "hv3"));
-invitations.redeem(invite("hv7", "hv2"));
-assertThat(retired).containsExactly(2);
+        invitations.redeem(invite("hv3", "hv3"));
+        invitations.redeem(invite("hv7", "hv2"));
+        assertThat(retired).containsExactly(2);
 
-IntStream.rangeClosed(2, 16).forEach(id -> offers.put(id, managed));
-assertThat(invitations.redeem(invite("hv17", "")).getServerId()).isZero();
-}
+        IntStream.rangeClosed(2, 16).forEach(id -> offers.put(id, managed));
+        assertThat(invitations.redeem(invite("hv17", "")).getServerId()).isZero();
+    }
 }

@@ -1,24 +1,24 @@
 package io.drover.coordination.ensemble;
 
-import io.drover.model.NodeRecord;
-import io.drover.coordination.RecordKey;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.drover.config.ZooKeeperConfig;
-import io.drover.coordination.zookeeper.ZooKeeperCoordination;
 import io.drover.coordination.Change;
-import io.drover.proto.v1.ZooKeeperServer;
-import java.time.InstantSource;
-import io.drover.model.NodeId;
-import java.util.Optional;
+import io.drover.coordination.RecordKey;
 import io.drover.coordination.Transaction;
+import io.drover.coordination.zookeeper.ZooKeeperCoordination;
+import io.drover.model.NodeId;
+import io.drover.model.NodeRecord;
+import io.drover.proto.v1.ServerOffer;
+import io.drover.proto.v1.ZooKeeperServer;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import java.time.Duration;
-import org.junit.jupiter.api.Tag;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import static org.awaitility.Awaitility.await;
-import io.drover.proto.v1.ServerOffer;
 
 @Tag("integration")
 class EnsembleFollowerTest {
@@ -32,10 +32,19 @@ class EnsembleFollowerTest {
             try (ZooKeeperCoordination client = connection(config)) {
                 EnsembleFollower follower = new EnsembleFollower(config, folder, client.ensemble());
                 client.start();
-                await("an external ensemble").atMost(LIMIT).ignoreExceptions().until(() -> follower.refresh().isEmpty());
+                await("an external ensemble")
+                        .atMost(LIMIT)
+                        .ignoreExceptions()
+                        .until(() -> follower.refresh().isEmpty());
                 NodeRecord node = NodeRecord.unseen(new NodeId("a"), true);
-                client.records().commit(Transaction.ofAgent(new Change.Create<>(RecordKey.of(node.id()), node))).toCompletableFuture().join();
-                client.ensemble().put(ServerOffer.newBuilder().setServer(ZooKeeperServer.newBuilder().setId(1)).build());
+                client.records()
+                        .commit(Transaction.ofAgent(new Change.Create<>(RecordKey.of(node.id()), node)))
+                        .toCompletableFuture()
+                        .join();
+                client.ensemble()
+                        .put(ServerOffer.newBuilder()
+                                .setServer(ZooKeeperServer.newBuilder().setId(1))
+                                .build());
                 ensemble.servers().put(7, TestEnsemble.freeAddresses(1).get(1));
                 ensemble.restart(7);
                 awaitMembers(follower, 1, 7);
@@ -51,16 +60,21 @@ class EnsembleFollowerTest {
                 restarted.start();
                 awaitMembers(follower, 7);
             }
-            assertThat(new KnownServers(folder, "other:2181").read()).as("after a change of the configuration").isEmpty();
+            assertThat(new KnownServers(folder, "other:2181").read())
+                    .as("after a change of the configuration")
+                    .isEmpty();
         }
     }
 
     private static ZooKeeperCoordination connection(ZooKeeperConfig config) {
-        return new ZooKeeperCoordination(config.connect(), "test", new NodeId("a"), config.sessionTimeout(), InstantSource.system());
+        return new ZooKeeperCoordination(
+                config.connect(), "test", new NodeId("a"), config.sessionTimeout(), InstantSource.system());
     }
 
     private static void awaitMembers(EnsembleFollower follower, Integer... ids) {
-        await().atMost(LIMIT).ignoreExceptions()
-                .untilAsserted(() -> assertThat(follower.refresh().orElseThrow().servers()).containsOnlyKeys(ids));
+        await().atMost(LIMIT)
+                .ignoreExceptions()
+                .untilAsserted(() ->
+                        assertThat(follower.refresh().orElseThrow().servers()).containsOnlyKeys(ids));
     }
 }

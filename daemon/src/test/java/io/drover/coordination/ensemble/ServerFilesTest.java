@@ -1,22 +1,21 @@
 package io.drover.coordination.ensemble;
 
-import java.util.Optional;
-import java.time.Duration;
-import io.drover.coordination.zookeeper.ServerList;
-import java.util.TreeMap;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.drover.config.ZooKeeperConfig.EmbeddedServer;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
+import io.drover.coordination.zookeeper.ServerList;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -93,18 +92,19 @@ class ServerFilesTest {
         return properties;
     }
 
-@Test
-void managedServerWithoutDataStartsFromTheKnownMembers() throws IOException {
-EmbeddedServer founder = new EmbeddedServer(1, Map.of(1, address(1, 100)), Optional.of(Duration.ofMinutes(15)));
-ServerFiles files = new ServerFiles(directory.resolve("zookeeper"));
-ServerList known = new ServerList(0x300000009L, new TreeMap<>(Map.of(7, address(7, 100), 8, new ServerAddress("fd00::8", 1, 2, 3))));
-files.known(founder).write(known);
+    @Test
+    void managedServerWithoutDataStartsFromTheKnownMembers() throws IOException {
+        EmbeddedServer founder = new EmbeddedServer(1, Map.of(1, address(1, 100)), Optional.of(Duration.ofMinutes(15)));
+        ServerFiles files = new ServerFiles(directory.resolve("zookeeper"));
+        ServerList known = new ServerList(
+                0x300000009L, new TreeMap<>(Map.of(7, address(7, 100), 8, new ServerAddress("fd00::8", 1, 2, 3))));
+        files.known(founder).write(known);
 
-Path servers = Path.of(load(files.write(founder)).getProperty("dynamicConfigFile"));
+        Path servers = Path.of(load(files.write(founder)).getProperty("dynamicConfigFile"));
 
-assertThat(files.known(founder).read()).contains(known);
-assertThat(servers).hasFileName("zoo.cfg.dynamic.300000008");
-assertThat(load(servers)).containsOnlyKeys("server.1", "server.7", "server.8");
-assertThat(directory.resolve("zookeeper/version-2/acceptedEpoch")).hasContent("3");
-}
+        assertThat(files.known(founder).read()).contains(known);
+        assertThat(servers).hasFileName("zoo.cfg.dynamic.300000008");
+        assertThat(load(servers)).containsOnlyKeys("server.1", "server.7", "server.8");
+        assertThat(directory.resolve("zookeeper/version-2/acceptedEpoch")).hasContent("3");
+    }
 }

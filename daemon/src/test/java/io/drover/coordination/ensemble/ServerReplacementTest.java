@@ -25,7 +25,8 @@ class ServerReplacementTest {
             ensemble.servers().remove(3);
             ensemble.servers().put(77, TestEnsemble.freeAddresses(1).get(1));
             ensemble.restart(77);
-            ThrowingRunnable isReplaced = () -> assertThat(client.ensemble().members().servers()).isEqualTo(ensemble.servers());
+            ThrowingRunnable isReplaced =
+                    () -> assertThat(client.ensemble().members().servers()).isEqualTo(ensemble.servers());
             await().atMost(Duration.ofMinutes(1)).ignoreExceptions().untilAsserted(isReplaced);
 
             ensemble.stop(2);

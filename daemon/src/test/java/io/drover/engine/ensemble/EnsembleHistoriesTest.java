@@ -1,10 +1,16 @@
 package io.drover.engine.ensemble;
 
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
 
 /** Random histories of crashes, returns, partitions and lost messages. Others: {@code -Ddrover.ensemble.seeds=FIRST-LAST}. */
 class EnsembleHistoriesTest {
+    @Test
+    void deadMemberIsNotGivenUpForASuccessorThatNeverComes() {
+        assertThat(new EnsembleWorld(103_025).run()).isPositive();
+    }
+
     @Test
     void ensembleStaysSingleAndEndsUpOnLivingHosts() {
         String[] range = System.getProperty("drover.ensemble.seeds", "1-200").split("-", -1);

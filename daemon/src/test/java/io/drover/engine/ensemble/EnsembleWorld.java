@@ -1,20 +1,20 @@
 package io.drover.engine.ensemble;
 
-import java.util.stream.Collectors;
-import java.util.SortedMap;
-import java.util.TreeSet;
-import io.drover.model.FencingState;
-import java.util.Set;
-import java.util.TreeMap;
-import java.time.Duration;
-import java.util.SplittableRandom;
-import java.util.ArrayList;
-import java.time.Instant;
-import java.util.List;
-import java.util.SortedSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.ensemble.ModelServer.Members;
+import io.drover.model.FencingState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Runs the real decisions against a model of ZooKeeper's reconfiguration: servers adopt the newest list they hear of, and
@@ -60,7 +60,8 @@ final class EnsembleWorld {
         }
         settle(300);
         // Hosts now die for good, one after the other, for as long as a majority survives.
-        while (members.ids().stream().filter(serving::contains).count() - 1 > members.ids().size() / 2) {
+        while (members.ids().stream().filter(serving::contains).count() - 1
+                > members.ids().size() / 2) {
             hosts.get(List.copyOf(serving).get(random.nextInt(serving.size()))).crash();
             settle(120);
         }
@@ -69,7 +70,8 @@ final class EnsembleWorld {
 
     private void addHost() {
         ModelServer host = new ModelServer(hosts.size(), members);
-        host.isFirewalled = !hosts.isEmpty() && random.nextInt(12) == 0 && hosts.stream().noneMatch(other -> other.isFirewalled);
+        host.isFirewalled =
+                !hosts.isEmpty() && random.nextInt(12) == 0 && hosts.stream().noneMatch(other -> other.isFirewalled);
         hosts.add(host);
         host.boot(now);
     }
@@ -80,7 +82,9 @@ final class EnsembleWorld {
             case 0, 1, 2 -> host.crash();
             case 3 -> hosts.forEach(each -> each.side = random.nextInt(2));
             case 4, 5, 6 -> hosts.forEach(each -> each.side = 0);
-            case 7 -> host.isRetired = !host.isRetired && hosts.stream().filter(EnsembleWorld::isUsable).count() > 1;
+            case 7 ->
+                host.isRetired = !host.isRetired
+                        && hosts.stream().filter(EnsembleWorld::isUsable).count() > 1;
             case 8, 9, 10 -> {
                 if (hosts.size() < HOSTS_MAX && !serving.isEmpty()) {
                     addHost();
@@ -100,12 +104,16 @@ final class EnsembleWorld {
             tick();
         }
         assertThat(serving).as("the ensemble serves: %s", hosts).isNotEmpty();
-        long usable = hosts.stream().filter(host -> isUsable(host) && isConnected(host)).count();
+        long usable = hosts.stream()
+                .filter(host -> isUsable(host) && isConnected(host))
+                .count();
         List<ModelServer> chosen = members.ids().stream().map(hosts::get).toList();
         assertThat(chosen).filteredOn(EnsembleWorld::isUsable).hasSize((int) Math.min(ServerChoice.MOST, usable));
         if (usable > 0) {
             assertThat(chosen).noneMatch(host -> host.isRetired);
-            assertThat(chosen.size()).as("dead members never raise the majority").isLessThanOrEqualTo((int) usable | 1);
+            assertThat(chosen.size())
+                    .as("dead members never raise the majority")
+                    .isLessThanOrEqualTo((int) usable | 1);
         }
         assertThat(members.ids()).as("no needless server runs").containsAll(serving);
     }
@@ -127,7 +135,9 @@ final class EnsembleWorld {
     }
 
     private List<ModelServer> reachedBy(ModelServer host) {
-        return hosts.stream().filter(other -> other.runs && !other.isFirewalled && other.side == host.side).toList();
+        return hosts.stream()
+                .filter(other -> other.runs && !other.isFirewalled && other.side == host.side)
+                .toList();
     }
 
     private void elect() {
@@ -135,7 +145,8 @@ final class EnsembleWorld {
         for (ModelServer host : hosts) {
             if (host.runs && !host.isFirewalled) {
                 for (ModelServer other : reachedBy(host)) {
-                    if (host.committed.ids().contains(other.id) || host.proposed.ids().contains(other.id)) {
+                    if (host.committed.ids().contains(other.id)
+                            || host.proposed.ids().contains(other.id)) {
                         host.adopt(other.committed);
                         other.adopt(host.committed);
                     }
@@ -143,14 +154,19 @@ final class EnsembleWorld {
             }
         }
         for (ModelServer host : hosts) {
-            if (host.runs && !host.isFirewalled && !serving.contains(host.id) && host.committed.ids().contains(host.id)) {
+            if (host.runs
+                    && !host.isFirewalled
+                    && !serving.contains(host.id)
+                    && host.committed.ids().contains(host.id)) {
                 tryToLead(host);
             }
         }
     }
 
     private void tryToLead(ModelServer leader) {
-        List<ModelServer> followers = reachedBy(leader).stream().filter(other -> other.committed.equals(leader.committed)).toList();
+        List<ModelServer> followers = reachedBy(leader).stream()
+                .filter(other -> other.committed.equals(leader.committed))
+                .toList();
         Set<Integer> ids = followers.stream().map(host -> host.id).collect(Collectors.toCollection(TreeSet::new));
         Members latest = followers.stream().map(host -> host.proposed).reduce(leader.committed, Members::orNewer);
         if (leader.committed.hasMajorityIn(ids) && latest.hasMajorityIn(ids)) {
@@ -160,7 +176,9 @@ final class EnsembleWorld {
             serving = ids;
             commit(latest, followers);
             // A proposal that the new leader lacks can never win an election again.
-            hosts.stream().filter(host -> host.proposed.version() > latest.version()).forEach(host -> host.proposed = Members.NONE);
+            hosts.stream()
+                    .filter(host -> host.proposed.version() > latest.version())
+                    .forEach(host -> host.proposed = Members.NONE);
         }
     }
 
@@ -171,7 +189,8 @@ final class EnsembleWorld {
     }
 
     private boolean isConnected(ModelServer host) {
-        return host.isOn && host.known.ids().stream().anyMatch(id -> serving.contains(id) && hosts.get(id).side == host.side);
+        return host.isOn
+                && host.known.ids().stream().anyMatch(id -> serving.contains(id) && hosts.get(id).side == host.side);
     }
 
     /** Plays the coordinator, whose proof may take long. */
@@ -203,7 +222,8 @@ final class EnsembleWorld {
 
     private void keep(ModelServer keeper) {
         SortedMap<Integer, ServerHost> records = new TreeMap<>();
-        hosts.forEach(host -> records.put(host.id, host.isRetired ? ServerHost.RETIRED : ServerHost.of(host.record, REPLACE_AFTER)));
+        hosts.forEach(host ->
+                records.put(host.id, host.isRetired ? ServerHost.RETIRED : ServerHost.of(host.record, REPLACE_AFTER)));
         SortedSet<Integer> wanted = keeper.choice.wanted(members.ids(), called, records, now);
         Set<Integer> answering = new TreeSet<>(serving);
         answering.removeIf(id -> fails(8));
@@ -218,7 +238,9 @@ final class EnsembleWorld {
 
     private void check(Set<Integer> next) {
         assertThat(next).hasSizeBetween(1, ServerChoice.MOST);
-        assertThat(new Members(0, next).hasMajorityIn(serving)).as("a living majority of %s", next).isTrue();
+        assertThat(new Members(0, next).hasMajorityIn(serving))
+                .as("a living majority of %s", next)
+                .isTrue();
         for (ModelServer host : hosts) {
             if (members.ids().contains(host.id) && !next.contains(host.id) && !host.isRetired) {
                 assertThat(host.fencedAt).as("proof against %s", host).isBeforeOrEqualTo(now.minus(REPLACE_AFTER));
@@ -236,7 +258,10 @@ final class EnsembleWorld {
             return;
         }
         boolean isCut = fails(5);
-        List<ModelServer> reached = serving.stream().map(hosts::get).filter(host -> host.runs && !(isCut && fails(4))).toList();
+        List<ModelServer> reached = serving.stream()
+                .map(hosts::get)
+                .filter(host -> host.runs && !(isCut && fails(4)))
+                .toList();
         reached.forEach(host -> host.proposed = next);
         Set<Integer> acknowledged = reached.stream().map(host -> host.id).collect(Collectors.toSet());
         if (members.hasMajorityIn(acknowledged) && next.hasMajorityIn(acknowledged)) {

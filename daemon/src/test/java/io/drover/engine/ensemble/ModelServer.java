@@ -1,10 +1,10 @@
 package io.drover.engine.ensemble;
 
-import java.time.Instant;
-import java.util.TreeSet;
-import java.util.Set;
-import io.drover.model.NodeRecord;
 import io.drover.model.NodeId;
+import io.drover.model.NodeRecord;
+import java.time.Instant;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** A host of {@link EnsembleWorld}: its disk, its agent's memory, and its node's record. */
 final class ModelServer {
