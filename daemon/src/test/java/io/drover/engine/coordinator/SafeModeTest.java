@@ -61,4 +61,17 @@ class SafeModeTest {
 
         assertThat(policy(cluster).armed()).isTrue();
     }
+
+    @Test
+    void acceptedRecordsStayAcceptedUnderLaterCoordinators() {
+        ClusterModel cluster = ClusterModel.of(2).ticks(1);
+        cluster.host("hv2").remembersOtherRecords();
+        cluster.ticks(2).ask(new Request.Arm(Requests.ADMIN));
+
+        cluster.newCoordinator();
+        cluster.host("hv2").hasSeenEpoch(cluster.view().epoch());
+        cluster.ticks(5);
+
+        assertThat(policy(cluster).armed()).isTrue();
+    }
 }

@@ -24,15 +24,17 @@ public final class SafeMode {
         ClusterView view = round.view();
         ClusterSettings settings = view.settings();
         FailoverPolicy policy = settings.failover();
+        // Nodes remember their first records for good. Once that loss is accepted, only a higher epoch is news.
         Optional<NodeReport> newer = witness(view)
-                .filter(report -> policy.acceptedEpoch() == 0 || report.highestEpoch() > policy.acceptedEpoch());
+                .filter(report -> policy.acceptedEpoch() == 0
+                        || report.highestEpoch() > Math.max(view.epoch(), policy.acceptedEpoch()));
         if (!policy.armed() || newer.isEmpty()) {
             return false;
         }
         NodeReport report = newer.get();
         String why = "safe mode: the records are older than what " + report.node()
                 + " remembers, so they were lost or restored from an old backup. VMs without a record run on: put back what is"
-                + " missing (drover vm add), then arm the cluster";
+                + " missing (drover restore, or drover vm add), then arm the cluster";
         round.put(
                 settings.withFailover(policy.disarmed(Optional.empty(), why)),
                 Reason.of(Severity.ERROR, Topic.OPERATION, Reason.CLUSTER, "is disarmed: " + why));
