@@ -16,6 +16,7 @@ import io.drover.model.OperationId;
 import io.drover.model.ProbeStatus;
 import io.drover.model.RenewalSeen;
 import io.drover.model.VmId;
+import io.drover.model.VoterSet;
 import io.drover.proto.v1.Cancellation;
 import io.drover.proto.v1.ReportRequest;
 import io.drover.proto.v1.ReportResponse;
@@ -76,7 +77,8 @@ public final class ReportCodec {
                 .setRemembersOtherRecords(report.remembersOtherRecords())
                 .setQueuesStarts(report.queuesStarts())
                 .setReadsStepPages(report.featureLevel() >= FeatureLevel.STEP_PAGES)
-                .setFeatureLevel(report.featureLevel());
+                .setFeatureLevel(report.featureLevel())
+                .setVoters(PolicyCodec.toProto(report.voters()));
         message.addAllClosedFor(report.closedFor());
         if (!report.clockAhead().isZero()) {
             message.setClockAhead(Times.toProto(report.clockAhead()));
@@ -156,7 +158,8 @@ public final class ReportCodec {
                 message.getHighestEpoch(),
                 message.getRemembersOtherRecords(),
                 message.getQueuesStarts(),
-                Math.max(FeatureLevel.FIRST, message.getFeatureLevel()));
+                Math.max(FeatureLevel.FIRST, message.getFeatureLevel()),
+                message.hasVoters() ? PolicyCodec.fromProto(message.getVoters()) : VoterSet.NONE);
     }
 
     private static GuestReport fromProto(io.drover.proto.v1.GuestReport message) {

@@ -33,6 +33,7 @@ import java.util.Optional;
  * @param queuesStarts whether it limits concurrent starts to {@code failover.startsPerNode}; older agents start all
  *     assigned VMs at once
  * @param featureLevel the highest {@link FeatureLevel} that the agent knows
+ * @param voters the voters it asks for its lease; {@link VoterSet#NONE} if it knows none or does not report them
  */
 @RecordBuilder
 public record NodeReport(
@@ -60,7 +61,8 @@ public record NodeReport(
         long highestEpoch,
         boolean remembersOtherRecords,
         boolean queuesStarts,
-        int featureLevel) {
+        int featureLevel,
+        VoterSet voters) {
 
     public NodeReport {
         guests = List.copyOf(guests);

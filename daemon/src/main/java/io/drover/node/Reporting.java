@@ -194,6 +194,7 @@ final class Reporting {
                 lease.desk().highestEpoch(),
                 lease.desk().remembersOtherRecords(),
                 true,
-                FeatureLevel.NEWEST);
+                FeatureLevel.NEWEST,
+                lease.keeper().voters());
     }
 }

@@ -37,6 +37,7 @@ public final class UsualReport {
                 0,
                 false,
                 true,
-                FeatureLevel.NEWEST));
+                FeatureLevel.NEWEST,
+                VoterSet.NONE));
     }
 }

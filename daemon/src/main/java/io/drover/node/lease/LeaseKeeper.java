@@ -49,7 +49,7 @@ public final class LeaseKeeper {
     // Confined to the lease's loop.
     private LeaseHolder holder;
     private final long lastIncarnation;
-    private Disk.LeaseRecord kept;
+    private volatile Disk.LeaseRecord kept;
     private LeaseState told = LeaseState.NONE;
     private boolean toldHoldMark;
     private Loop.@Nullable Repeated renewing;
@@ -258,9 +258,9 @@ public final class LeaseKeeper {
         return renewals.clockAhead();
     }
 
-    /** Returns the voters whose promises count. Call on the lease's loop. */
+    /** Returns the voters whose promises count. */
     public VoterSet voters() {
-        return holder.voters();
+        return kept.voters();
     }
 
     /** Returns the incarnation the node renews as. */

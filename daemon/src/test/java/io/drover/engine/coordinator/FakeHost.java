@@ -319,7 +319,8 @@ final class FakeHost {
                 highestEpoch,
                 remembersOtherRecords,
                 queuesStarts,
-                featureLevel);
+                featureLevel,
+                lease.voters());
     }
 
     /** Runs the agent for one round. */

@@ -106,6 +106,10 @@ final class FakeLease {
         return isRefused ? 0 : disk.voters().version();
     }
 
+    VoterSet voters() {
+        return holder.voters();
+    }
+
     long votersVersion() {
         return voter.memory().voters().version();
     }

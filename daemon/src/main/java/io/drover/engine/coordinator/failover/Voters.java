@@ -54,6 +54,10 @@ public final class Voters {
      * @param view a view returned by {@link EvidenceCollector#seen}
      */
     public static Optional<Change> next(ClusterView view) {
+        Optional<Change> repair = RememberedVoters.repair(view);
+        if (repair.isPresent()) {
+            return repair;
+        }
         VoterSet voters = view.voters();
         if (voters.known()) {
             return wanted(view).filter(change -> keepsRevocations(change.next(), view));
