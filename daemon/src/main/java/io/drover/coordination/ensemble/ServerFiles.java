@@ -89,9 +89,8 @@ final class ServerFiles {
         if (Long.parseLong(load(proposed).getProperty("version", "0"), 16) <= version) {
             Files.deleteIfExists(proposed);
         }
-        // If all servers lose their data, transaction numbers must not restart below this version: later changes would
-        // be
-        // ignored as outdated.
+        // If all servers lose their data, transaction numbers must not restart below this version.
+        // Later changes would be ignored as outdated.
         Path epoch =
                 Files.createDirectories(directory.resolve("version-2")).resolve(QuorumPeer.ACCEPTED_EPOCH_FILENAME);
         if (Files.notExists(epoch)) {
