@@ -48,6 +48,7 @@ function Install-AgentService {
         "--StopClass=$($definition.StopClass)"
         "--StopMethod=$($definition.StopMethod)"
         "--StopTimeout=$($definition.StopTimeout)"
+        "--Environment=DROVER_LOG_FILE=$(Join-Path -Path $logFolder -ChildPath 'agent.log')"
         "--LogPath=$logFolder"
         '--LogPrefix=drover-service'
         '--StdOutput=auto'

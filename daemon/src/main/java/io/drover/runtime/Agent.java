@@ -27,6 +27,7 @@ import io.drover.node.Folder;
 import io.drover.node.LeaseParts;
 import io.drover.node.guard.GuardCheck;
 import io.drover.supervision.JavaCommand;
+import io.drover.supervision.LogFile;
 import io.drover.supervision.Supervisor;
 import io.drover.tls.NodeTls;
 import io.drover.transport.Channels;
@@ -52,6 +53,9 @@ import org.slf4j.LoggerFactory;
 final class Agent implements AutoCloseable {
     /** A guard only reads a page of memory and controls its guests when needed. */
     private static final List<String> GUARD_FLAGS = List.of("-Xms4m", "-Xmx16m", "-Xmn1m");
+
+    /** Transaction logs are kept back to the third snapshot, and by default 4 GiB of them may lie between two. */
+    private static final List<String> ZOOKEEPER_FLAGS = List.of("-Dzookeeper.snapSizeLimitInKb=262144");
 
     private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
 
@@ -208,6 +212,7 @@ final class Agent implements AutoCloseable {
             return thread;
         });
         closing.add("supervisor thread", executor::shutdownNow);
+        var unusedRotation = LogFile.namedIn(System.getenv()).map(log -> new LogFile(log).keepLimited(executor));
         if (!config.isWitness()) {
             Path folder = GuardProcess.folder(data.path());
             Supervisor guard =
@@ -221,7 +226,7 @@ final class Agent implements AutoCloseable {
                     () -> check.reasonToReplace().ifPresent(guard::replace), 1, 1, TimeUnit.SECONDS);
         }
         Path zookeeper = data.path().resolve("zookeeper");
-        List<String> command = command(List.of(), "zookeeper", configFile);
+        List<String> command = command(ZOOKEEPER_FLAGS, "zookeeper", configFile);
         return new OwnServer(
                 zookeeper,
                 () -> new Supervisor("ZooKeeper server", command, zookeeper, executor, clock),

@@ -6,12 +6,18 @@ import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ConfiguratorRank;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.FileAppender;
+import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import io.drover.supervision.LogFile;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Configures logging in code, because finding and parsing an XML file would take much of the agent's startup time.
@@ -19,7 +25,8 @@ import java.util.Map;
  * Standard output is reserved for command results.
  *
  * <p>{@code DROVER_LOG=json} writes each line as JSON. {@code DROVER_LOG_LEVEL} (error, warn, info, debug, trace;
- * default info) sets the level of Drover's own messages.
+ * default info) sets the level of Drover's own messages. {@code DROVER_LOG_FILE} names a file that replaces standard
+ * error, and whose size the agent limits.
  */
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_HIGH_PRIORITY)
 public final class LogSetup extends ContextAwareBase implements Configurator {
@@ -53,20 +60,39 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
 
     @Override
     public ExecutionStatus configure(LoggerContext logging) {
-        ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
-        console.setContext(logging);
-        console.setName("console");
-        console.setTarget("System.err");
-        console.setEncoder(encoder(logging));
-        console.start();
+
         ch.qos.logback.classic.Logger root = logging.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         root.setLevel(Level.INFO);
-        root.addAppender(console);
+        root.addAppender(appender(logging));
         LIBRARIES.forEach((name, level) -> logging.getLogger(name).setLevel(level));
         Level own = Level.toLevel(environment.getOrDefault("DROVER_LOG_LEVEL", ""), Level.INFO);
         logging.getLogger("io.drover").setLevel(own);
         logging.getLogger("drover").setLevel(own);
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+    }
+
+    private Appender<ILoggingEvent> appender(LoggerContext logging) {
+        Optional<Path> path = LogFile.namedIn(environment);
+        if (path.isPresent()) {
+            FileAppender<ILoggingEvent> file = new FileAppender<>();
+            file.setFile(path.get().toString());
+            start(file, "file", logging);
+            // Otherwise Logback prints why the file cannot be opened.
+            if (file.isStarted()) {
+                return file;
+            }
+        }
+        ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
+        console.setTarget("System.err");
+        start(console, "console", logging);
+        return console;
+    }
+
+    private void start(OutputStreamAppender<ILoggingEvent> appender, String name, LoggerContext logging) {
+        appender.setContext(logging);
+        appender.setName(name);
+        appender.setEncoder(encoder(logging));
+        appender.start();
     }
 
     private Encoder<ILoggingEvent> encoder(LoggerContext logging) {

@@ -1,6 +1,5 @@
 package io.drover.supervision;
 
-import io.drover.files.SharedFiles;
 import io.drover.model.TimeOrder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +32,6 @@ public final class Supervisor implements AutoCloseable {
     private static final Duration SOUND_AFTER = Duration.ofMinutes(1);
 
     private static final Duration STOP_LIMIT = Duration.ofSeconds(10);
-    private static final long LOG_SIZE_MAX = 16L << 20;
 
     private final String name;
     private final List<String> command;
@@ -41,9 +39,11 @@ public final class Supervisor implements AutoCloseable {
     private final ScheduledExecutorService executor;
     private final InstantSource clock;
     private final ProcessMark mark;
+    private final Path log;
 
     private @Nullable ProcessHandle running;
     private @Nullable Future<?> restart;
+    private @Nullable Future<?> rotation;
     private Instant startedAt = Instant.MIN;
     private Duration delay = RESTART_LEAST;
     private boolean failing;
@@ -57,7 +57,7 @@ public final class Supervisor implements AutoCloseable {
      * @param name the program's name in the log
      * @param command the program and its arguments; see {@link JavaCommand}
      * @param dataDirectory the process's folder; its output goes to {@code server.log} there
-     * @param executor runs restarts, which only launch a process and return
+     * @param executor launches the process again, and rotates its log
      * @param clock measures how long a process has run
      */
     public Supervisor(
@@ -71,6 +71,7 @@ public final class Supervisor implements AutoCloseable {
         this.dataDirectory = dataDirectory;
         this.executor = executor;
         this.clock = clock;
+        this.log = dataDirectory.resolve("server.log");
         this.mark = new ProcessMark(dataDirectory.resolve("server.pid"));
     }
 
@@ -85,6 +86,7 @@ public final class Supervisor implements AutoCloseable {
         }
         started = true;
         Files.createDirectories(dataDirectory);
+        rotation = new LogFile(log).keepLimited(executor);
         Optional<ProcessHandle> left = mark.find();
         if (left.isPresent()) {
             LOG.info("{} adopted: process {}", name, left.get().pid());
@@ -112,6 +114,9 @@ public final class Supervisor implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
+        if (rotation != null) {
+            rotation.cancel(false);
+        }
         if (restart != null) {
             restart.cancel(false);
         }
@@ -162,12 +167,11 @@ public final class Supervisor implements AutoCloseable {
         restart = null;
         startedAt = clock.instant();
         try {
-            Path log = dataDirectory.resolve("server.log");
-            rollOver(log);
-            Process process = new ProcessBuilder(command)
+            ProcessBuilder builder = new ProcessBuilder(command)
                     .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                    .start();
+                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+            builder.environment().remove(LogFile.VARIABLE);
+            Process process = builder.start();
             remember(process.toHandle());
             watch(process.toHandle());
         } catch (IOException e) {
@@ -199,7 +203,7 @@ public final class Supervisor implements AutoCloseable {
             running = null;
             restart = executor.submit(this::launch);
         } else {
-            ended("process " + process.pid() + " has ended, see " + dataDirectory.resolve("server.log"));
+            ended("process " + process.pid() + " has ended, see " + log);
         }
     }
 
@@ -216,12 +220,5 @@ public final class Supervisor implements AutoCloseable {
         }
         restart = executor.schedule(this::launch, delay.toMillis(), TimeUnit.MILLISECONDS);
         delay = TimeOrder.shorter(delay.multipliedBy(2), RESTART_MOST);
-    }
-
-    /** Rotates the log and keeps one old file. The process cannot start a new log while it runs. */
-    private static void rollOver(Path log) throws IOException {
-        if (Files.exists(log) && Files.size(log) > LOG_SIZE_MAX) {
-            SharedFiles.replace(log, log.resolveSibling("server.log.1"));
-        }
     }
 }

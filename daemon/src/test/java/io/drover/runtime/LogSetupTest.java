@@ -14,9 +14,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.Logger;
@@ -143,5 +146,23 @@ class LogSetupTest {
         assertThat(console.getEncoder() instanceof JsonEncoder || console.isStarted())
                 .isTrue();
         return new String(console.getEncoder().encode(list.list.get(0)), StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void namedFileIsAppendedTo(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("agent.log"), "earlier\n");
+        configure(Map.of("DROVER_LOG_FILE", file.toString()));
+
+        logging.getLogger("io.drover").info("later");
+        logging.stop();
+
+        assertThat(file).content().startsWith("earlier").endsWith("later\n");
+    }
+
+    @Test
+    void unusableFileFallsBackOnStandardError(@TempDir Path folder) {
+        configure(Map.of("DROVER_LOG_FILE", folder.toString()));
+
+        assertThat(logging.getLogger("ROOT").getAppender("console")).isNotNull();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -67,5 +68,16 @@ class SupervisorTest {
         ProcessHandle second = supervisor.process().orElseThrow();
         supervisor.close();
         assertThat(begin().process()).contains(second);
+    }
+
+    @Test
+    void logIsRotatedWhileTheProcessRuns() throws IOException {
+        ProcessHandle process = begin().process().orElseThrow();
+        Path log = Files.write(folder.resolve("server.log"), new byte[(int) LogFile.BYTES_MAX + 1]);
+
+        await().atMost(LIMIT).until(() -> Files.size(log) < LogFile.BYTES_MAX);
+
+        assertThat(Files.size(folder.resolve("server.log.1"))).isGreaterThan(LogFile.BYTES_MAX);
+        assertThat(supervisor.process()).contains(process);
     }
 }

@@ -53,6 +53,7 @@ final class Launcher {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         // Use the environment, because the OS truncates long command lines when it reports a process's arguments.
         builder.environment().put("CLASSPATH", classPath());
+        builder.environment().put("DROVER_LOG_FILE", log.toAbsolutePath().toString());
         Process process = builder.start();
         process.getOutputStream().close();
         return process;
