@@ -1,7 +1,7 @@
 @echo off
 rem Runs the Drover CLI and services (drover agent, drover zookeeper). See drover --help.
-rem Like the Unix launcher, it takes Java 17 or newer from JAVA_HOME, then the PATH, and takes the jar from a package
-rem (..\lib), then from a checkout built with "mvn -q -DskipTests package".
+rem Like the Unix launcher, it takes Java 17 or newer from the package (..\runtime), then JAVA_HOME, then the PATH.
+rem It takes the jar from a package (..\lib), then from a checkout built with "mvn -q -DskipTests package".
 rem drover-sim.cmd calls this script with the simulator's names.
 setlocal EnableExtensions DisableDelayedExpansion
 if not defined DROVER_PROGRAM (
@@ -12,7 +12,10 @@ if not defined DROVER_PROGRAM (
 for %%i in ("%~dp0..") do set "root=%%~fi"
 for %%i in ("%root%\..") do set "checkout=%%~fi"
 
-if defined JAVA_HOME (
+if exist "%root%\runtime\bin\java.exe" (
+    set "java=%root%\runtime\bin\java.exe"
+    set "home=%root%\runtime"
+) else if defined JAVA_HOME (
     set "java=%JAVA_HOME%\bin\java.exe"
     set "home=%JAVA_HOME%"
 ) else (

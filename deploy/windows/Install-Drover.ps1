@@ -57,7 +57,7 @@ firewall's domain profile, or to the private profile in a workgroup.
 Fully qualified names of the other hosts, for the delegation check.
 
 .PARAMETER JavaHome
-Folder of a 64-bit Java 17 or newer. Default: the JAVA_HOME environment variable.
+Folder of a 64-bit Java 17 or newer. Default: the package's runtime, or else the JAVA_HOME environment variable.
 
 .PARAMETER Start
 Starts the service at the end.
@@ -79,7 +79,7 @@ param(
     [ValidateRange(1, 65535)] [int[]] $Ports = @(7443, 7480, 2181, 2888, 3888),
     [string[]] $RemoteAddress = @('LocalSubnet'),
     [string[]] $OtherHosts = @(),
-    [string] $JavaHome = $env:JAVA_HOME,
+    [string] $JavaHome,
     [switch] $Start
 )
 Set-StrictMode -Version 3.0
@@ -98,6 +98,10 @@ $computer = Get-CimInstance -ClassName 'Win32_ComputerSystem'
 $isInDomain = $computer.PartOfDomain
 Assert-Login
 $fullName = Get-FullName
+if (-not $JavaHome) {
+    $runtime = Join-Path -Path $root -ChildPath 'runtime'
+    $JavaHome = if (Test-Path -LiteralPath $runtime) { $runtime } else { $env:JAVA_HOME }
+}
 $javaMajor = Get-JavaMajor
 $accountSid = Get-AccountSid
 Assert-Certificate -FullName $fullName
