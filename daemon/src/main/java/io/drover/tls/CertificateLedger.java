@@ -20,12 +20,13 @@ import java.util.function.BinaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The certificates that a cluster has issued or revoked, by serial number. Agents merge their ledgers in any order with
  * the same result, so a revocation needs no quorum and survives the loss of all records. Immutable.
  */
-public record CertificateLedger(SortedMap<String, CertificateLedger.Line> lines) {
+public final class CertificateLedger {
     public static final CertificateLedger EMPTY = new CertificateLedger(new TreeMap<>());
 
     /** Nothing more is issued to people once the ledger is this long. */
@@ -40,8 +41,15 @@ public record CertificateLedger(SortedMap<String, CertificateLedger.Line> lines)
     private static final Comparator<Line> PRECEDENCE =
             Comparator.comparing(Line::isRevoked).thenComparing(Line::toString);
 
-    public CertificateLedger {
-        lines = Collections.unmodifiableSortedMap(new TreeMap<>(lines));
+    private final SortedMap<String, Line> lines;
+    private volatile String digest = "";
+
+    private CertificateLedger(SortedMap<String, Line> lines) {
+        this.lines = Collections.unmodifiableSortedMap(lines);
+    }
+
+    public SortedMap<String, Line> lines() {
+        return lines;
     }
 
     /**
@@ -117,9 +125,12 @@ public record CertificateLedger(SortedMap<String, CertificateLedger.Line> lines)
         return lines.values().stream().map(line -> line + "\n").collect(Collectors.joining());
     }
 
-    /** Returns a short text that differs whenever the ledgers do. */
+    /** Returns a short text that differs whenever the ledgers do. Only the first call computes it. */
     public String digest() {
-        return Sha256.of(format().getBytes(StandardCharsets.UTF_8));
+        if (digest.isEmpty()) {
+            digest = Sha256.of(format().getBytes(StandardCharsets.UTF_8));
+        }
+        return digest;
     }
 
     /** Adds lines. A revocation is never undone. */
@@ -139,5 +150,15 @@ public record CertificateLedger(SortedMap<String, CertificateLedger.Line> lines)
     public boolean isRevoked(X509Certificate certificate) {
         Line line = lines.get(serialOf(certificate));
         return line != null && line.isRevoked();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof CertificateLedger ledger && lines.equals(ledger.lines);
+    }
+
+    @Override
+    public int hashCode() {
+        return lines.hashCode();
     }
 }

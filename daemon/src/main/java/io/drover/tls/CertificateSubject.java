@@ -3,6 +3,7 @@ package io.drover.tls;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Optional;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
@@ -17,25 +18,24 @@ public record CertificateSubject(String name, AccessRole role, String cluster) {
      */
     public static CertificateSubject of(X509Certificate certificate) throws CertificateException {
         String subject = certificate.getSubjectX500Principal().getName();
-        return new CertificateSubject(
-                attribute(subject, "CN"),
-                AccessRole.named(attribute(subject, "OU")).orElseThrow(() -> malformed(subject)),
-                attribute(subject, "O"));
-    }
-
-    private static String attribute(String subject, String type) throws CertificateException {
+        List<Rdn> parts;
         try {
-            List<Rdn> found = new LdapName(subject)
-                    .getRdns().stream()
-                            .filter(part -> part.getType().equals(type))
-                            .toList();
-            if (found.size() == 1 && found.get(0).getValue() instanceof String value) {
-                return value;
-            }
+            parts = new LdapName(subject).getRdns();
         } catch (InvalidNameException e) {
             throw new CertificateException(e);
         }
-        throw malformed(subject);
+        return new CertificateSubject(
+                attribute(parts, "CN").orElseThrow(() -> malformed(subject)),
+                attribute(parts, "OU").flatMap(AccessRole::named).orElseThrow(() -> malformed(subject)),
+                attribute(parts, "O").orElseThrow(() -> malformed(subject)));
+    }
+
+    private static Optional<String> attribute(List<Rdn> parts, String type) {
+        List<Rdn> found =
+                parts.stream().filter(part -> part.getType().equals(type)).toList();
+        return found.size() == 1 && found.get(0).getValue() instanceof String value
+                ? Optional.of(value)
+                : Optional.empty();
     }
 
     private static CertificateException malformed(String subject) {

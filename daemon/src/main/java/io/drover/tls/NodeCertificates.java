@@ -68,7 +68,7 @@ public final class NodeCertificates {
 
     /** Renews what is due, and takes up files that were replaced. After a failure the previous keys stay in use. */
     public synchronized void refresh() throws IOException {
-        if (hasAuthority() && isDue(keys.identity().certificate())) {
+        if (hasAuthority() && isDue(keys.identity().certificate()) && !isRenewedOnDisk()) {
             issueOwn();
         }
         reload();
@@ -78,6 +78,15 @@ public final class NodeCertificates {
     public synchronized void renew() throws IOException {
         issueOwn();
         reload();
+    }
+
+    /** A renewed certificate cannot be loaded while another file is damaged. Issuing more would only fill the ledger. */
+    private boolean isRenewedOnDisk() {
+        try {
+            return !isDue(CertifiedKey.read(folder.identity()).certificate());
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     private void reload() throws IOException {

@@ -96,7 +96,11 @@ public final class TlsKeys {
     /** Reads only the revocations again. */
     public synchronized void reloadLedger() throws IOException {
         if (ledgerFile.isPresent()) {
-            ledger = CertificateLedger.read(ledgerFile.get());
+            CertificateLedger read = CertificateLedger.read(ledgerFile.get());
+            // An unchanged ledger is kept, because it has computed its digest.
+            if (!read.equals(ledger)) {
+                ledger = read;
+            }
         }
     }
 
@@ -188,11 +192,18 @@ public final class TlsKeys {
         if (!holder.cluster().equals(subject().cluster())) {
             throw new CertificateException(
                     "the certificate of " + holder.name() + " is for cluster " + holder.cluster());
-        } else if (ledger.isRevoked(peer)) {
-            throw new CertificateException("the certificate of " + holder.name() + " is revoked");
+        }
+        requireValid(peer);
+        return holder;
+    }
+
+    /** Fails if a certificate is revoked or has expired: the part of {@link #identify} that can change. */
+    public void requireValid(X509Certificate peer) throws CertificateException {
+        if (ledger.isRevoked(peer)) {
+            throw new CertificateException(
+                    "the certificate of " + CertificateSubject.of(peer).name() + " is revoked");
         }
         checkExpiry(peer);
-        return holder;
     }
 
     private void checkExpiry(X509Certificate certificate) throws CertificateException {

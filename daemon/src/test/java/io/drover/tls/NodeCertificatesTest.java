@@ -79,4 +79,25 @@ class NodeCertificatesTest {
         assertThatThrownBy(() -> open(new CertificateSubject("node2", AccessRole.AGENT, "test")))
                 .hasMessageContaining("expected: CN=node2,OU=agent,O=test");
     }
+
+    @Test
+    void renewalThatCannotBeLoadedIsNotRepeated() throws IOException {
+        String trusted = Files.readString(folder.trusted());
+        Files.writeString(folder.trusted(), "damaged");
+        assertThatThrownBy(() -> after(300)).hasMessageContaining("ca.pem");
+        String digest = certificates.keys().ledger().digest();
+
+        assertThatThrownBy(() -> after(1)).hasMessageContaining("ca.pem");
+        Files.writeString(folder.trusted(), trusted);
+
+        assertThat(after(1)).isNotEqualTo(first);
+        assertThat(certificates.keys().ledger().digest()).isSameAs(digest);
+    }
+
+    @Test
+    void renewalReplacesADamagedCertificate() throws IOException {
+        Files.writeString(folder.identity(), "damaged");
+
+        assertThat(after(300)).isNotEqualTo(first);
+    }
 }

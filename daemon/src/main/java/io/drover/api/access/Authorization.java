@@ -10,6 +10,8 @@ import io.drover.proto.v1.RequestContext;
 import io.drover.tls.AccessRole;
 import io.drover.tls.CertificateSubject;
 import io.drover.tls.NodeTls;
+import io.grpc.Context;
+import io.grpc.Contexts;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Grpc;
@@ -32,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  * streams. The certificate's name replaces whatever a person's request says about its sender. Thread-safe.
  */
 public final class Authorization implements ServerInterceptor {
+    /** The caller of the current call; empty if the call needs no certificate. */
+    static final Context.Key<Optional<CertificateSubject>> CALLER = Context.keyWithDefault("caller", Optional.empty());
+
     private final NodeTls tls;
 
     public Authorization(NodeTls tls) {
@@ -52,9 +57,10 @@ public final class Authorization implements ServerInterceptor {
         }
         try {
             X509Certificate certificate = certificateOf(session);
-            authorize(certificate, method);
+            CertificateSubject caller = authorize(certificate, method);
             AuthorizedCall<Q, R> authorized = new AuthorizedCall<>(call, certificate);
-            return authorized.listener(next.startCall(authorized, headers));
+            Context context = Context.current().withValue(CALLER, Optional.of(caller));
+            return authorized.listener(Contexts.interceptCall(context, authorized, headers, next), caller);
         } catch (StatusException e) {
             call.close(e.getStatus(), new Metadata());
             return new ServerCall.Listener<>() {};
@@ -145,7 +151,7 @@ public final class Authorization implements ServerInterceptor {
         @Override
         public synchronized void sendMessage(R message) {
             try {
-                authorize(certificate, getMethodDescriptor());
+                requireValid();
                 if (!isClosed) {
                     super.sendMessage(message);
                 }
@@ -162,17 +168,26 @@ public final class Authorization implements ServerInterceptor {
             }
         }
 
+        private void requireValid() throws StatusException {
+            try {
+                tls.keys().requireValid(certificate);
+            } catch (CertificateException e) {
+                throw Status.UNAUTHENTICATED.withDescription(e.getMessage()).asException();
+            }
+        }
+
         private void deny(StatusException why) {
             isDenied = true;
             close(why.getStatus(), new Metadata());
         }
 
-        ServerCall.Listener<Q> listener(ServerCall.Listener<Q> service) {
+        ServerCall.Listener<Q> listener(ServerCall.Listener<Q> service, CertificateSubject caller) {
             return new SimpleForwardingServerCallListener<>(service) {
                 @Override
                 public void onMessage(Q request) {
                     try {
-                        super.onMessage(attributed(request, authorize(certificate, getMethodDescriptor())));
+                        requireValid();
+                        super.onMessage(attributed(request, caller));
                     } catch (StatusException e) {
                         deny(e);
                     }
