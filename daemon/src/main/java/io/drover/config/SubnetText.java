@@ -10,8 +10,8 @@ public final class SubnetText {
     public static final String EXPECTED = "a subnet such as 10.20.0.0/24 or fd00:20::/64";
 
     /** Matches only address literals, to avoid a name lookup. */
-    private static final Pattern ADDRESS =
-            Pattern.compile("(?:(?:25[0-5]|2[0-4]\\d|[01]?\\d?\\d)(?:\\.(?!$)|$)){4}|(?=.*:)[0-9A-Fa-f:.]{2,45}");
+    private static final Pattern ADDRESS = Pattern.compile(
+            "(?:(?:25[0-5]|2[0-4]\\d|[01]?\\d?\\d)(?:\\.(?!$)|$)){4}|(?!\\.)(?=.*:)[0-9A-Fa-f:.]{2,45}");
 
     private SubnetText() {}
 

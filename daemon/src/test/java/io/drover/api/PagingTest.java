@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Timestamp;
+import io.drover.DamagedText;
+import io.drover.model.ProblemException;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.ListEventsResponse;
@@ -63,6 +65,15 @@ class PagingTest {
     @Test
     void aTokenOfAnotherCallIsRefused() {
         assertThatThrownBy(() -> new Paging(1, "events.1").of(status(0, 1))).hasMessageContaining("page token");
+    }
+
+    @Test
+    void aDamagedTokenIsRefusedOrContinuesSomewhereInTheList() {
+        GetStatusResponse whole = status(0, 5);
+        DamagedText.passesOrIsRefused(new Paging(3, "").of(whole).getNextPageToken(), ProblemException.class, token -> {
+            var rest = new Paging(10, token).of(whole).getVmsList();
+            assertThat(rest).isEqualTo(whole.getVmsList().subList(5 - rest.size(), 5));
+        });
     }
 
     private static GetStatusResponse status(int from, int to) {
