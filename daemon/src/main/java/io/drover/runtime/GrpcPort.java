@@ -4,6 +4,7 @@ import io.drover.api.Callers;
 import io.drover.api.Forwarding;
 import io.drover.api.StrictRequests;
 import io.drover.api.access.Authorization;
+import io.drover.api.access.CallLimits;
 import io.drover.config.HostPort;
 import io.drover.config.OwnName;
 import io.drover.model.Problem;
@@ -27,6 +28,9 @@ import java.util.concurrent.TimeUnit;
 
 /** An agent's gRPC server. */
 final class GrpcPort {
+    /** A client that connects and stays silent is dropped after this long. */
+    private static final long HANDSHAKE_SECONDS = 20;
+
     private GrpcPort() {}
 
     /**
@@ -41,6 +45,10 @@ final class GrpcPort {
                 AgentCredentials.ofServer(tls)));
         services.forEach(builder::addService);
         builder.intercept(new StrictRequests());
+        builder.handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS);
+        CallLimits limits = new CallLimits(System::nanoTime);
+        // The interceptor that is added first runs last.
+        builder.intercept(limits);
         tls.map(Authorization::new).ifPresent(builder::intercept);
         Server server = builder.intercept(Forwarding.noticing())
                 .intercept(Callers.noticing())
@@ -65,6 +73,7 @@ final class GrpcPort {
             if (!server.awaitTermination(1, TimeUnit.SECONDS)) {
                 server.shutdownNow();
             }
+            limits.close();
         };
     }
 

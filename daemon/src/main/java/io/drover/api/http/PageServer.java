@@ -16,6 +16,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import javax.net.ssl.SSLParameters;
 
 /**
@@ -44,6 +45,10 @@ public final class PageServer implements AutoCloseable {
      * @throws ProblemException if the address cannot be bound
      */
     public static PageServer start(InetSocketAddress address, Optional<TlsKeys> keys, Pages pages) {
+        return start(address, keys, pages, System::nanoTime);
+    }
+
+    static PageServer start(InetSocketAddress address, Optional<TlsKeys> keys, Pages pages, LongSupplier nanoTime) {
         setLimits();
         HttpServer server;
         try {
@@ -58,7 +63,7 @@ public final class PageServer implements AutoCloseable {
         }
         ThreadPoolExecutor workers = workers();
         server.setExecutor(workers);
-        server.createContext("/", new Router(pages, keys));
+        server.createContext("/", new Router(pages, keys, nanoTime));
         server.start();
         return new PageServer(server, workers);
     }
@@ -117,6 +122,8 @@ public final class PageServer implements AutoCloseable {
         setIfAbsent("sun.net.httpserver.maxReqTime", "10");
         setIfAbsent("sun.net.httpserver.maxRspTime", "20");
         setIfAbsent("sun.net.httpserver.maxReqHeaders", "100");
+        // Bytes.
+        setIfAbsent("sun.net.httpserver.maxReqHeaderSize", "65536");
         // Without this, a response's last packet waits 40 ms for the client's delayed ACK.
         setIfAbsent("sun.net.httpserver.nodelay", "true");
     }

@@ -4,6 +4,7 @@ import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpsExchange;
+import io.drover.api.access.CallRate;
 import io.drover.api.http.Pages.Condition;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
@@ -13,10 +14,13 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.slf4j.Logger;
@@ -33,6 +37,12 @@ final class Router implements HttpHandler {
     /** Every OS buffers a write smaller than this, even if the client has read nothing. */
     private static final int LONG_BYTES = 16 << 10;
 
+    /** Of each caller. Health checks do not count, because a refusal would look like a failure of the agent. */
+    private static final int REQUESTS_PER_SECOND = 200;
+
+    static final int BURST = 2_000;
+    private static final Set<String> HEALTH_CHECKS = Set.of("/healthz", "/readyz");
+
     private static final Logger LOG = LoggerFactory.getLogger(Router.class);
     private static final String ALLOWED = "GET, HEAD";
     private static final String METRICS_TYPE = "text/plain; version=0.0.4; charset=utf-8";
@@ -41,8 +51,10 @@ final class Router implements HttpHandler {
     private final Semaphore longAnswers = new Semaphore(LONG_ANSWERS_MAX);
     private final Map<String, Function<URI, Page>> routes;
     private final Optional<TlsKeys> keys;
+    private final CallRate rate;
 
-    Router(Pages pages, Optional<TlsKeys> keys) {
+    Router(Pages pages, Optional<TlsKeys> keys, LongSupplier nanoTime) {
+        this.rate = new CallRate(REQUESTS_PER_SECOND, BURST, nanoTime);
         this.keys = keys;
         Page html = Page.resource("page.html", "text/html; charset=utf-8");
         Page script = Page.resource("page.js", "text/javascript; charset=utf-8");
@@ -91,10 +103,13 @@ final class Router implements HttpHandler {
     }
 
     private Page page(HttpExchange exchange) {
+        String caller = exchange.getRemoteAddress().getAddress().getHostAddress();
         if (keys.isPresent()) {
             try {
-                keys.get().identify((X509Certificate)
-                        ((HttpsExchange) exchange).getSSLSession().getPeerCertificates()[0]);
+                caller = keys.get()
+                        .identify((X509Certificate)
+                                ((HttpsExchange) exchange).getSSLSession().getPeerCertificates()[0])
+                        .name();
             } catch (CertificateException | SSLPeerUnverifiedException e) {
                 return Page.text(403, String.valueOf(e.getMessage()));
             }
@@ -110,6 +125,11 @@ final class Router implements HttpHandler {
             return Page.text(
                     404,
                     "there is no such page (expected: /, /status.json, /operations.json, /events.json, /metrics, /healthz or /readyz)");
+        }
+        if (!HEALTH_CHECKS.contains(path) && rate.reserve(caller, Duration.ZERO).isEmpty()) {
+            return Page.text(
+                    429,
+                    "too many requests from " + caller + " (limit: " + REQUESTS_PER_SECOND + " a second); try again");
         }
         try {
             return route.apply(exchange.getRequestURI());
@@ -149,7 +169,7 @@ final class Router implements HttpHandler {
                 "Content-Security-Policy",
                 "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; base-uri 'none'; "
                         + "form-action 'none'; frame-ancestors 'none'");
-        if (page.status() == 503) {
+        if (page.status() == 429 || page.status() == 503) {
             headers.set("Retry-After", "1");
         }
         if (exchange.getRequestMethod().equals("HEAD") || page.length() == 0) {

@@ -54,7 +54,8 @@ class PageServerTest {
 
     @BeforeEach
     void start() {
-        server = PageServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.empty(), pages);
+        server = PageServer.start(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.empty(), pages, () -> 0);
     }
 
     @Test
@@ -262,6 +263,18 @@ class PageServerTest {
                 socket.close();
             }
         }
+    }
+
+    @Test
+    void callerOverItsRateIsRefusedExceptForHealthChecks() throws Exception {
+        for (int i = 0; i < Router.BURST; i++) {
+            assertThat(rawStatus("GET /metrics HTTP/1.1")).contains("200");
+        }
+
+        HttpResponse<String> refused = get("/metrics");
+        assertThat(refused.statusCode()).isEqualTo(429);
+        assertThat(refused.headers().firstValue("Retry-After")).contains("1");
+        assertThat(get("/healthz").statusCode()).isEqualTo(200);
     }
 
     @Test
