@@ -101,7 +101,12 @@ public record AgentList(List<AgentAddress> agents, String origin, ChannelCredent
         } catch (IOException e) {
             return Optional.empty();
         }
-        return YamlFile.read(clientFile, KEYS).value("credentials").map(clientFile::resolveSibling);
+        YamlFile yaml = YamlFile.read(clientFile, KEYS);
+        Optional<String> name = yaml.value("credentials");
+        if (name.filter(String::isBlank).isPresent()) {
+            throw yaml.wrong("credentials", "'credentials' is empty (expected: the path of a PEM file)");
+        }
+        return name.map(clientFile::resolveSibling);
     }
 
     private static ChannelCredentials load(Path file, Surroundings surroundings) {

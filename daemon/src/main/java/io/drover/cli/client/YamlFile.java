@@ -8,7 +8,9 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /**
  * A small YAML file with one mapping from known keys to values or lists. It is read token by token, so that it yields
@@ -50,7 +53,10 @@ public final class YamlFile {
             YAMLFactory factory = YAMLFactory.builder()
                     .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                     .build();
-            try (JsonParser parser = factory.createParser(Files.readString(file))) {
+            // Windows PowerShell writes UTF-16, which its byte order mark reveals.
+            StringWriter text = new StringWriter();
+            new UnicodeReader(new ByteArrayInputStream(Files.readAllBytes(file))).transferTo(text);
+            try (JsonParser parser = factory.createParser(text.toString())) {
                 yaml.readMapping(parser, keys);
             }
         } catch (JsonProcessingException e) {
