@@ -25,14 +25,14 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed time stamp in every archive: two builds of one commit give the same bytes. -->
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
-    <grpc.version>1.83.1</grpc.version>
-    <protobuf.version>4.33.5</protobuf.version>
+    <grpc.version>1.86.0</grpc.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <!-- Never lower: 3.9.3, which Curator 5.9.0 brings along, loses committed data (ZOOKEEPER-4925). -->
-    <zookeeper.version>3.9.5</zookeeper.version>
+    <zookeeper.version>3.10.0</zookeeper.version>
     <!-- The Netty that this ZooKeeper was released with. -->
-    <zookeeper.netty.version>4.1.130.Final</zookeeper.netty.version>
+    <zookeeper.netty.version>4.1.138.Final</zookeeper.netty.version>
     <metrics.version>4.2.39</metrics.version>
-    <prometheus.version>1.4.3</prometheus.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <logback.version>1.5.36</logback.version>
     <record-builder.version>52</record-builder.version>
     <!-- For each test; the longest takes two minutes, and a busy machine several times as long. -->
@@ -75,17 +75,11 @@
         <artifactId>zookeeper</artifactId>
         <version>${zookeeper.version}</version>
         <exclusions>
-          <!-- Six native builds of BoringSSL (6 MB) and one of epoll: Netty, which ZooKeeper uses for TLS only,
-               works with the JDK's own TLS and selector when they are absent, and the same on every system. -->
+          <!-- Drover uses neither DNS SRV records (dnsjava), nor the quorum oracle and kinit (commons-io). -->
           <exclusion>
-            <groupId>io.netty</groupId>
-            <artifactId>netty-tcnative-boringssl-static</artifactId>
+            <groupId>dnsjava</groupId>
+            <artifactId>dnsjava</artifactId>
           </exclusion>
-          <exclusion>
-            <groupId>io.netty</groupId>
-            <artifactId>netty-transport-native-epoll</artifactId>
-          </exclusion>
-          <!-- One class of ZooKeeper uses it: the quorum oracle for two servers, which Drover never configures. -->
           <exclusion>
             <groupId>commons-io</groupId>
             <artifactId>commons-io</artifactId>
@@ -96,7 +90,7 @@
         <!-- One guava for all: half of what brings it along asks for the Android edition of the same version. -->
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
-        <version>33.6.0-jre</version>
+        <version>33.7.2-jre</version>
         <exclusions>
           <!-- An empty archive that only exists to outrank an old one. -->
           <exclusion>
@@ -109,7 +103,7 @@
       <dependency>
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
-        <version>2.14.0</version>
+        <version>2.15.0</version>
       </dependency>
 
       <!-- Annotations only: the compiler wants them (a missing one is a warning, and so an error), nothing at run

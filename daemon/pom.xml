@@ -44,6 +44,12 @@
       <version>1.1.10.8</version>
     </dependency>
     <dependency>
+      <!-- ZooKeeper needs it for TLS, and declares it as optional. -->
+      <groupId>io.netty</groupId>
+      <artifactId>netty-handler</artifactId>
+      <version>${zookeeper.netty.version}</version>
+    </dependency>
+    <dependency>
       <!-- ZooKeeper's NettyUtils asks this class whether epoll is there; without it TLS would fail to link. -->
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-classes-epoll</artifactId>
@@ -61,7 +67,7 @@
     </dependency>
     <dependency>
       <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-instrumentation-dropwizard</artifactId>
+      <artifactId>prometheus-metrics-core</artifactId>
       <version>${prometheus.version}</version>
     </dependency>
     <dependency>

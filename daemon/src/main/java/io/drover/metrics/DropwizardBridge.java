@@ -1,44 +1,54 @@
 package io.drover.metrics;
 
 import com.codahale.metrics.Counter;
-import com.codahale.metrics.MetricRegistry;
+import com.codahale.metrics.Snapshot;
 import com.codahale.metrics.Timer;
-import io.prometheus.metrics.instrumentation.dropwizard.DropwizardExports;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
-import io.prometheus.metrics.model.snapshots.MetricMetadata;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import io.prometheus.metrics.model.snapshots.Quantiles;
 import io.prometheus.metrics.model.snapshots.SummarySnapshot;
 import io.prometheus.metrics.model.snapshots.SummarySnapshot.SummaryDataPointSnapshot;
 import java.time.Duration;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 
 /**
- * Exports Dropwizard counters and timers to Prometheus. Adds what the library's own bridge lacks: real help texts
- * instead of class names, and the timer sums needed for averages.
+ * Exports Dropwizard counters and timers to Prometheus. Prometheus's own bridge lacks help texts, and the timer sums
+ * needed for averages.
  */
 final class DropwizardBridge implements MultiCollector {
-    private final MetricRegistry registry = new MetricRegistry();
-    private final DropwizardExports exports = new DropwizardExports(registry);
-    private final Map<String, String> helps = new ConcurrentHashMap<>();
-    private final Map<String, LongAdder> sumsNanos = new ConcurrentHashMap<>();
+    private static final double[] QUANTILES = {0.5, 0.75, 0.95, 0.98, 0.99, 0.999};
+    private static final double NANOS_PER_SECOND = 1e9;
+
+    private final List<Supplier<MetricSnapshot>> metrics = new CopyOnWriteArrayList<>();
 
     /** Creates a counter. The name omits {@code _total}. */
     Counter counter(String name, String help) {
-        helps.put(name, help);
-        return registry.counter(name);
+        Counter counter = new Counter();
+        metrics.add(() -> CounterSnapshot.builder()
+                .name(name)
+                .help(help)
+                .dataPoint(CounterDataPointSnapshot.builder()
+                        .value((double) counter.getCount())
+                        .build())
+                .build());
+        return counter;
     }
 
     /** Creates a timer. The name ends with {@code _seconds}. */
     Stopwatch stopwatch(String name, String help) {
-        helps.put(name, help);
-        LongAdder sum = new LongAdder();
-        sumsNanos.put(name, sum);
-        return new Stopwatch(registry.timer(name), sum);
+        Stopwatch stopwatch = new Stopwatch(new Timer(), new LongAdder());
+        metrics.add(() -> SummarySnapshot.builder()
+                .name(name)
+                .help(help)
+                .dataPoint(summary(stopwatch))
+                .build());
+        return stopwatch;
     }
 
     /** Records durations. */
@@ -51,31 +61,19 @@ final class DropwizardBridge implements MultiCollector {
 
     @Override
     public MetricSnapshots collect() {
-        MetricSnapshots.Builder described = MetricSnapshots.builder();
-        exports.collect().forEach(snapshot -> described.metricSnapshot(described(snapshot)));
-        return described.build();
+        return new MetricSnapshots(metrics.stream().map(Supplier::get).toList());
     }
 
-    private MetricSnapshot described(MetricSnapshot snapshot) {
-        String name = snapshot.getMetadata().getName();
-        MetricMetadata metadata = new MetricMetadata(name, helps.getOrDefault(name, ""));
-        if (snapshot instanceof CounterSnapshot counter) {
-            return new CounterSnapshot(metadata, counter.getDataPoints());
+    private static SummaryDataPointSnapshot summary(Stopwatch stopwatch) {
+        Snapshot recent = stopwatch.timer().getSnapshot();
+        Quantiles.Builder quantiles = Quantiles.builder();
+        for (double quantile : QUANTILES) {
+            quantiles.quantile(quantile, recent.getValue(quantile) / NANOS_PER_SECOND);
         }
-        if (snapshot instanceof SummarySnapshot summary) {
-            double sum = sumsNanos.getOrDefault(name, new LongAdder()).sum() / (double) TimeUnit.SECONDS.toNanos(1);
-            return new SummarySnapshot(
-                    metadata,
-                    summary.getDataPoints().stream()
-                            .map(point -> new SummaryDataPointSnapshot(
-                                    point.getCount(),
-                                    sum,
-                                    point.getQuantiles(),
-                                    point.getLabels(),
-                                    point.getExemplars(),
-                                    0L))
-                            .toList());
-        }
-        return snapshot;
+        return SummaryDataPointSnapshot.builder()
+                .count(stopwatch.timer().getCount())
+                .sum(stopwatch.sumNanos().sum() / NANOS_PER_SECOND)
+                .quantiles(quantiles.build())
+                .build();
     }
 }
