@@ -66,7 +66,10 @@ public final class EnsembleServer {
             throw new IllegalArgumentException("ZooKeeper server " + server.id() + ": " + e.getMessage(), e);
         }
         DatadirCleanupManager purge = new DatadirCleanupManager(
-                config.getDataDir(), config.getDataLogDir(), config.getSnapRetainCount(), config.getPurgeIntervalInMs());
+                config.getDataDir(),
+                config.getDataLogDir(),
+                config.getSnapRetainCount(),
+                config.getPurgeIntervalInMs());
         ServerMembership membership = new ServerMembership(server, tls);
         QuorumPeer member = new StrictPeer(EnsembleServer::exitOnDiskError, tls, files, server);
         Peer peer = new Peer(member);
