@@ -11,6 +11,7 @@ import io.drover.model.VmId;
 import io.drover.proto.v1.AssignmentsRecord;
 import io.drover.proto.v1.LiveRecord;
 import io.drover.proto.v1.Provenance;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -47,7 +48,9 @@ public final class NodeCodec {
                     .setGrpcAddress(node.home().grpcAddress()));
         }
         node.quarantinedUntil().map(Times::toProto).ifPresent(message::setQuarantinedUntil);
-        node.expectedBack().map(Times::toProto).ifPresent(message::setExpectedBack);
+        node.expectedBack()
+                .map(Times::toProto)
+                .ifPresent(due -> message.setExpectedBack(due).setStoppingIncarnation(node.incarnation()));
         return message.build();
     }
 
@@ -74,7 +77,14 @@ public final class NodeCodec {
                         message.getHome().getFolder(),
                         new TreeSet<>(message.getHome().getCardsList()),
                         message.getHome().getGrpcAddress()),
-                message.hasExpectedBack() ? Optional.of(Times.fromProto(message.getExpectedBack())) : Optional.empty());
+                expectedBack(message));
+    }
+
+    private static Optional<Instant> expectedBack(io.drover.proto.v1.NodeRecord message) {
+        long stopping = message.getStoppingIncarnation();
+        return message.hasExpectedBack() && (stopping == 0 || stopping == message.getIncarnation())
+                ? Optional.of(Times.fromProto(message.getExpectedBack()))
+                : Optional.empty();
     }
 
     private static io.drover.proto.v1.Strangers toProto(UnmanagedGuests strangers) {
