@@ -25,6 +25,8 @@ import io.drover.proto.v1.ExplainVmRequest;
 import io.drover.proto.v1.ExplainVmResponse;
 import io.drover.proto.v1.FenceNodeRequest;
 import io.drover.proto.v1.FenceNodeResponse;
+import io.drover.proto.v1.ForceQuorumRequest;
+import io.drover.proto.v1.ForceQuorumResponse;
 import io.drover.proto.v1.GetConfigRequest;
 import io.drover.proto.v1.GetConfigResponse;
 import io.drover.proto.v1.GetQuorumRequest;
@@ -126,6 +128,17 @@ abstract class ClusterAdministration extends ClusterServiceGrpc.ClusterServiceIm
                         .addAllEffects(submitted.effects())
                         .build(),
                 (stub, to) -> stub.removeVoter(request, to));
+    }
+
+    @Override
+    public void forceQuorum(ForceQuorumRequest request, StreamObserver<ForceQuorumResponse> out) {
+        decide(
+                out,
+                () -> RequestCodec.forceQuorum(request),
+                submitted -> ForceQuorumResponse.newBuilder()
+                        .addAllEffects(submitted.effects())
+                        .build(),
+                (stub, to) -> stub.forceQuorum(request, to));
     }
 
     @Override

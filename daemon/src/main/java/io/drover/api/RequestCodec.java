@@ -31,6 +31,7 @@ import io.drover.proto.v1.DisarmRequest;
 import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.EvacuateNodeRequest;
 import io.drover.proto.v1.FenceNodeRequest;
+import io.drover.proto.v1.ForceQuorumRequest;
 import io.drover.proto.v1.MigrateVmRequest;
 import io.drover.proto.v1.PlannedMove;
 import io.drover.proto.v1.RemoveNodeRequest;
@@ -128,6 +129,11 @@ final class RequestCodec {
     static Request confirmDead(ConfirmNodeDeadRequest message) {
         return checked(() -> new Request.ConfirmDead(
                 context(message.getContext()), new NodeId(message.getNode()), message.getForce()));
+    }
+
+    static Request forceQuorum(ForceQuorumRequest message) {
+        return checked(() ->
+                new Request.ForceQuorum(context(message.getContext()), NodeId.setOf(message.getFormerServersList())));
     }
 
     static Request clearQuarantine(ClearQuarantineRequest message) {

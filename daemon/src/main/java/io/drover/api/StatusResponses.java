@@ -96,6 +96,10 @@ public final class StatusResponses {
         if (quorum.isAtRisk()) {
             problems.add(quorum.text());
         }
+        view.settings()
+                .forcedQuorum()
+                .ifPresent(forced -> problems.add("the quorum is " + forced.reason()
+                        + "; start the missing hosts only where they can reach this one, or remove them"));
         FailoverPolicy failover = view.settings().failover();
         if (!failover.isArmed(view.now())) {
             problems.add("the cluster is disarmed"

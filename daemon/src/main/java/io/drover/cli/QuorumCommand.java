@@ -21,7 +21,12 @@ import picocli.CommandLine.Option;
 @Command(
         name = "quorum",
         description = "Shows and changes which nodes vote on leases.",
-        subcommands = {QuorumCommand.Show.class, QuorumCommand.AddVoter.class, QuorumCommand.RemoveVoter.class})
+        subcommands = {
+            QuorumCommand.Show.class,
+            QuorumCommand.AddVoter.class,
+            QuorumCommand.RemoveVoter.class,
+            QuorumForceCommand.class
+        })
 final class QuorumCommand {
     /** {@code drover quorum show}. */
     @Command(

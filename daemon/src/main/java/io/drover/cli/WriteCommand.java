@@ -135,7 +135,7 @@ abstract class WriteCommand extends BaseCommand.Client {
         return Optional.empty();
     }
 
-    private <T extends Message> ExitCode atOnce(
+    final <T extends Message> ExitCode atOnce(
             ClusterClient client,
             BiFunction<ClusterServiceBlockingStub, RequestContext, T> call,
             Function<T, List<String>> lines) {
@@ -166,20 +166,31 @@ abstract class WriteCommand extends BaseCommand.Client {
         if (dryRun) {
             return dryRun(title, write(client, call, true));
         }
-        if (!program().isAnsweredFor()) {
+        requireAnswer(name);
+        write(client, call, true);
+        return confirmedDanger(title, name)
+                ? atOnce(client, call, answer -> told(effects.apply(answer)))
+                : ExitCode.FAILED;
+    }
+
+    /** Refuses a dangerous change if nobody can confirm it. */
+    final void requireAnswer(String argument) {
+        if (!dryRun && !program().isAnsweredFor()) {
             throw CommandException.of(
                     ExitCode.USAGE,
-                    "'" + spec().qualifiedName() + " " + name + "' needs confirmation; nothing was changed",
+                    "'" + (spec().qualifiedName() + " " + argument).strip()
+                            + "' needs confirmation; nothing was changed",
                     "there is no terminal, and a mistake would turn VMs off",
                     "see what it would do with --dry-run",
                     "add --yes if you are sure");
         }
-        write(client, call, true);
+    }
+
+    /** Prints what a dangerous change will do. On a terminal, the operator must then type the given word. */
+    final boolean confirmedDanger(String title, String word) {
         program().note(title);
-        if (program().asks() && !confirmedBy(name)) {
-            return ExitCode.FAILED;
-        }
-        return atOnce(client, call, answer -> told(effects.apply(answer)));
+        return !program().asks()
+                || agreed(answerTo("to do it, type " + word + ": ").equals(word));
     }
 
     /** Refuses a change if no reason was given. */
@@ -197,7 +208,7 @@ abstract class WriteCommand extends BaseCommand.Client {
         return effects.isEmpty() ? List.of("nothing had to change") : effects;
     }
 
-    private <T extends Message> ExitCode dryRun(String title, T answer) {
+    final <T extends Message> ExitCode dryRun(String title, T answer) {
         print(answer, List.of("would be done: " + title));
         program().note("nothing was changed; run it without --dry-run to apply the changes");
         return ExitCode.DONE;
@@ -240,7 +251,7 @@ abstract class WriteCommand extends BaseCommand.Client {
         return write(client, call, dry, ClusterClient.WRITE_TRY);
     }
 
-    private <T> T write(
+    final <T> T write(
             ClusterClient client,
             BiFunction<ClusterServiceBlockingStub, RequestContext, T> call,
             boolean dry,
@@ -252,9 +263,5 @@ abstract class WriteCommand extends BaseCommand.Client {
                 .setRequestId(UUID.randomUUID().toString())
                 .build();
         return client.write(stub -> call.apply(stub, context), within);
-    }
-
-    private boolean confirmedBy(String name) {
-        return agreed(answerTo("to do it, type " + name + ": ").equals(name));
     }
 }

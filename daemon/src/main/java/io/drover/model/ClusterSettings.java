@@ -3,6 +3,7 @@ package io.drover.model;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Cluster-wide settings, stored in ZooKeeper.
@@ -22,6 +23,7 @@ import java.util.List;
  * @param longestLease the longest terms that a node or voter unaware of {@code lease} may still be using; never shorter
  *     than {@code lease}
  * @param featureLevel the cluster's {@link FeatureLevel}; may exceed what this version knows
+ * @param forcedQuorum present from a forced quorum until a majority is back
  */
 @RecordBuilder
 public record ClusterSettings(
@@ -38,7 +40,8 @@ public record ClusterSettings(
         FailoverPolicy failover,
         List<AffinityRule> rules,
         LeaseTerms longestLease,
-        int featureLevel) {
+        int featureLevel,
+        Optional<ForcedQuorum> forcedQuorum) {
 
     /**
      * The defaults. Two migrations per host is Hyper-V's own default (Set-VMHost, MaximumVirtualMachineMigrations);
@@ -86,7 +89,8 @@ public record ClusterSettings(
                 failover,
                 rules,
                 lease,
-                FeatureLevel.FIRST);
+                FeatureLevel.FIRST,
+                Optional.empty());
     }
 
     /**
@@ -120,6 +124,10 @@ public record ClusterSettings(
 
     public ClusterSettings withFeatureLevel(int level) {
         return ClusterSettingsBuilder.builder(this).featureLevel(level).build();
+    }
+
+    public ClusterSettings withForcedQuorum(Optional<ForcedQuorum> forced) {
+        return ClusterSettingsBuilder.builder(this).forcedQuorum(forced).build();
     }
 
     public ClusterSettings withRules(List<AffinityRule> rules) {

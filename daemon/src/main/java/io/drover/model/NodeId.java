@@ -1,5 +1,10 @@
 package io.drover.model;
 
+import java.util.Collection;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
 /** Name of a node: one Hyper-V host with its agent. */
 public record NodeId(String value) implements Comparable<NodeId> {
     /**
@@ -20,5 +25,14 @@ public record NodeId(String value) implements Comparable<NodeId> {
     @Override
     public String toString() {
         return value;
+    }
+
+    /**
+     * Parses several names.
+     *
+     * @throws IllegalArgumentException if one is invalid
+     */
+    public static SortedSet<NodeId> setOf(Collection<String> names) {
+        return names.stream().map(NodeId::new).collect(Collectors.toCollection(TreeSet::new));
     }
 }

@@ -1,6 +1,7 @@
 package io.drover.model;
 
 import java.util.Collections;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -9,7 +10,9 @@ import java.util.TreeSet;
  * versions always overlap. The next change must wait until one lease after this version is {@code known}; by then every
  * promise counted under the previous version has expired.
  *
- * @param version incremented with each change; 0 if there is no set yet
+ * <p>A forced quorum is the exception: it starts a new <em>era</em>, in which no earlier promise counts.
+ *
+ * @param version incremented with each change, and raised to the next million by a forced quorum; 0 if there is no set yet
  * @param members the current voters
  * @param previous the previous version's voters
  * @param known whether a majority of {@code previous} has this version on disk and refuses requests that use an older
@@ -18,6 +21,9 @@ import java.util.TreeSet;
 public record VoterSet(long version, SortedSet<NodeId> members, SortedSet<NodeId> previous, boolean known) {
     /** Before the first node has joined. */
     public static final VoterSet NONE = new VoterSet(0, new TreeSet<>(), new TreeSet<>(), true);
+
+    /** The nodes that a forced quorum leaves out may know later versions, but never this many. */
+    private static final long ERA = 1_000_000;
 
     /**
      * Copies the sets.
@@ -59,5 +65,15 @@ public record VoterSet(long version, SortedSet<NodeId> members, SortedSet<NodeId
     /** Returns this version marked as known to a majority of the previous voters. */
     public VoterSet nowKnown() {
         return new VoterSet(version, members, previous, true);
+    }
+
+    /** Returns the first version of the next era, not yet known. It grows from one member, as in a new cluster. */
+    public VoterSet forcedTo(NodeId node) {
+        return new VoterSet((era() + 1) * ERA, new TreeSet<>(Set.of(node)), new TreeSet<>(), false);
+    }
+
+    /** Returns how often the voters have been forced. */
+    public long era() {
+        return version / ERA;
     }
 }

@@ -1,6 +1,7 @@
 package io.drover.runtime;
 
 import io.drover.api.ClusterServiceServer;
+import io.drover.api.EnsembleServiceServer;
 import io.drover.api.EventFeed;
 import io.drover.api.HostServer;
 import io.drover.api.ReportServer;
@@ -145,10 +146,13 @@ final class Agent implements AutoCloseable {
                 coordination.records(),
                 channels::to);
         ClusterServiceServer service = new ClusterServiceServer(access, new EventFeed(config.node(), journal, clock));
+        // The ports are opened before any process is started.
+        CompletableFuture<AgentEnsemble> ensemble = new CompletableFuture<>();
         List<BindableService> services = new ArrayList<>(List.of(
                 service,
                 new ReportServer(node),
                 new LeaseServer(lease.desk(), InstantSource.system()),
+                new EnsembleServiceServer(context -> ensemble.thenCompose(own -> own.force(context))),
                 new HostServer(node)));
         if (!config.isWitness()) {
             services.add(node.migrationService());
@@ -162,8 +166,8 @@ final class Agent implements AutoCloseable {
                 config.node(),
                 coordination.records(),
                 () -> ended.complete(AgentProcess.LEFT));
-        closing.add(
-                "ensemble", new AgentEnsemble(config, folder.id(), server, tls, coordination, leave, clock, reasons));
+        ensemble.complete(closing.add(
+                "ensemble", new AgentEnsemble(config, folder.id(), server, tls, coordination, leave, clock, reasons)));
         BooleanSupplier isVoter = () -> lease.desk().voters().members().contains(config.node());
         closing.add("backups", new ScheduledBackups(data.path(), isVoter, service, clock, reasons).start());
         coordination.start();

@@ -12,12 +12,16 @@ import io.drover.engine.ensemble.ServerDuty;
 import io.drover.model.Problem;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
+import io.drover.proto.v1.ForceEnsembleResponse;
+import io.drover.proto.v1.RequestContext;
 import io.drover.tls.NodeTls;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +38,7 @@ final class AgentEnsemble implements AutoCloseable {
     private final Optional<EnsembleKeeper> keeper;
     private final ServerDuty duty;
     private final LeaveForGood leave;
+    private final EnsembleRescue rescue;
     private final EventLoop loop;
     private String warned = "";
 
@@ -56,6 +61,7 @@ final class AgentEnsemble implements AutoCloseable {
         own = config.zookeeper().embedded();
         store = coordination.ensemble();
         follower = new EnsembleFollower(config.zookeeper(), process.folder(), store);
+        rescue = new EnsembleRescue(config, process, tls, store, clock, reasons);
         offers = new ServerOffers(store, coordination.records(), config.node(), folderId);
         keeper = own.filter(EmbeddedServer::isManaged)
                 .map(server -> new EnsembleKeeper(server, process.folder(), tls, coordination, reasons::tell));
@@ -79,6 +85,11 @@ final class AgentEnsemble implements AutoCloseable {
                 || process.isLeftOver()
                 || known.isEmpty()
                 || known.get().servers().containsKey(server.id());
+    }
+
+    /** Runs {@link EnsembleRescue#force} between two rounds. Thread-safe. */
+    CompletionStage<ForceEnsembleResponse> force(RequestContext context) {
+        return CompletableFuture.supplyAsync(() -> rescue.force(context), loop::execute);
     }
 
     private void round() {

@@ -49,6 +49,13 @@ final class OwnServer implements AutoCloseable {
             running = next;
         } else if (!runs && running != null) {
             LOG.info("the ZooKeeper server stops: the ensemble does not need it");
+            stop();
+        }
+    }
+
+    /** Stops the process, so that its files can be changed before it starts again. */
+    synchronized void stop() {
+        if (running != null) {
             running.stop();
             running = null;
         }

@@ -1,6 +1,7 @@
 package io.drover.sim.checks;
 
 import io.drover.model.ClusterSettings;
+import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
 import io.drover.model.VoterSet;
 import io.drover.sim.shell.SimCluster;
@@ -36,7 +37,10 @@ final class OneVoterAtATime extends Invariant {
                     && after.version() != before.version()) {
                 check(before, after);
             } else if (change.after() instanceof VoterSet same && same.known()) {
-                knownSince = cluster.world().kernel().now();
+                // The first set of an era has no promises of an earlier one to wait for.
+                knownSince = same.previous().isEmpty()
+                        ? Long.MIN_VALUE
+                        : cluster.world().kernel().now();
             } else if (change.after() instanceof ClusterSettings settings
                     && settings.lease().duration().toNanos() != length) {
                 lengthBefore = length;
@@ -53,7 +57,20 @@ final class OneVoterAtATime extends Invariant {
         return mayLive ? Math.max(length, lengthBefore) : length;
     }
 
+    /** A forced set shares no majority with the one before, so it is safe only if no lease is left. */
+    private void checkForced(VoterSet after) {
+        knownSince = Long.MIN_VALUE;
+        cluster.agents().stream()
+                .filter(agent -> agent.leaseState() == LeaseState.HELD || agent.leaseState() == LeaseState.ENDING)
+                .forEach(agent ->
+                        broken(after + " is forced while " + agent.machine().id() + " holds a lease"));
+    }
+
     private void check(VoterSet before, VoterSet after) {
+        if (after.era() > before.era()) {
+            checkForced(after);
+            return;
+        }
         TreeSet<NodeId> different = new TreeSet<>(before.members());
         different.addAll(after.members());
         TreeSet<NodeId> same = new TreeSet<>(before.members());

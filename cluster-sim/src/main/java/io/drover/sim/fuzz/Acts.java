@@ -96,6 +96,7 @@ final class Acts {
             case NEWER_RECORD -> newerRecord(at);
             case NAMESAKE -> belonging.namesake(node, at);
             case REMOVE_NODE -> belonging.removeNode(node, at);
+            case FORCE -> belonging.force(node, at);
             case REINSTALL -> reinstall(node, at);
             case LEASE_LENGTH -> leaseLength(node, at);
             default -> commands.of(trouble, node, at);

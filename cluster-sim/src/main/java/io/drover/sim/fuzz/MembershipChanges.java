@@ -82,6 +82,21 @@ final class MembershipChanges {
         return all;
     }
 
+    /** Some hosts return while the operator is still at work. All are switched on once that is over. */
+    List<Scenario.Moment> force(NodeId survivor, long at) {
+        List<Scenario.Moment> all = new ArrayList<>();
+        long forced = at + dice.between(0, 15 * SECOND);
+        all.add(at(forced, new Act.ForceQuorum()));
+        for (NodeId node : chance.nodes()) {
+            if (!node.equals(survivor) && dice.chance(0.8)) {
+                all.add(at(at + dice.between(0, 2 * SECOND), new Act.Power(node, false)));
+            }
+            all.add(at(forced + dice.between(5 * SECOND, 60 * SECOND), new Act.Power(node, true)));
+            all.add(at(forced + 120 * SECOND, new Act.Power(node, true)));
+        }
+        return all;
+    }
+
     /** Cuts a node off from everything, or only from the store. */
     private List<Scenario.Moment> cutOff(NodeId node, long at) {
         return dice.chance(0.5)

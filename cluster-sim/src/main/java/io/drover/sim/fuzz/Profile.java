@@ -152,6 +152,18 @@ public enum Profile {
             Trouble.POWER,
             Trouble.FENCE)),
 
+    /** A minority is forced to go on, and the others return. */
+    MINORITY(EnumSet.of(
+            Trouble.FORCE,
+            Trouble.POWER,
+            Trouble.STOP,
+            Trouble.RESTART,
+            Trouble.FREEZE,
+            Trouble.PARTITION,
+            Trouble.STORE_LINK,
+            Trouble.MIGRATE,
+            Trouble.WIPE_DISK)),
+
     /** Mixed versions, where older nodes cannot read every record. */
     VERSIONS(EnumSet.of(
             Trouble.NEWER_RECORD,

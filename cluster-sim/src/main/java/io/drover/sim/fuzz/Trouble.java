@@ -88,6 +88,8 @@ enum Trouble {
     REMOVE_NODE,
     /** Nodes are fenced on purpose, or confirmed dead when they are. */
     FENCE,
+    /** Most hosts lose their power, and an operator forces the quorum. */
+    FORCE,
     /** Operators change the voters. */
     VOTE,
     /** The cluster is disarmed and armed. */

@@ -170,6 +170,9 @@ public sealed interface Act {
     /** Confirm that a node has been checked and runs nothing. */
     record ConfirmDead(NodeId node) implements Command {}
 
+    /** Switch the silent hosts off and force the quorum, if the cluster has lost it. */
+    record ForceQuorum() implements Command {}
+
     /** End a quarantine. */
     record ClearQuarantine(NodeId node) implements Command {}
 

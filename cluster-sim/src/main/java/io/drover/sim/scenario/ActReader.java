@@ -167,6 +167,7 @@ final class ActReader {
         readers.put("evacuate", section -> new Act.Evacuate(node(section)));
         readers.put("fence", section -> new Act.Fence(node(section)));
         readers.put("confirmDead", section -> new Act.ConfirmDead(node(section)));
+        readers.put("forceQuorum", section -> new Act.ForceQuorum());
         readers.put("clearQuarantine", section -> new Act.ClearQuarantine(node(section)));
         readers.put("removeNode", section -> new Act.RemoveNode(node(section)));
         readers.put("vote", section -> new Act.Vote(node(section), requiredFlag(section, "voter")));

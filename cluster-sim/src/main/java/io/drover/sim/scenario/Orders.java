@@ -5,6 +5,7 @@ import io.drover.model.DesiredState;
 import io.drover.model.LeaseTerms;
 import java.time.Duration;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Converts operator commands to coordinator requests. */
 final class Orders {
@@ -27,6 +28,8 @@ final class Orders {
             return new Request.Evacuate(context, evacuate.node());
         } else if (command instanceof Act.Fence fence) {
             return new Request.Fence(context, fence.node());
+        } else if (command instanceof Act.ForceQuorum) {
+            return new Request.ForceQuorum(context, new TreeSet<>());
         } else if (command instanceof Act.ConfirmDead dead) {
             return new Request.ConfirmDead(context, dead.node(), false);
         } else if (command instanceof Act.ClearQuarantine clear) {

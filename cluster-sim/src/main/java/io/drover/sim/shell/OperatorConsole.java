@@ -50,11 +50,14 @@ public final class OperatorConsole {
                 cluster.world().kernel().after(SECOND, () -> submit(request, answer, asked + 1, ofShift));
             }
         };
-        Optional<SimAgent> coordinator = cluster.coordinator();
         if (ofShift != shift) {
             again.accept("nobody waits for the answer any more");
             return;
         }
+        if (request instanceof Request.ForceQuorum) {
+            QuorumRescue.prepare(cluster);
+        }
+        Optional<SimAgent> coordinator = cluster.coordinator();
         if (coordinator.isEmpty() || !coordinator.get().machine().agent().isResponsive()) {
             again.accept("nobody coordinates");
             return;

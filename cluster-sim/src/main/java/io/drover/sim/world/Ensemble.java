@@ -220,6 +220,23 @@ public final class Ensemble {
         });
     }
 
+    /** Makes the members that one of them reaches the only ones, if none can lead. Returns the others' hosts. */
+    public List<Machine> force() {
+        Optional<Integer> asked = members.servers().stream()
+                .filter(number -> servers.get(number).isAlive())
+                .findFirst();
+        if (leader >= 0 || canElect() || asked.isEmpty()) {
+            return List.of();
+        }
+        SortedSet<Integer> dropped = new TreeSet<>(members.servers());
+        members = new EnsembleMembers(dropped.stream()
+                .filter(number -> isReached(asked.get(), number))
+                .collect(Collectors.toCollection(TreeSet::new)));
+        dropped.removeAll(members.servers());
+        journal.note("zookeeper: forced to go on with " + members.servers());
+        return dropped.stream().map(this::host).toList();
+    }
+
     /** Restores the membership of servers that are serving but are not members. */
     private void takeBack() {
         SortedSet<Integer> all = new TreeSet<>(members.servers());

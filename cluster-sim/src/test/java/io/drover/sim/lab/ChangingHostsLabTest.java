@@ -85,6 +85,50 @@ class ChangingHostsLabTest {
     }
 
     @Test
+    void fiveHostsCrashDownToOneThatIsForcedToGoOn() throws IOException {
+        grow(5, "15m");
+        asked = 5;
+        admin("vm", "add", "vm1", "--memory", "32MiB", "--node", "node3");
+        awaitStatus("vm1 +Running +node3");
+        assertThat(run("quorum", "force", "--yes", "--reason", "too early").all())
+                .contains("exit code 3", "a majority of the voters answers");
+        for (int crashed : List.of(1, 2)) {
+            node(crashed).crash();
+            awaitStatus("node" + crashed + " +Down");
+        }
+        awaitStatus("3 of 3 answer");
+
+        // The voters have shrunk, so only ZooKeeper loses its majority.
+        node(3).crash();
+        force();
+        awaitStatus("quorum is forced.*vm1 +Running +node[45]");
+        awaitMembers(4, 5);
+
+        node(4).crash();
+        force();
+        awaitStatus("quorum is forced.*vm1 +Running +node5");
+        assertThat(admin("events", "--limit", "200"))
+                .contains("is forced to go on without", "the quorum was forced by");
+
+        Stream.of(2, 1, 3, 4).map(this::node).forEach(LabNode::startAgent);
+        asked = 1;
+        awaitMembers(1, 2, 3, 4, 5);
+        awaitStatus("Healthy.*5 of 5 answer.*vm1 +Running +node5");
+    }
+
+    private void force() {
+        String[] command = {"quorum", "force", "--reason", "pulled the plug", "--timeout", "2m"};
+        await().atMost(Lab.LIMIT)
+                .until(() -> run(with(command, "--dry-run")).out().contains("ZooKeeper go on without"));
+        assertThat(run(command).all()).contains("exit code 2", "needs confirmation");
+        admin(with(command, "--yes"));
+    }
+
+    private static String[] with(String[] command, String option) {
+        return Stream.concat(Stream.of(command), Stream.of(option)).toArray(String[]::new);
+    }
+
+    @Test
     void deadHostIsReplacedAndTheOthersLeaveForGood() throws IOException {
         grow(3, "15m");
         asked = 2;

@@ -2,6 +2,7 @@ package io.drover.api.access;
 
 import io.drover.proto.v1.AccessServiceGrpc;
 import io.drover.proto.v1.ClusterServiceGrpc;
+import io.drover.proto.v1.EnsembleServiceGrpc;
 import io.drover.proto.v1.HostServiceGrpc;
 import io.drover.proto.v1.LeaseServiceGrpc;
 import io.drover.proto.v1.MigrationServiceGrpc;
@@ -51,6 +52,8 @@ final class MethodRoles {
                 ClusterServiceGrpc.getRemoveNodeMethod(),
                 ClusterServiceGrpc.getAddVoterMethod(),
                 ClusterServiceGrpc.getRemoveVoterMethod(),
+                ClusterServiceGrpc.getForceQuorumMethod(),
+                EnsembleServiceGrpc.getForceEnsembleMethod(),
                 ClusterServiceGrpc.getArmMethod(),
                 ClusterServiceGrpc.getDisarmMethod(),
                 ClusterServiceGrpc.getCommitUpgradeMethod(),

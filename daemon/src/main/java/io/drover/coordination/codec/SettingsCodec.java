@@ -2,8 +2,12 @@ package io.drover.coordination.codec;
 
 import io.drover.model.ClusterSettings;
 import io.drover.model.FeatureLevel;
+import io.drover.model.ForcedQuorum;
+import io.drover.model.NodeId;
 import io.drover.proto.v1.ClusterSettingsRecord;
+import io.drover.proto.v1.ForcedQuorumRecord;
 import io.drover.proto.v1.Provenance;
+import java.util.Optional;
 
 /** Converts the cluster settings to and from protobuf. */
 public final class SettingsCodec {
@@ -16,8 +20,9 @@ public final class SettingsCodec {
 
     /** Encodes the settings for the wire, with every field set. */
     public static ClusterSettingsRecord toProto(ClusterSettings settings) {
-        return ClusterSettingsRecord.newBuilder()
-                .setMigrationsPerNode(settings.migrationsPerNode())
+        ClusterSettingsRecord.Builder message = ClusterSettingsRecord.newBuilder();
+        settings.forcedQuorum().map(SettingsCodec::toProto).ifPresent(message::setForcedQuorum);
+        return message.setMigrationsPerNode(settings.migrationsPerNode())
                 .setMigrationsPerCluster(settings.migrationsPerCluster())
                 .setAttemptsPerStep(settings.attemptsPerStep())
                 .setRetryDelay(Times.toProto(settings.retryDelay()))
@@ -59,6 +64,20 @@ public final class SettingsCodec {
                 PolicyCodec.fromProto(message.getFailover()),
                 message.getRulesList().stream().map(PolicyCodec::fromProto).toList(),
                 PolicyCodec.fromProto(message.hasLongestLease() ? message.getLongestLease() : message.getLease()),
-                Math.max(FeatureLevel.FIRST, message.getFeatureLevel()));
+                Math.max(FeatureLevel.FIRST, message.getFeatureLevel()),
+                message.hasForcedQuorum() ? Optional.of(fromProto(message.getForcedQuorum())) : Optional.empty());
+    }
+
+    private static ForcedQuorumRecord toProto(ForcedQuorum forced) {
+        return ForcedQuorumRecord.newBuilder()
+                .addAllVoters(forced.voters().stream().map(NodeId::value).toList())
+                .addAllServers(forced.servers().stream().map(NodeId::value).toList())
+                .setReason(forced.reason())
+                .build();
+    }
+
+    private static ForcedQuorum fromProto(ForcedQuorumRecord message) {
+        return new ForcedQuorum(
+                NodeId.setOf(message.getVotersList()), NodeId.setOf(message.getServersList()), message.getReason());
     }
 }

@@ -9,8 +9,13 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.apache.zookeeper.server.DatadirCleanupManager;
 import org.apache.zookeeper.server.admin.AdminServer.AdminServerException;
+import org.apache.zookeeper.server.quorum.Leader;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
@@ -22,6 +27,9 @@ import org.slf4j.LoggerFactory;
 public final class EnsembleServer {
     /** Exit code after a disk error: the I/O error code from {@code sysexits.h}. */
     public static final int EXIT_DISK_ERROR = 74;
+
+    /** Exit code of a server that must start again with other members: the temporary failure of {@code sysexits.h}. */
+    private static final int EXIT_OUTDATED = 75;
 
     private static final Logger LOG = LoggerFactory.getLogger(EnsembleServer.class);
 
@@ -51,6 +59,9 @@ public final class EnsembleServer {
         tls.ifPresent(EnsembleTls::install);
         ServerFiles files = new ServerFiles(dataDirectory);
         boolean isNew = files.isBlank();
+        EnsembleForcing forcing = new EnsembleForcing(server, dataDirectory, tls);
+        // Servers that return together would otherwise elect a leader among themselves.
+        forcing.followLaterEra(Set.of());
         Path configuration = files.write(server);
         // These JMX beans need log4j 1, which is not on the class path.
         System.setProperty("zookeeper.jmx.log4j.disable", "true");
@@ -94,6 +105,7 @@ public final class EnsembleServer {
             join.setDaemon(true);
             join.start();
         }
+        watchForLaterEra(member, forcing);
         purge.start();
         try {
             peer.runFromConfig(config);
@@ -102,6 +114,30 @@ public final class EnsembleServer {
         } finally {
             purge.shutdown();
         }
+    }
+
+    /** A leader ignores the servers that elect without it, so it would never hear that they were forced. */
+    private static void watchForLaterEra(QuorumPeer member, EnsembleForcing forcing) {
+        Runnable look = () -> {
+            Leader leader = member.leader;
+            try {
+                if (leader != null
+                        && forcing.followLaterEra(leader.getLearners().stream()
+                                .map(learner -> Integer.valueOf(String.valueOf(
+                                        learner.getLearnerHandlerInfo().get("sid"))))
+                                .collect(Collectors.toSet()))) {
+                    Runtime.getRuntime().halt(EXIT_OUTDATED);
+                }
+            } catch (IOException e) {
+                exitOnDiskError(e);
+            }
+        };
+        var unused = Executors.newSingleThreadScheduledExecutor(task -> {
+                    Thread thread = new Thread(task, "drover-zookeeper-era");
+                    thread.setDaemon(true);
+                    return thread;
+                })
+                .scheduleWithFixedDelay(look, 1, 1, TimeUnit.SECONDS);
     }
 
     private static void exitOnDiskError(IOException error) {

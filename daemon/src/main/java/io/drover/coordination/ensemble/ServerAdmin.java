@@ -3,17 +3,13 @@ package io.drover.coordination.ensemble;
 import io.drover.config.ZooKeeperConfig.EmbeddedServer;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
 import io.drover.coordination.zookeeper.ClientSettings;
-import io.drover.tls.AccessRole;
 import io.drover.tls.NodeTls;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import javax.net.SocketFactory;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
@@ -67,16 +63,6 @@ record ServerAdmin(EmbeddedServer server, Optional<NodeTls> tls, Duration patien
 
     /** Returns whether a server leads or follows. One that is not a member yet follows without a vote. */
     boolean isServing(ServerAddress address) {
-        SocketFactory sockets = tls.filter(own -> own.mode().connectsWithTls())
-                .<SocketFactory>map(own -> own.keys().context(AccessRole.AGENT).getSocketFactory())
-                .orElseGet(SocketFactory::getDefault);
-        try (Socket socket = sockets.createSocket()) {
-            socket.connect(new InetSocketAddress(address.host(), address.clientPort()), (int) patience.toMillis());
-            socket.setSoTimeout((int) patience.toMillis());
-            socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
-            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8).contains("Mode: ");
-        } catch (IOException e) {
-            return false;
-        }
+        return new ServerProbe(tls, patience).isServing(address);
     }
 }

@@ -78,27 +78,72 @@ final class ServerFiles {
      * data would take any outdated server's list for newer than its own, and form a second ensemble with it.
      */
     private Optional<String> caughtUp(Optional<String> kept, Optional<ServerList> known) throws IOException {
-        long own = kept.map(QuorumPeerConfig::getVersionFromFilename)
-                .map(hex -> Long.parseLong(hex, 16))
-                .orElse(0L);
+        long own = kept.map(ServerFiles::versionOf).orElse(0L);
         if (known.isEmpty() || known.get().version() <= own) {
             return kept;
         }
         long version = known.get().version();
-        Path proposed = directory.resolve("zoo.cfg.dynamic.next");
-        if (Long.parseLong(load(proposed).getProperty("version", "0"), 16) <= version) {
-            Files.deleteIfExists(proposed);
-        }
         // If all servers lose their data, transaction numbers must not restart below this version.
         // Later changes would be ignored as outdated.
-        Path epoch =
-                Files.createDirectories(directory.resolve("version-2")).resolve(QuorumPeer.ACCEPTED_EPOCH_FILENAME);
-        if (Files.notExists(epoch)) {
-            PrivateFiles.write(epoch, Long.toString(ZxidUtils.getEpochFromZxid(version)));
+        if (Files.notExists(acceptedEpoch())) {
+            acceptEpochOf(version);
         }
-        Path file = directory.resolve("zoo.cfg.dynamic." + Long.toHexString(version));
-        PrivateFiles.write(file, String.join("\n", known.get().lines()));
-        return Optional.of(file.toAbsolutePath().toString().replace(File.separatorChar, '/'));
+        return Optional.of(keep(known.get()));
+    }
+
+    /** Returns the newest membership that this host knows of. */
+    ServerList members(EmbeddedServer server) throws IOException {
+        ServerList newest = new ServerList(0, new TreeMap<>(server.servers()));
+        Optional<String> kept = load(given).equals(ServerProperties.servers(server)) ? keptServers() : Optional.empty();
+        if (kept.isPresent()) {
+            newest = new ServerList(
+                    versionOf(kept.get()),
+                    ServerList.parse(Files.readString(Path.of(kept.get()))).servers());
+        }
+        long version = newest.version();
+        return known(server).read().filter(known -> known.version() >= version).orElse(newest);
+    }
+
+    /**
+     * Makes the next start use a forced membership, whatever the server has stored. Its data stays: the election picks
+     * the newest among the members, and the leader overwrites that of the others.
+     */
+    void force(ServerList members, EmbeddedServer server) throws IOException {
+        // First, because a leader must never serve the new members in an epoch that the old ones may reach.
+        acceptEpochOf(members.version());
+        known(server).write(members);
+        Properties settings = load(configuration);
+        settings.setProperty(SERVERS_FILE, keep(members));
+        store(configuration, settings);
+        store(given, ServerProperties.servers(server));
+    }
+
+    /** Writes a membership in ZooKeeper's form, drops an older proposal, and returns the file's name. */
+    private String keep(ServerList members) throws IOException {
+        Path proposed = directory.resolve("zoo.cfg.dynamic.next");
+        if (Long.parseLong(load(proposed).getProperty("version", "0"), 16) <= members.version()) {
+            Files.deleteIfExists(proposed);
+        }
+        Path file = directory.resolve("zoo.cfg.dynamic." + Long.toHexString(members.version()));
+        PrivateFiles.write(file, String.join("\n", members.lines()));
+        return file.toAbsolutePath().toString().replace(File.separatorChar, '/');
+    }
+
+    private void acceptEpochOf(long version) throws IOException {
+        Files.createDirectories(directory.resolve("version-2"));
+        long before = Files.exists(acceptedEpoch())
+                ? Long.parseLong(Files.readString(acceptedEpoch()).strip())
+                : 0;
+        PrivateFiles.write(acceptedEpoch(), Long.toString(Math.max(before, ZxidUtils.getEpochFromZxid(version))));
+    }
+
+    private Path acceptedEpoch() {
+        return directory.resolve("version-2").resolve(QuorumPeer.ACCEPTED_EPOCH_FILENAME);
+    }
+
+    private static long versionOf(String file) {
+        String hex = QuorumPeerConfig.getVersionFromFilename(file);
+        return hex == null ? 0 : Long.parseLong(hex, 16);
     }
 
     KnownServers known(EmbeddedServer server) {

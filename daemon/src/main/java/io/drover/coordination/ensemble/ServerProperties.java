@@ -37,7 +37,7 @@ final class ServerProperties {
         properties.setProperty("standaloneEnabled", "false");
         properties.setProperty("reconfigEnabled", "true");
         properties.setProperty("admin.enableServer", "false");
-        properties.setProperty("4lw.commands.whitelist", "ruok,srvr,mntr");
+        properties.setProperty("4lw.commands.whitelist", "ruok,srvr,mntr,conf");
         properties.setProperty("quorumListenOnAllIPs", Boolean.toString(listensOnAll));
         properties.setProperty("maxClientCnxns", "200");
         properties.setProperty("autopurge.snapRetainCount", "3");

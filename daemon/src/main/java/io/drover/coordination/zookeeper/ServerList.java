@@ -5,6 +5,7 @@ import io.drover.config.ZooKeeperConfig.ServerAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -24,6 +25,9 @@ public record ServerList(long version, SortedMap<Integer, ServerAddress> servers
     private static final Pattern LINE =
             Pattern.compile("(?m)^server\\.(\\d{1,9})=\\[?(.+?)]?:(\\d{1,5}):(\\d{1,5}):[a-z]+;.*:(\\d{1,5})$");
     private static final Pattern VERSION = Pattern.compile("(?m)^version=([0-9a-f]{1,15})$");
+
+    /** An era has a million of ZooKeeper's epochs, which fill a version's upper half. */
+    private static final int ERA_SHIFT = 52;
 
     public ServerList {
         servers = Collections.unmodifiableSortedMap(new TreeMap<>(servers));
@@ -48,6 +52,18 @@ public record ServerList(long version, SortedMap<Integer, ServerAddress> servers
     /** Reads the list from the server that a client is connected to. Blocks. */
     public static ServerList read(ZooKeeper client) throws KeeperException, InterruptedException {
         return parse(new String(client.getConfig(false, new Stat()), StandardCharsets.UTF_8));
+    }
+
+    /** Returns how often the ensemble has been forced. */
+    public long era() {
+        return version >>> ERA_SHIFT;
+    }
+
+    /** Returns the membership of the given servers alone. It outranks whatever the others may have agreed on. */
+    public ServerList forcedTo(Set<Integer> kept) {
+        SortedMap<Integer, ServerAddress> next = new TreeMap<>(servers);
+        next.keySet().retainAll(kept);
+        return new ServerList((era() + 1) << ERA_SHIFT, next);
     }
 
     /** Returns one line for each server, in ZooKeeper's format. */

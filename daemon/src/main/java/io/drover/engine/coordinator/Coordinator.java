@@ -8,6 +8,7 @@ import io.drover.engine.coordinator.failover.SafeMode;
 import io.drover.engine.coordinator.failover.UnmanagedGuestNotes;
 import io.drover.engine.coordinator.failover.Voters;
 import io.drover.engine.coordinator.requests.Arming;
+import io.drover.engine.coordinator.requests.QuorumForcing;
 import io.drover.engine.coordinator.requests.Upgrades;
 import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.engine.coordinator.round.Proposal;
@@ -63,6 +64,7 @@ public final class Coordinator {
         Arming.advance(round);
         LeaseChanges.advance(round);
         Upgrades.advance(round);
+        QuorumForcing.advance(round);
         ShutdownDrain.takeBack(round);
         // Last, so that it does not move the round's other node writes earlier.
         UnmanagedGuestNotes.advance(round);

@@ -127,11 +127,11 @@ public final class LeaseHolder {
     /**
      * Adopts a voter set from a voter or the records, unless it is older than the current one. Promises from a majority
      * of the previous set stay valid until they expire. The two sets differ by one member, so that majority overlaps
-     * every majority of the new set, and the next change comes at least one lease later.
+     * every majority of the new set, and the next change comes at least one lease later. A forced set has no such overlap.
      */
     public void learned(VoterSet found) {
         if (found.version() > voters.version()) {
-            hasEarlier = hasDeadline;
+            hasEarlier = hasDeadline && found.era() == voters.era();
             earlierEndsAt = endsAt;
             voters = found;
             count();

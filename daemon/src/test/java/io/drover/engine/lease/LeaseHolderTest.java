@@ -121,6 +121,16 @@ class LeaseHolderTest {
     }
 
     @Test
+    void promisesOfTheVotersBeforeAForcedQuorumEndAtOnce() {
+        holder.granted(A, 0);
+        holder.granted(B, 0);
+
+        holder.learned(holder.voters().forcedTo(C));
+
+        assertThat(holder.state(0)).isEqualTo(LeaseState.NONE);
+    }
+
+    @Test
     void aClockThatOverflowsChangesNothing() {
         long before = Long.MAX_VALUE - seconds(1);
         holder.granted(A, before);

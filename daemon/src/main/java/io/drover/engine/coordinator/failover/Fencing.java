@@ -91,13 +91,16 @@ public final class Fencing {
     }
 
     private static void prove(Round round, NodeRecord node, String proof) {
-        round.put(
-                fenced(node, proof, round.view().now()),
-                Reason.of(
-                        Severity.WARNING,
-                        Topic.FENCING,
-                        node.id(),
-                        "is fenced: incarnation " + node.incarnation() + " runs no VMs: " + proof));
+        round.put(fenced(node, proof, round.view().now()), told(node, proof));
+    }
+
+    /** Returns the event that reports a node as fenced. */
+    public static Reason told(NodeRecord node, String proof) {
+        return Reason.of(
+                Severity.WARNING,
+                Topic.FENCING,
+                node.id(),
+                "is fenced: incarnation " + node.incarnation() + " runs no VMs: " + proof);
     }
 
     /** Returns the node's record with its incarnation marked as proved gone. */

@@ -156,7 +156,7 @@ public final class Voters {
     }
 
     /** Returns whether a voter has reported losing its saved state. */
-    static boolean isLost(NodeId voter, ClusterView view) {
+    public static boolean isLost(NodeId voter, ClusterView view) {
         return view.findings().votersOnDisk().getOrDefault(voter, 1L) == 0 && !isAdded(voter, view.voters());
     }
 

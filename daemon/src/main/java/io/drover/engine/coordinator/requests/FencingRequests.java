@@ -91,16 +91,13 @@ final class FencingRequests {
             return refusal.get();
         }
         String proof = "confirmed dead by " + request.context().actor() + Verdicts.because(request.context());
-        return Verdicts.put(
-                view,
-                request.context(),
-                Fencing.fenced(record, proof, view.now())
-                        .withStrangers(new UnmanagedGuests(record.incarnation(), new TreeSet<>())),
-                Reason.of(
-                        Severity.WARNING,
-                        Topic.FENCING,
-                        record.id(),
-                        "is fenced: incarnation " + record.incarnation() + " runs no VMs: " + proof));
+        return Verdicts.put(view, request.context(), confirmed(record, proof, view), Fencing.told(record, proof));
+    }
+
+    /** Returns the record of a node that an operator has seen off. That covers its unmanaged guests too. */
+    static NodeRecord confirmed(NodeRecord node, String proof, ClusterView view) {
+        return Fencing.fenced(node, proof, view.now())
+                .withStrangers(new UnmanagedGuests(node.incarnation(), new TreeSet<>()));
     }
 
     private static Optional<Verdict> confirmRefusal(

@@ -63,6 +63,8 @@ public final class Intake {
             return MembershipRequests.addVoter(view, add);
         } else if (request instanceof Request.RemoveVoter remove) {
             return MembershipRequests.removeVoter(view, remove);
+        } else if (request instanceof Request.ForceQuorum force) {
+            return QuorumForcing.force(view, force);
         } else if (request instanceof Request.CommitUpgrade commit) {
             return Upgrades.commit(view, commit);
         }

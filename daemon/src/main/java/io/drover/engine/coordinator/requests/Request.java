@@ -13,7 +13,9 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
 /** An operator's request to the coordinator. */
@@ -135,4 +137,15 @@ public sealed interface Request {
 
     /** Remove a node from the voters. */
     record RemoveVoter(Context context, NodeId node, boolean force) implements Request {}
+
+    /**
+     * Make the nodes that report go on alone. Requires a reason.
+     *
+     * @param formerServers the nodes that ran the ZooKeeper servers, if the ensemble was forced first
+     */
+    record ForceQuorum(Context context, SortedSet<NodeId> formerServers) implements Request {
+        public ForceQuorum {
+            formerServers = Collections.unmodifiableSortedSet(new TreeSet<>(formerServers));
+        }
+    }
 }

@@ -1,0 +1,27 @@
+package io.drover.sim.shell;
+
+import io.drover.engine.coordinator.requests.QuorumForcing;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.sim.world.Machine;
+
+/** What an operator does before each attempt to force the quorum. Careless operators are outside the promises. */
+final class QuorumRescue {
+    private QuorumRescue() {}
+
+    /** Forces ZooKeeper if it lacks a majority, and switches off every host that the request would take for off. */
+    static void prepare(SimCluster cluster) {
+        cluster.world().ensemble().force().forEach(QuorumRescue::switchOff);
+        cluster.coordinator()
+                .flatMap(coordinator -> coordinator.node().seat().view())
+                .filter(view -> !QuorumForcing.hasMajority(view) && !NodeStates.isSettling(view))
+                .ifPresent(view -> view.nodes().values().stream()
+                        .filter(node -> !NodeStates.isHeard(node, view.now()))
+                        .forEach(node -> switchOff(cluster.machine(node.id()))));
+    }
+
+    private static void switchOff(Machine host) {
+        if (host.isPowered()) {
+            host.powerOff("the operator is about to force the quorum");
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package io.drover.sim.fuzz;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.coordination.RecordKey;
+import io.drover.model.ClusterSettings;
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.model.VmSpec;
+import io.drover.sim.checks.Checks;
+import io.drover.sim.scenario.Act;
+import io.drover.sim.scenario.Stage;
+import io.drover.sim.shell.ClusterPlan;
+import io.drover.sim.shell.Defects;
+import io.drover.sim.shell.SimCluster;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Five hosts end one after another, each in order or by a crash, down to one. They return in another order. */
+class DwindlingTest {
+    private static final long SECOND = 1_000_000_000L;
+    private static final long GIB = 1L << 30;
+
+    /** {@code -Ddrover.dwindling.seeds=5000} plays more. */
+    static LongStream seeds() {
+        long first = Long.getLong("fuzz.fresh", 1);
+        return LongStream.range(first, first + Long.getLong("drover.dwindling.seeds", 25));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void theLastHostRunsAllVmsAndAllHostsReturn(long seed) {
+        List<NodeId> nodes = IntStream.rangeClosed(1, 5)
+                .mapToObj(number -> new NodeId("node" + number))
+                .collect(Collectors.toCollection(ArrayList::new));
+        SimCluster cluster = new SimCluster(plan(nodes), seed, Defects.NONE, 0);
+        Checks checks = Checks.of(cluster);
+        Stage stage = new Stage(cluster);
+        Random random = new Random(new SplittableRandom(seed).nextLong());
+        Collections.shuffle(nodes, random);
+        List<NodeId> lost = nodes.subList(1, nodes.size());
+        pass(cluster, 30);
+
+        for (NodeId node : lost) {
+            stage.perform(random.nextBoolean() ? new Act.Shutdown(node) : new Act.Power(node, false));
+            pass(cluster, 60);
+            if (!runsAllVms(cluster)) {
+                stage.perform(new Act.ForceQuorum());
+                pass(cluster, 60);
+            }
+            assertThat(runsAllVms(cluster))
+                    .as("after the loss of %s: %s", node, stage.answers())
+                    .isTrue();
+        }
+        Collections.shuffle(lost, random);
+        for (NodeId node : lost) {
+            stage.perform(new Act.Power(node, true));
+            pass(cluster, random.nextInt(10));
+        }
+        pass(cluster, 90);
+
+        assertThat(checks.violations()).isEmpty();
+        assertThat(LivenessCheck.objection(cluster)).isEmpty();
+        assertThat(cluster.world()
+                        .ensemble()
+                        .truth(RecordKey.VOTERS)
+                        .orElseThrow()
+                        .members())
+                .hasSize(5);
+        assertThat(cluster.world().ensemble().truth(RecordKey.CONFIG).flatMap(ClusterSettings::forcedQuorum))
+                .isEmpty();
+    }
+
+    private static void pass(SimCluster cluster, int seconds) {
+        cluster.runUntil(cluster.world().kernel().now() + seconds * SECOND);
+    }
+
+    private static boolean runsAllVms(SimCluster cluster) {
+        return cluster.plan().vms().stream()
+                .allMatch(vm -> cluster.ledger().account(vm.spec().id()).hosts().size() == 1);
+    }
+
+    private static ClusterPlan plan(List<NodeId> nodes) {
+        return new ClusterPlan(
+                nodes.stream()
+                        .map(node -> new ClusterPlan.Node(node, 64 * GIB, 16, true, false, false))
+                        .toList(),
+                nodes.stream()
+                        .map(node ->
+                                new ClusterPlan.Vm(VmSpec.of(new VmId("vm-of-" + node), GIB), Optional.of(node), true))
+                        .toList(),
+                ClusterSettings.DEFAULTS,
+                5,
+                400,
+                false);
+    }
+}

@@ -1,0 +1,90 @@
+package io.drover.coordination.ensemble;
+
+import io.drover.config.ZooKeeperConfig.EmbeddedServer;
+import io.drover.config.ZooKeeperConfig.ServerAddress;
+import io.drover.coordination.zookeeper.ServerList;
+import io.drover.tls.NodeTls;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes a minority of the servers go on alone, and keeps the others from reviving the old ensemble. A forced membership
+ * starts a new {@linkplain ServerList#era era}, and every server that learns of a later era adopts it. Methods block.
+ */
+public final class EnsembleForcing {
+    private static final Logger LOG = LoggerFactory.getLogger(EnsembleForcing.class);
+    private static final Duration ANSWER = Duration.ofSeconds(2);
+
+    private final EmbeddedServer server;
+    private final ServerFiles files;
+    private final ServerProbe probe;
+
+    /**
+     * A forced change of the membership.
+     *
+     * @param before the members that lack a majority
+     * @param after those of them that answer
+     */
+    public record Shrinking(ServerList before, ServerList after) {
+        /** Returns the servers that are left out, as {@code HOST:PORT}. */
+        public List<String> dropped() {
+            return before.servers().entrySet().stream()
+                    .filter(each -> !after.servers().containsKey(each.getKey()))
+                    .map(each -> ServerProperties.client(each.getValue()))
+                    .toList();
+        }
+    }
+
+    public EnsembleForcing(EmbeddedServer server, Path serverFolder, Optional<NodeTls> tls) {
+        this.server = server;
+        this.files = new ServerFiles(serverFolder);
+        this.probe = new ServerProbe(tls, ANSWER);
+    }
+
+    /** Returns what forcing would change; empty if a majority answers, or a member that serves. */
+    public Optional<Shrinking> plan() throws IOException {
+        ServerList members = files.members(server);
+        Map<Integer, ServerList> answers = probe.memberships(members.servers());
+        boolean isServed =
+                answers.values().stream().anyMatch(theirs -> !theirs.servers().isEmpty());
+        return isServed || answers.size() > members.servers().size() / 2
+                ? Optional.empty()
+                : Optional.of(new Shrinking(members, members.forcedTo(answers.keySet())));
+    }
+
+    /** Rewrites this host's server, which must be stopped and be one of the new members. The others follow it. */
+    public void carryOut(Shrinking shrinking) throws IOException {
+        files.force(shrinking.after(), server);
+    }
+
+    /**
+     * Asks the other members for a later era. If one has it, this host's server uses that from its next start.
+     *
+     * @param inContact the servers that need not be asked, because they share this one's era
+     * @return whether there is a later era
+     */
+    boolean followLaterEra(Set<Integer> inContact) throws IOException {
+        ServerList own = files.members(server);
+        Map<Integer, ServerAddress> others = new TreeMap<>(own.servers());
+        others.keySet().removeIf(id -> id == server.id() || inContact.contains(id));
+        Optional<ServerList> later = probe.memberships(others).values().stream()
+                .filter(theirs -> theirs.era() > own.era())
+                .max(Comparator.comparingLong(ServerList::version));
+        if (later.isPresent()) {
+            LOG.warn(
+                    "the quorum was forced without this server; it follows {}",
+                    later.get().connect());
+            files.force(later.get(), server);
+        }
+        return later.isPresent();
+    }
+}

@@ -1,0 +1,137 @@
+package io.drover.engine.coordinator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.api.StatusResponses;
+import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.requests.Verdict;
+import io.drover.model.FencingState;
+import io.drover.model.GuestState;
+import io.drover.model.NodeId;
+import io.drover.model.Problem;
+import io.drover.model.ProblemKind;
+import io.drover.model.VmId;
+import io.drover.model.VoterSet;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class QuorumForcingTest extends FailoverFixture {
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private static Request force(String reason, boolean isDry, String... formerServers) {
+        return new Request.ForceQuorum(
+                new Request.Context("admin", reason, isDry, ""), NodeId.setOf(List.of(formerServers)));
+    }
+
+    private static Request force() {
+        return force("fire", false);
+    }
+
+    private static ClusterModel withoutMajority(int seconds) {
+        ClusterModel cluster = ClusterModel.of(3).running("vm2", "hv2", 4).ticks(2);
+        cluster.host("hv2").powerOff();
+        cluster.host("hv3").powerOff();
+        return cluster.ticks(seconds);
+    }
+
+    @Test
+    void theLastNodeTakesOverUntilAMajorityIsBack() {
+        ClusterModel cluster = withoutMajority(30);
+
+        cluster.ask(force());
+        cluster.until(() -> cluster.host("hv1").isExecuting(new VmId("vm2")), PATIENCE);
+
+        assertThat(cluster.voters().members()).containsExactly(HV1);
+        assertThat(cluster.voters().era()).isEqualTo(1);
+        assertThat(cluster.node("hv3").fencingProof()).isEqualTo("the quorum was forced by admin: fire");
+        assertThat(StatusResponses.of(cluster.view(), any -> Optional.empty()).getProblemsList())
+                .anyMatch(problem -> problem.startsWith("the quorum is forced by admin: fire"));
+
+        cluster.host("hv2").powerOn();
+        cluster.until(() -> cluster.settings().forcedQuorum().isEmpty(), PATIENCE);
+        assertThat(cluster.told()).contains("quorum is no longer forced: a majority is back");
+    }
+
+    @Test
+    void removingTheLostNodesEndsItToo() {
+        ClusterModel cluster = withoutMajority(30);
+        cluster.ask(force());
+        cluster.ticks(20).ask(Requests.removeNode("hv3"));
+        assertThat(cluster.ticks(2).settings().forcedQuorum()).isPresent();
+
+        cluster.ask(Requests.removeNode("hv2"));
+
+        assertThat(cluster.ticks(2).settings().forcedQuorum()).isEmpty();
+    }
+
+    @Test
+    void aDryRunChangesNothing() {
+        ClusterModel cluster = withoutMajority(30);
+
+        assertThat(cluster.ask(force("fire", true))).isInstanceOf(Verdict.Planned.class);
+        assertThat(cluster.voters().era()).isZero();
+    }
+
+    @Test
+    void itNeedsAReasonAndALostMajority() {
+        assertThat(withoutMajority(30).refused(force(" ", false)).kind()).isEqualTo(ProblemKind.USAGE);
+        assertThat(ClusterModel.of(3).ticks(2).refused(force()).why()).isEqualTo("a majority of the voters answers");
+    }
+
+    @Test
+    void votersWithAMajorityProveDeathThemselves() {
+        ClusterModel cluster = ClusterModel.of(3).ticks(2);
+        cluster.host("hv3").inContact(false);
+        VoterSet before = cluster.ticks(10).voters();
+
+        cluster.ask(force("fire", false, "hv3"));
+
+        assertThat(cluster.voters()).isEqualTo(before);
+        assertThat(cluster.node("hv3").fencing()).isEqualTo(FencingState.CLEAR);
+        assertThat(cluster.ticks(2).settings().forcedQuorum().orElseThrow().servers())
+                .containsExactly(HV3);
+    }
+
+    @Test
+    void itWaitsWhileANodeHoldsALease() {
+        ClusterModel cluster = withoutMajority(0);
+        cluster.host("hv2").powerOn().inContact(false);
+
+        assertWaits(cluster.ticks(30), "hv1 still holds a lease");
+    }
+
+    @Test
+    void itWaitsForANodeThatAsksForALeaseButDoesNotReport() {
+        ClusterModel cluster = ClusterModel.of(4).ticks(2);
+        cluster.host("hv2").powerOff();
+        cluster.host("hv3").powerOff();
+        cluster.host("hv4").inContact(false);
+
+        assertWaits(cluster.ticks(30), "hv4 has been silent for only ");
+    }
+
+    @Test
+    void itWaitsForAnAgentThatWasStoppedInOrder() {
+        ClusterModel cluster = withoutMajority(30);
+        cluster.put(cluster.node("hv2").stopping(cluster.now().plusSeconds(30)));
+
+        assertWaits(cluster, "hv2 has an agent that was stopped in order");
+    }
+
+    @Test
+    void itWaitsUntilPausedMemoryIsGone() {
+        ClusterModel cluster = withoutMajority(30);
+        cluster.host("hv1").guest("vm2", GuestState.PAUSED, 4);
+        cluster.hear();
+
+        assertWaits(cluster, "hv1 keeps vm2 paused");
+    }
+
+    private static void assertWaits(ClusterModel cluster, String why) {
+        Problem problem = cluster.refused(force());
+        assertThat(problem.kind()).isEqualTo(ProblemKind.NO_COORDINATOR);
+        assertThat(problem.why()).startsWith(why);
+    }
+}
