@@ -71,6 +71,7 @@ public final class AgentProcess {
                         + configFile + " and empty " + config.dataDirectory());
                 return LEFT;
             }
+            Thread.setDefaultUncaughtExceptionHandler(AgentProcess::uncaught);
             Agent agent = Agent.start(config, configFile);
             CountDownLatch stopped = new CountDownLatch(1);
             Thread stop = new Thread(
@@ -99,6 +100,19 @@ public final class AgentProcess {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return FAILED;
+        }
+    }
+
+    /** An agent whose jar was overwritten would keep its lease but do nothing. Its service starts a whole one. */
+    private static void uncaught(Thread thread, Throwable failure) {
+        boolean isFatal = failure instanceof LinkageError;
+        try {
+            LOG.error(
+                    isFatal ? "the agent ends: its code cannot be loaded" : thread.getName() + " has failed", failure);
+        } finally {
+            if (isFatal) {
+                Runtime.getRuntime().halt(FAILED);
+            }
         }
     }
 

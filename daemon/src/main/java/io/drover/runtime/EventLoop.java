@@ -161,9 +161,12 @@ public final class EventLoop implements Loop, AutoCloseable {
     private static void run(Runnable task) {
         try {
             task.run();
-        } catch (RuntimeException | AssertionError | LinkageError e) {
+        } catch (RuntimeException | AssertionError e) {
             // The executor would swallow these silently and never run a periodic task again.
             LOG.error("a task of the event loop failed; the loop goes on", e);
+        } catch (LinkageError e) {
+            // Code that cannot be loaded fails again each time, so the process decides whether to go on.
+            Thread.currentThread().getUncaughtExceptionHandler().uncaughtException(Thread.currentThread(), e);
         }
     }
 }

@@ -25,4 +25,19 @@ class EventLoopTest {
             assertThatThrownBy(() -> loop.ask(() -> done).join()).isInstanceOf(RejectedExecutionException.class);
         }
     }
+
+    @Test
+    void codeThatCannotBeLoadedIsReportedToTheProcess() {
+        try (EventLoop loop = new EventLoop("overwritten", InstantSource.system(), Thread.NORM_PRIORITY)) {
+            CompletableFuture<Throwable> reported = new CompletableFuture<>();
+            LinkageError missing = new NoClassDefFoundError("io/drover/Gone");
+
+            loop.execute(() -> {
+                Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> reported.complete(failure));
+                throw missing;
+            });
+
+            assertThat(reported).succeedsWithin(Duration.ofSeconds(30)).isSameAs(missing);
+        }
+    }
 }
