@@ -170,8 +170,10 @@ launch() {
     fi
 
     if [ "$program" = drover-sim ]; then
-        # It computes for minutes, which is worth the second compiler.
+        # It computes for minutes, which is worth the second compiler. With a command's heap it would spend half of its
+        # time collecting garbage.
         flags="$flags -XX:TieredStopAtLevel=4"
+        memory='-Xms128m -Xmn48m -Xmx2g'
     fi
 
     # drover-sim measures drover.command, and drover finds drover-start beside it.

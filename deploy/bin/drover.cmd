@@ -68,6 +68,7 @@ if exist "%archives%-agent.jsa" if "%archives: =%"=="%archives%" set "passed_on=
 
 rem The simulator runs for minutes, so the optimizing compiler pays off.
 if "%DROVER_PROGRAM%"=="drover-sim" set "flags=%flags% -XX:TieredStopAtLevel=4"
+if "%DROVER_PROGRAM%"=="drover-sim" set "memory=-Xms128m -Xmn48m -Xmx2g"
 "%java%" %flags% %memory% %DROVER_JAVA_OPTS% %use_archive% "-Ddrover.jvm.flags=%passed_on%" -jar "%jar%" %*
 exit /b %ERRORLEVEL%
 

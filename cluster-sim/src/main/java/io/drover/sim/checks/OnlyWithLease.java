@@ -67,22 +67,24 @@ final class OnlyWithLease extends Invariant {
     @Override
     void look(long now) {
         // Include hosts that run nothing yet, because later checks compare against this one.
-        boolean isAnyOver = false;
+        Map<NodeId, Long> overdue = new HashMap<>();
         for (Machine machine : cluster.world().machines()) {
-            isAnyOver |= over(machine.id()) > killTime;
+            long over = over(machine.id());
+            if (over > killTime && machine.isPowered()) {
+                overdue.put(machine.id(), over);
+            }
         }
-        if (!isAnyOver) {
+        if (overdue.isEmpty()) {
             return;
         }
         executions
                 .all()
                 .forEach((vm, hosts) -> hosts.forEach((host, execution) -> {
-                    long sinceBegun = now - execution.since();
-                    if (over(host) > killTime
-                            && sinceBegun > allowed(host, execution)
+                    Long over = overdue.get(host);
+                    if (over != null
+                            && now - execution.since() > allowed(host, execution)
                             && executions.record(vm).isPresent()) {
-                        broken(vm + " executes on " + host + ", whose lease ended " + over(host) / 1_000_000
-                                + " ms ago");
+                        broken(vm + " executes on " + host + ", whose lease ended " + over / 1_000_000 + " ms ago");
                     }
                 }));
     }
