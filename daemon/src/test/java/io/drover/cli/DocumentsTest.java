@@ -157,7 +157,7 @@ class DocumentsTest {
         assertThat(new Run(home).drover("completion", "powershell").out())
                 .contains("Register-ArgumentCompleter -Native -CommandName drover")
                 .contains("'node drain' = '--agents --deadline --dry-run --force")
-                .contains("'quorum' = '--agents", " add-voter remove-voter show'")
+                .contains("'quorum' = '--agents", " add-voter force remove-voter show'")
                 .contains(" separate together'", " priority= restartAfterShutdown='");
         assertThat(new Run(home).drover("completion", "fish").exit()).isEqualTo(2);
     }

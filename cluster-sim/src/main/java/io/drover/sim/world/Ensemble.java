@@ -356,17 +356,6 @@ public final class Ensemble {
         }
     }
 
-    /** Returns a record as read from the leader after all earlier writes; null if absent. */
-    @Nullable
-    Stamp latest(RecordKey<?> key) {
-        return tree.latest(key);
-    }
-
-    /** Returns how many times a record of this kind has been created or deleted. */
-    long changes(RecordKind<?> kind) {
-        return tree.changes(kind);
-    }
-
     void enrol(StoreClient client) {
         clients.add(client);
     }

@@ -159,7 +159,7 @@ public final class StoreClient implements RecordStore {
 
     /** Returns how many times a record of this kind has been created or deleted. */
     CompletionStage<Long> changes(RecordKind<?> kind) {
-        return ask(at -> isForgetful ? 0 : ensemble.changes(kind));
+        return ask(at -> isForgetful ? 0 : ensemble.tree.changes(kind));
     }
 
     /** Injects a defect: the client reports that no record was ever created or deleted. */
@@ -336,7 +336,7 @@ public final class StoreClient implements RecordStore {
                 lostWrite.writes,
                 lostWrite.writeId,
                 lostWrite.session == link.session,
-                write -> ensemble.latest(write.key()));
+                write -> ensemble.tree.latest(write.key()));
     }
 
     @Override
