@@ -24,6 +24,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.net.SocketFactory;
@@ -83,7 +84,7 @@ class ClosedClusterLabTest {
 
         assertZooKeeperAdmitsOnlyAgents();
 
-        renewAndRevokeTheFirstNode();
+        renewAndRevokeTheFirstNodeWhileItsGuestMoves();
         admin(
                 "certs",
                 "issue",
@@ -164,12 +165,19 @@ class ClosedClusterLabTest {
         }
     }
 
-    private void renewAndRevokeTheFirstNode() throws IOException {
+    private void renewAndRevokeTheFirstNodeWhileItsGuestMoves() throws IOException {
         Path identity = new TlsFolder(root.resolve("node1/tls")).identity();
         String serial = CertificateLedger.serialOf(CertifiedKey.read(identity).certificate());
         assertThat(run("certs", "revoke", serial).err()).contains("would lose its lease");
-        admin("certs", "renew");
-        admin("certs", "revoke", serial);
+        CompletableFuture<Void> renewal = CompletableFuture.runAsync(() -> {
+            admin("certs", "renew");
+            admin("certs", "revoke", serial);
+        });
+        do {
+            admin("vm", "migrate", "vm1", "--to", "node2", "--wait");
+            admin("vm", "migrate", "vm1", "--to", "node1", "--wait");
+        } while (!renewal.isDone());
+        renewal.join();
     }
 
     private void setUp(String... command) {
