@@ -38,7 +38,7 @@ public final class Callers {
     }
 
     /** A host that connects to one of its own addresses does so from that address. */
-    static boolean isSameHost(@Nullable SocketAddress remote, @Nullable SocketAddress local) {
+    public static boolean isSameHost(@Nullable SocketAddress remote, @Nullable SocketAddress local) {
         if (!(remote instanceof InetSocketAddress from) || !(local instanceof InetSocketAddress to)) {
             return false;
         }

@@ -49,4 +49,9 @@ public record AgentConfig(
     public boolean isWitness() {
         return hypervisor instanceof HypervisorConfig.Absent;
     }
+
+    /** Returns the address at which this host reaches its own gRPC port. */
+    public HostPort localGrpc() {
+        return WILDCARDS.contains(grpc.host()) ? new HostPort("127.0.0.1", grpc.port()) : grpc;
+    }
 }

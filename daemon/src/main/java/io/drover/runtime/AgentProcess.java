@@ -5,7 +5,6 @@ import io.drover.cli.setup.LeaveMarks;
 import io.drover.config.AgentConfig;
 import io.drover.config.ConfigException;
 import io.drover.config.ConfigFile;
-import io.drover.config.HostPort;
 import io.drover.config.TlsConfig;
 import io.drover.config.ZooKeeperConfig;
 import io.drover.coordination.ensemble.EnsembleServer;
@@ -169,11 +168,8 @@ public final class AgentProcess {
     public static Services.LocalAgent describe(Path configFile) {
         try {
             AgentConfig config = ConfigFile.read(configFile);
-            HostPort listening = config.grpc();
-            boolean isWildcard = AgentConfig.WILDCARDS.contains(listening.host());
-            HostPort local = new HostPort(isWildcard ? "127.0.0.1" : listening.host(), listening.port());
             return new Services.LocalAgent(
-                    local.toString(),
+                    config.localGrpc().toString(),
                     config.tls().map(TlsConfig::folder),
                     config.dataDirectory(),
                     storedName(config),

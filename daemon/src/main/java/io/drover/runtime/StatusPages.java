@@ -17,6 +17,8 @@ import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.ListEventsRequest;
 import io.drover.proto.v1.ListOperationsRequest;
 import io.drover.tls.NodeTls;
+import io.drover.transport.Channels;
+import io.grpc.Channel;
 import io.grpc.stub.StreamObserver;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -36,13 +38,19 @@ final class StatusPages implements Pages {
     private static final long ANSWER_SECONDS = 6;
 
     private final ClusterServiceServer service;
+    private final Supplier<Channel> agent;
     private final DroverMetrics metrics;
     private final EventLoop loop;
     private final Supplier<Optional<String>> notReady;
 
     private StatusPages(
-            ClusterServiceServer service, DroverMetrics metrics, EventLoop loop, Supplier<Optional<String>> notReady) {
+            ClusterServiceServer service,
+            Supplier<Channel> agent,
+            DroverMetrics metrics,
+            EventLoop loop,
+            Supplier<Optional<String>> notReady) {
         this.service = service;
+        this.agent = agent;
         this.metrics = metrics;
         this.loop = loop;
         this.notReady = notReady;
@@ -54,10 +62,12 @@ final class StatusPages implements Pages {
             Optional<NodeTls> tls,
             AgentAccess access,
             ClusterServiceServer service,
+            Channels channels,
             DroverMetrics metrics,
             EventLoop loop,
             AgentNode node) {
-        StatusPages pages = new StatusPages(service, metrics, loop, node::notReady);
+        StatusPages pages = new StatusPages(
+                service, () -> channels.to(config.localGrpc().toString()), metrics, loop, node::notReady);
         // Only the coordinator has the data for cluster-wide gauges, so only it exports them.
         metrics.statusFrom(() -> access.coordinates()
                 ? call(service::getStatus, GetStatusRequest.getDefaultInstance())
@@ -73,6 +83,16 @@ final class StatusPages implements Pages {
     @Override
     public String metrics() {
         return metrics.prometheusText();
+    }
+
+    @Override
+    public GetStatusResponse status() {
+        return call(service::getStatus, GetStatusRequest.getDefaultInstance());
+    }
+
+    @Override
+    public Channel agent() {
+        return agent.get();
     }
 
     @Override

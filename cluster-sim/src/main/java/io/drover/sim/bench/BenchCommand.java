@@ -16,6 +16,7 @@ import picocli.CommandLine.Command;
             HypervPollBench.class,
             SimBench.class,
             ScaleBench.class,
+            PageBench.class,
             DrainBench.class
         },
         synopsisSubcommandLabel = "NAME")

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The least role that each gRPC method needs. A method that is not listed is refused to everybody. */
-final class MethodRoles {
+public final class MethodRoles {
     private static final Map<String, AccessRole> ROLES = new HashMap<>();
 
     static {
@@ -90,7 +90,8 @@ final class MethodRoles {
         }
     }
 
-    static Optional<AccessRole> of(MethodDescriptor<?, ?> method) {
+    /** Returns the least role for a method; empty if nobody may call it. */
+    public static Optional<AccessRole> of(MethodDescriptor<?, ?> method) {
         return Optional.ofNullable(ROLES.get(method.getFullMethodName()));
     }
 

@@ -1,29 +1,67 @@
 package io.drover.api.http;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.drover.api.json.ProtoJson;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** An HTTP response. */
+/** An HTTP response: a body, or a stream of server-sent events. */
 final class Page {
-    static final String TEXT = "text/plain; charset=utf-8";
+    static final String JSON = "application/json";
+    static final String EVENTS = "text/event-stream";
 
     private final int status;
     private final String type;
-    private final byte[] body;
+    private final int length;
+    private final Body body;
+
+    private interface Body {
+        void writeTo(OutputStream stream) throws IOException;
+    }
+
+    /** Sends one event at a time, and fails once the reader has gone. */
+    interface Events {
+        void send(String name, JsonNode data) throws IOException;
+    }
+
+    /** Produces the events of a stream, which ends when it returns. */
+    interface EventSource {
+        void run(Events events) throws IOException;
+    }
 
     /** Takes the HTTP status code, content type and body. The body is not copied. */
     Page(int status, String type, byte[] body) {
+        this(status, type, body.length, stream -> stream.write(body));
+    }
+
+    private Page(int status, String type, int length, Body body) {
         this.status = status;
         this.type = type;
+        this.length = length;
         this.body = body;
     }
 
     /** Returns a plain-text page with a trailing newline. */
     static Page text(int status, String text) {
-        return new Page(status, TEXT, (text + "\n").getBytes(StandardCharsets.UTF_8));
+        return new Page(status, "text/plain; charset=utf-8", utf8(text + "\n"));
+    }
+
+    static Page json(int status, String json) {
+        return new Page(status, JSON, utf8(json));
+    }
+
+    static Page events(EventSource source) {
+        return new Page(200, EVENTS, 0, stream -> {
+            stream.write(utf8("retry: 100\n\n"));
+            stream.flush();
+            source.run((name, data) -> {
+                stream.write(utf8("event: " + name + "\ndata: " + ProtoJson.compact(data) + "\n\n"));
+                stream.flush();
+            });
+        });
     }
 
     /** Loads a resource packaged with this class. */
@@ -46,11 +84,20 @@ final class Page {
         return type;
     }
 
+    boolean isStream() {
+        return type.equals(EVENTS);
+    }
+
+    /** Returns the body's size in bytes; 0 for a stream. */
     int length() {
-        return body.length;
+        return length;
     }
 
     void writeTo(OutputStream stream) throws IOException {
-        stream.write(body);
+        body.writeTo(stream);
+    }
+
+    static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -11,6 +11,7 @@ import io.drover.tls.AccessRole;
 import io.drover.tls.TlsKeys;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -20,11 +21,17 @@ import java.util.function.LongSupplier;
 import javax.net.ssl.SSLParameters;
 
 /**
- * Serves {@code /}, the JSON pages, {@code /metrics}, {@code /healthz} and {@code /readyz}. Threads, queued
+ * Serves the web page, the API, the JSON pages, {@code /metrics}, {@code /healthz} and {@code /readyz}. Threads, queued
  * requests, connections and durations are limited, so flooding this port cannot harm the rest of the agent.
  */
 public final class PageServer implements AutoCloseable {
-    private static final int THREADS = 6;
+    /** Calls and streams end by then, which is before the server would cut them off. */
+    static final Duration ANSWER_LIMIT = Duration.ofSeconds(18);
+
+    /** Health checks find a thread even when all others are taken. */
+    private static final int THREADS =
+            Routes.SLOW_PAGES_MAX + Routes.CALLS_MAX + Router.LONG_ANSWERS_MAX + Router.STREAMS_MAX + 1;
+
     private static final int REQUESTS_WAITING_MAX = 64;
     private static final int BACKLOG = 64;
     private static final int THREAD_IDLE_SECONDS = 10;
@@ -120,7 +127,7 @@ public final class PageServer implements AutoCloseable {
         // Seconds.
         setIfAbsent("sun.net.httpserver.idleInterval", "30");
         setIfAbsent("sun.net.httpserver.maxReqTime", "10");
-        setIfAbsent("sun.net.httpserver.maxRspTime", "20");
+        setIfAbsent("sun.net.httpserver.maxRspTime", "25");
         setIfAbsent("sun.net.httpserver.maxReqHeaders", "100");
         // Bytes.
         setIfAbsent("sun.net.httpserver.maxReqHeaderSize", "65536");

@@ -1,5 +1,8 @@
 package io.drover.api.http;
 
+import io.drover.proto.v1.GetStatusResponse;
+import io.grpc.Channel;
+
 /**
  * What the pages show. Called by the server's threads; at most two calls of {@link #metrics} and the JSON pages run
  * at a time. A {@link io.drover.model.ProblemException} becomes an error 400 or 503; any other exception becomes
@@ -8,6 +11,12 @@ package io.drover.api.http;
 public interface Pages {
     /** Returns all metrics in the Prometheus text format. */
     String metrics();
+
+    /** Returns the cluster's whole status. Must finish within a few seconds. */
+    GetStatusResponse status();
+
+    /** Returns a channel to this agent's own gRPC port, on which it may speak for others. */
+    Channel agent();
 
     /** Returns the cluster's status as UTF-8 JSON. Must finish within a few seconds. */
     byte[] statusJson(Query query);

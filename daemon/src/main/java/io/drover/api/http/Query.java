@@ -4,6 +4,8 @@ import io.drover.model.Problem;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
 import java.net.URI;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -18,12 +20,27 @@ import java.util.Objects;
 public record Query(int pageSize, String pageToken, int limit) {
     /** Throws {@link ProblemException} if a number is malformed. */
     static Query of(URI uri) {
-        Map<String, String> values = new HashMap<>();
-        for (String pair : Objects.requireNonNullElse(uri.getQuery(), "").split("&", -1)) {
-            String[] parts = pair.split("=", 2);
-            values.put(parts[0], parts.length == 2 ? parts[1] : "");
-        }
+        Map<String, String> values = values(uri);
         return new Query(number(values, "pageSize"), values.getOrDefault("pageToken", ""), number(values, "limit"));
+    }
+
+    /** Reads what a page wants to be sent. Throws {@link ProblemException} if a number is malformed. */
+    static Selection selection(URI uri) {
+        Map<String, String> values = values(uri);
+        return new Selection(
+                values.getOrDefault("view", ""),
+                values.getOrDefault("filter", ""),
+                values.getOrDefault("sort", ""),
+                number(values, "page"));
+    }
+
+    private static Map<String, String> values(URI uri) {
+        Map<String, String> values = new HashMap<>();
+        for (String pair : Objects.requireNonNullElse(uri.getRawQuery(), "").split("&", -1)) {
+            String[] parts = pair.split("=", 2);
+            values.put(parts[0], parts.length == 2 ? URLDecoder.decode(parts[1], StandardCharsets.UTF_8) : "");
+        }
+        return values;
     }
 
     private static int number(Map<String, String> values, String name) {

@@ -3,36 +3,34 @@ package io.drover.api.http;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
-import com.sun.net.httpserver.HttpsExchange;
 import io.drover.api.access.CallRate;
-import io.drover.api.http.Pages.Condition;
 import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.proto.v1.ProblemKind;
 import io.drover.tls.TlsKeys;
 import java.io.IOException;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.Map;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Routes a request to its page. Paths must match exactly and never name a file. Every page only reads, so any role may see it. */
+/** Checks who asks, how often and for what, and sends the route's answer. */
 final class Router implements HttpHandler {
-    /** Limits concurrent pages that may block on the rest of the agent, so other pages always get a thread. */
-    static final int SLOW_PAGES_MAX = 2;
-
     /** Limits large responses in flight. A client that does not read ties up a thread until it times out. */
-    static final int LONG_ANSWERS_MAX = 3;
+    static final int LONG_ANSWERS_MAX = 4;
+
+    /** Each open page holds one stream, and so one thread. */
+    static final int STREAMS_MAX = 16;
+
+    static final int BURST = 2_000;
+    static final String POLICY = "Content-Security-Policy";
 
     /** Every OS buffers a write smaller than this, even if the client has read nothing. */
     private static final int LONG_BYTES = 16 << 10;
@@ -40,122 +38,112 @@ final class Router implements HttpHandler {
     /** Of each caller. Health checks do not count, because a refusal would look like a failure of the agent. */
     private static final int REQUESTS_PER_SECOND = 200;
 
-    static final int BURST = 2_000;
     private static final Set<String> HEALTH_CHECKS = Set.of("/healthz", "/readyz");
-
     private static final Logger LOG = LoggerFactory.getLogger(Router.class);
-    private static final String ALLOWED = "GET, HEAD";
-    private static final String METRICS_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
-    private final Semaphore slowPages = new Semaphore(SLOW_PAGES_MAX);
     private final Semaphore longAnswers = new Semaphore(LONG_ANSWERS_MAX);
-    private final Map<String, Function<URI, Page>> routes;
+    private final Semaphore streams = new Semaphore(STREAMS_MAX);
+    private final Routes routes;
     private final Optional<TlsKeys> keys;
     private final CallRate rate;
 
     Router(Pages pages, Optional<TlsKeys> keys, LongSupplier nanoTime) {
         this.rate = new CallRate(REQUESTS_PER_SECOND, BURST, nanoTime);
         this.keys = keys;
-        Page html = Page.resource("page.html", "text/html; charset=utf-8");
-        Page script = Page.resource("page.js", "text/javascript; charset=utf-8");
-        Page style = Page.resource("page.css", "text/css; charset=utf-8");
-        routes = Map.of(
-                "/",
-                uri -> html,
-                "/page.js",
-                uri -> script,
-                "/page.css",
-                uri -> style,
-                "/healthz",
-                uri -> condition(pages.alive()),
-                "/readyz",
-                uri -> condition(pages.ready()),
-                "/metrics",
-                uri -> slow(() -> new Page(200, METRICS_TYPE, utf8(pages.metrics()))),
-                "/status.json",
-                json(pages::statusJson),
-                "/operations.json",
-                json(pages::operationsJson),
-                "/events.json",
-                json(pages::eventsJson));
-    }
-
-    private Function<URI, Page> json(Function<Query, byte[]> answer) {
-        return uri -> slow(() -> new Page(200, "application/json", answer.apply(Query.of(uri))));
+        this.routes = new Routes(pages, keys.isPresent() ? "https" : "http", nanoTime);
     }
 
     @Override
     public void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
+            exchange.getResponseHeaders().set(POLICY, policy(List.of()));
             Page page = page(exchange);
-            if (page.length() < LONG_BYTES) {
+            // Discard an unread body now. After the answer, that could swallow the next request of a TLS connection.
+            exchange.getRequestBody().close();
+            Semaphore places = page.isStream() ? streams : longAnswers;
+            if (!page.isStream() && page.length() < LONG_BYTES) {
                 answer(exchange, page);
-            } else if (longAnswers.tryAcquire()) {
+            } else if (places.tryAcquire()) {
                 try {
                     answer(exchange, page);
                 } finally {
-                    longAnswers.release();
+                    places.release();
                 }
             } else {
-                answer(exchange, Page.text(503, "busy with answers that are not read; try again"));
+                answer(exchange, refusal(exchange, 503, "busy with answers that are not read; try again"));
             }
         }
     }
 
-    private Page page(HttpExchange exchange) {
-        String caller = exchange.getRemoteAddress().getAddress().getHostAddress();
-        if (keys.isPresent()) {
-            try {
-                caller = keys.get()
-                        .identify((X509Certificate)
-                                ((HttpsExchange) exchange).getSSLSession().getPeerCertificates()[0])
-                        .name();
-            } catch (CertificateException | SSLPeerUnverifiedException e) {
-                return Page.text(403, String.valueOf(e.getMessage()));
-            }
+    private Page page(HttpExchange exchange) throws IOException {
+        Visitor visitor;
+        try {
+            visitor = Visitor.of(exchange, keys);
+        } catch (CertificateException | SSLPeerUnverifiedException e) {
+            return refusal(exchange, 403, String.valueOf(e.getMessage()));
         }
-        String method = exchange.getRequestMethod();
-        if (!method.equals("GET") && !method.equals("HEAD")) {
-            exchange.getResponseHeaders().set("Allow", ALLOWED);
-            return Page.text(405, "method " + printable(method) + " is not allowed (expected: " + ALLOWED + ")");
-        }
-        String path = exchange.getRequestURI().getPath();
-        Function<URI, Page> route = routes.get(path == null ? "" : path);
-        if (route == null) {
-            return Page.text(
+        String path = pathOf(exchange);
+        Optional<Routes.Route> route = routes.find(path);
+        if (route.isEmpty()) {
+            return refusal(
+                    exchange,
                     404,
-                    "there is no such page (expected: /, /status.json, /operations.json, /events.json, /metrics, /healthz or /readyz)");
+                    "there is no such page (expected: /, /status.json, /operations.json, /events.json, /metrics, /healthz,"
+                            + " /readyz or one in /api/v1/openapi.json)");
         }
-        if (!HEALTH_CHECKS.contains(path) && rate.reserve(caller, Duration.ZERO).isEmpty()) {
-            return Page.text(
+        List<String> allowed = route.get().isPost() ? List.of("POST") : List.of("GET", "HEAD");
+        if (!allowed.contains(exchange.getRequestMethod())) {
+            exchange.getResponseHeaders().set("Allow", String.join(", ", allowed));
+            return refusal(exchange, 405, "this method is not allowed (expected: " + String.join(", ", allowed) + ")");
+        } else if (!visitor.role().includes(route.get().role())) {
+            return refusal(exchange, 403, "this needs the role " + route.get().role() + "; " + visitor.limit());
+        } else if (!HEALTH_CHECKS.contains(path)
+                && rate.reserve(visitor.name(), Duration.ZERO).isEmpty()) {
+            return refusal(
+                    exchange,
                     429,
-                    "too many requests from " + caller + " (limit: " + REQUESTS_PER_SECOND + " a second); try again");
+                    "too many requests from " + visitor.name() + " (limit: " + REQUESTS_PER_SECOND
+                            + " a second); try again");
         }
         try {
-            return route.apply(exchange.getRequestURI());
+            return route.get().handler().answer(exchange, visitor);
         } catch (ProblemException e) {
-            return Page.text(
-                    e.problem().kind() == ProblemKind.USAGE ? 400 : 503,
+            boolean isUsage = e.problem().kind() == io.drover.model.ProblemKind.USAGE;
+            return refusal(
+                    exchange,
+                    isUsage ? 400 : 503,
                     e.problem().what() + ": " + e.problem().why());
         } catch (RuntimeException e) {
             LOG.warn("page {} failed", path, e);
-            return Page.text(500, "the page failed; the agent's log says why");
+            return refusal(exchange, 500, "the page failed; the agent's log says why");
         }
     }
 
-    private Page slow(Supplier<Page> page) {
-        if (!slowPages.tryAcquire()) {
-            return Page.text(503, "busy with requests for this page; try again");
+    /** Returns an error: as a Problem in the API, and as text elsewhere. */
+    static Page refusal(HttpExchange exchange, int status, String why) {
+        if (!pathOf(exchange).startsWith(ApiMethod.PREFIX)) {
+            return Page.text(status, why);
         }
-        try {
-            return page.get();
-        } finally {
-            slowPages.release();
-        }
+        ProblemKind kind = switch (status) {
+            case 403 -> ProblemKind.PROBLEM_KIND_REFUSED;
+            case 429, 503 -> ProblemKind.PROBLEM_KIND_UNREACHABLE;
+            case 500 -> ProblemKind.PROBLEM_KIND_FAILED;
+            default -> ProblemKind.PROBLEM_KIND_USAGE;
+        };
+        return ApiCalls.refusal(status, kind, why);
     }
 
-    private static Page condition(Condition condition) {
-        return Page.text(condition.holds() ? 200 : 503, condition.text());
+    /** Returns the content policy for a page that may also reach the given origins. */
+    static String policy(List<String> origins) {
+        return "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src "
+                + String.join(
+                        " ",
+                        Stream.concat(Stream.of("'self'"), origins.stream()).toList())
+                + "; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types lit-html";
+    }
+
+    private static String pathOf(HttpExchange exchange) {
+        return Objects.requireNonNullElse(exchange.getRequestURI().getPath(), "");
     }
 
     private static void answer(HttpExchange exchange, Page page) throws IOException {
@@ -164,31 +152,17 @@ final class Router implements HttpHandler {
         headers.set("Cache-Control", "no-store");
         headers.set("X-Content-Type-Options", "nosniff");
         headers.set("X-Frame-Options", "DENY");
-        headers.set("Referrer-Policy", "no-referrer");
-        headers.set(
-                "Content-Security-Policy",
-                "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; base-uri 'none'; "
-                        + "form-action 'none'; frame-ancestors 'none'");
+        // With no-referrer, browsers would hide the origin of the page's own calls.
+        headers.set("Referrer-Policy", "same-origin");
         if (page.status() == 429 || page.status() == 503) {
             headers.set("Retry-After", "1");
         }
-        if (exchange.getRequestMethod().equals("HEAD") || page.length() == 0) {
+        if (exchange.getRequestMethod().equals("HEAD") || (page.length() == 0 && !page.isStream())) {
             headers.set("Content-Length", String.valueOf(page.length()));
             exchange.sendResponseHeaders(page.status(), -1);
             return;
         }
         exchange.sendResponseHeaders(page.status(), page.length());
         page.writeTo(exchange.getResponseBody());
-    }
-
-    private static byte[] utf8(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
-    }
-
-    /** Ensures that a client's method name is never echoed back as markup. */
-    private static String printable(String method) {
-        return Optional.of(method)
-                .filter(text -> text.matches("[A-Za-z]{1,20}"))
-                .orElse("?");
     }
 }

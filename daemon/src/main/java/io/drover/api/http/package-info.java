@@ -1,6 +1,6 @@
 /**
- * The agent's pages for people, monitoring and load balancers. They are read-only and unauthenticated, and the JDK's
- * HTTP server serves them on a separate port.
+ * The web page, the HTTP API, and the pages for monitoring and load balancers. The JDK's HTTP server serves them on a
+ * separate port.
  */
 @NullMarked
 package io.drover.api.http;

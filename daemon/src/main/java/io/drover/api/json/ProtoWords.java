@@ -1,7 +1,9 @@
 package io.drover.api.json;
 
+import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.ProtocolMessageEnum;
+import java.util.List;
 
 /**
  * Display names for enum values: {@code NODE_STATE_UP} is {@code Up}, {@code DRAIN_STATUS_IN_PROGRESS} is
@@ -33,6 +35,11 @@ public final class ProtoWords {
         }
         String unspecified = value.getType().getValues().get(0).getName();
         return upperCamel(value.getName().substring(unspecified.length() - UNSPECIFIED.length()));
+    }
+
+    /** Returns the names of all values but the unspecified one. */
+    static List<String> all(EnumDescriptor type) {
+        return type.getValues().stream().skip(1).map(ProtoWords::of).toList();
     }
 
     private static String upperCamel(String snake) {

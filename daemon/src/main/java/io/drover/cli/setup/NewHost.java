@@ -48,7 +48,7 @@ public record NewHost(String address, List<Integer> ports, Optional<String> hype
     }
 
     AgentAddress http() {
-        return new AgentAddress("127.0.0.1", ports.get(1));
+        return new AgentAddress(address, ports.get(1));
     }
 
     /** Returns the ZooKeeper server that it would run, without an ID. */
@@ -90,7 +90,7 @@ public record NewHost(String address, List<Integer> ports, Optional<String> hype
             }
         }
         for (int port : ports) {
-            AgentAddress listening = port == http().port() ? http() : new AgentAddress(address, port);
+            AgentAddress listening = new AgentAddress(address, port);
             try (ServerSocket socket = new ServerSocket()) {
                 socket.bind(new InetSocketAddress(listening.host(), port));
             } catch (IOException e) {

@@ -30,8 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.AfterEach;
@@ -100,7 +99,7 @@ class PageServerTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                     /             | text/html; charset=utf-8                  | <title>Drover</title>
-                    /page.js      | text/javascript; charset=utf-8            | status.json
+                    /page.js      | text/javascript; charset=utf-8            | lit-html.js
                     /page.css     | text/css; charset=utf-8                   | body
                     /metrics      | text/plain; version=0.0.4; charset=utf-8  | drover_epoch 1
                     /status.json  | application/json                          | {"cluster":"größe"}
@@ -122,7 +121,7 @@ class PageServerTest {
         var headers = get(path).headers();
 
         assertThat(headers.firstValue("Content-Security-Policy").orElseThrow())
-                .contains("default-src 'none'", "frame-ancestors 'none'")
+                .contains("default-src 'none'", "frame-ancestors 'none'", "require-trusted-types-for 'script'")
                 .doesNotContain("unsafe");
         assertThat(headers.firstValue("X-Content-Type-Options")).contains("nosniff");
         assertThat(headers.firstValue("Cache-Control")).contains("no-store");
@@ -150,13 +149,14 @@ class PageServerTest {
     }
 
     @Test
-    void scriptNeverMakesMarkupOfData() throws Exception {
-        assertThat(get("/page.js").body())
-                .doesNotContain("innerHTML")
-                .doesNotContain("outerHTML")
-                .doesNotContain("insertAdjacentHTML")
-                .doesNotContain("document.write")
-                .doesNotContain("eval(");
+    void everyModuleThatThePageImportsIsServed() throws Exception {
+        Pattern imports = Pattern.compile("from \"\\.(/[\\w.-]+)\"");
+        for (String path : PageFiles.assets().keySet()) {
+            HttpResponse<String> file = get(path);
+            assertThat(file.statusCode()).as(path).isEqualTo(200);
+            assertThat(imports.matcher(file.body()).results().map(found -> found.group(1)))
+                    .isSubsetOf(PageFiles.assets().keySet());
+        }
     }
 
     @Test
@@ -223,18 +223,18 @@ class PageServerTest {
         for (int i = 0; i < 20; i++) {
             slow.add(client.sendAsync(request("/status.json").build(), BodyHandlers.ofString()));
         }
-        await().atMost(PATIENCE).until(() -> pages.waiting.get() == Router.SLOW_PAGES_MAX);
+        await().atMost(PATIENCE).until(() -> pages.waiting.get() == Routes.SLOW_PAGES_MAX);
 
         assertThat(get("/healthz").statusCode()).isEqualTo(200);
 
         await().atMost(PATIENCE)
                 .until(() ->
-                        slow.stream().filter(CompletableFuture::isDone).count() == slow.size() - Router.SLOW_PAGES_MAX);
+                        slow.stream().filter(CompletableFuture::isDone).count() == slow.size() - Routes.SLOW_PAGES_MAX);
         pages.release.countDown();
         assertThat(slow.stream().map(CompletableFuture::join).map(HttpResponse::statusCode))
                 .containsOnly(200, 503)
                 .filteredOn(status -> status == 200)
-                .hasSize(Router.SLOW_PAGES_MAX);
+                .hasSize(Routes.SLOW_PAGES_MAX);
     }
 
     @Test
@@ -322,57 +322,6 @@ class PageServerTest {
                             .getBytes(StandardCharsets.US_ASCII));
             String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             return answer.lines().findFirst().orElse("");
-        }
-    }
-
-    private static final class FakePages implements Pages {
-        private final CountDownLatch release = new CountDownLatch(1);
-        private final AtomicInteger waiting = new AtomicInteger();
-        private volatile Condition alive = new Condition(true, "turning");
-        private volatile Condition ready = new Condition(true, "joined");
-        private volatile String failure = "";
-        private volatile boolean blocking;
-        private volatile String status = "{\"cluster\":\"größe\"}";
-
-        @Override
-        public String metrics() {
-            return "drover_epoch 1\n";
-        }
-
-        @Override
-        public byte[] operationsJson(Query query) {
-            return ("operations " + query).getBytes(StandardCharsets.UTF_8);
-        }
-
-        @Override
-        public byte[] eventsJson(Query query) {
-            return ("events " + query).getBytes(StandardCharsets.UTF_8);
-        }
-
-        @Override
-        public byte[] statusJson(Query query) {
-            if (!failure.isEmpty()) {
-                throw new IllegalStateException(failure);
-            }
-            if (blocking) {
-                waiting.incrementAndGet();
-                try {
-                    release.await();
-                } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                }
-            }
-            return status.getBytes(StandardCharsets.UTF_8);
-        }
-
-        @Override
-        public Condition alive() {
-            return alive;
-        }
-
-        @Override
-        public Condition ready() {
-            return ready;
         }
     }
 }

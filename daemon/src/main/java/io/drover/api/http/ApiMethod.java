@@ -1,0 +1,51 @@
+package io.drover.api.http;
+
+import com.google.protobuf.Message;
+import io.drover.api.access.MethodRoles;
+import io.drover.proto.v1.ClusterServiceGrpc;
+import io.drover.tls.AccessRole;
+import io.grpc.MethodDescriptor;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * A method of {@code ClusterService} as HTTP offers it.
+ *
+ * @param name as in the proto file, such as {@code DrainNode}
+ * @param role the least role that may call it
+ */
+record ApiMethod(String name, MethodDescriptor<Message, Message> grpc, AccessRole role) {
+    static final String PREFIX = "/api/v1/";
+
+    /** Returns all methods, in the order of the proto file. */
+    @SuppressWarnings("unchecked") // generated stubs carry messages only
+    static List<ApiMethod> all() {
+        return ClusterServiceGrpc.getServiceDescriptor().getMethods().stream()
+                .map(method -> new ApiMethod(
+                        Objects.requireNonNull(method.getBareMethodName()),
+                        (MethodDescriptor<Message, Message>) method,
+                        MethodRoles.of(method).orElseThrow()))
+                .toList();
+    }
+
+    String path() {
+        return PREFIX + name;
+    }
+
+    boolean isStream() {
+        return !grpc.getType().serverSendsOneMessage();
+    }
+
+    Message emptyRequest() {
+        return empty(grpc.getRequestMarshaller());
+    }
+
+    Message emptyAnswer() {
+        return empty(grpc.getResponseMarshaller());
+    }
+
+    private static Message empty(MethodDescriptor.Marshaller<Message> marshaller) {
+        return marshaller.parse(InputStream.nullInputStream());
+    }
+}

@@ -1,0 +1,41 @@
+package io.drover.api.http;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** The files of the web page. They are read on demand, so an agent that nobody looks at keeps none in memory. */
+final class PageFiles {
+    private static final String SCRIPT = "text/javascript; charset=utf-8";
+
+    private static final List<String> MODULES = List.of(
+            "page",
+            "live",
+            "format",
+            "overview",
+            "hosts",
+            "vms",
+            "operations",
+            "timeline",
+            "settings",
+            "actions",
+            "dialog");
+
+    private PageFiles() {}
+
+    static Page index() {
+        return Page.resource("page.html", "text/html; charset=utf-8");
+    }
+
+    /** Returns all other files, by path. */
+    static Map<String, Supplier<Page>> assets() {
+        Map<String, Supplier<Page>> assets = new HashMap<>();
+        MODULES.forEach(name -> assets.put("/" + name + ".js", () -> Page.resource(name + ".js", SCRIPT)));
+        assets.put(
+                "/lit-html.js", () -> Page.resource("/META-INF/resources/webjars/lit-html/3.3.1/lit-html.js", SCRIPT));
+        assets.put("/page.css", () -> Page.resource("page.css", "text/css; charset=utf-8"));
+        assets.put("/icon.svg", () -> Page.resource("icon.svg", "image/svg+xml"));
+        return assets;
+    }
+}

@@ -1,0 +1,98 @@
+// One button for each thing that the page can do. Each names its call, its form, and the role that it needs.
+import { html, nothing } from "./lit-html.js";
+import { live } from "./live.js";
+import { ask } from "./dialog.js";
+
+const ROLES = ["viewer", "operator", "administrator", "agent"];
+
+/** Only hides what would be refused: the agent checks the role itself. */
+const button = (role, verb, object, method, request, fields = []) =>
+  ROLES.indexOf(live.snapshot.role) < ROLES.indexOf(role)
+    ? nothing
+    : html`<button aria-label="${verb} ${object}" @click=${() => ask({ verb, object, method, request, fields })}>${verb}</button>`;
+
+const operate = button.bind(null, "operator");
+const administer = button.bind(null, "administrator");
+
+export const drain = (node) =>
+  operate("Drain", node, "DrainNode", ({ force }) => ({ node, force }), [
+    { name: "force", label: "Restart VMs that cannot move live", type: "checkbox" },
+  ]);
+
+export const resume = (node) =>
+  operate("Resume", node, "ResumeNode", ({ failback }) => ({ node, failback }), [
+    { name: "failback", label: "Bring its VMs back", choices: { Immediate: "Now", Policy: "As each VM's settings say", None: "No" } },
+  ]);
+
+export const evacuate = (node) => operate("Evacuate", node, "EvacuateNode", () => ({ node }));
+
+export const clearQuarantine = (node) => operate("Release", node + " from quarantine", "ClearQuarantine", () => ({ node }));
+
+export const cancel = (id, title) => operate("Cancel", title.toLowerCase(), "CancelOperation", () => ({ id }));
+
+export const migrate = (vm, targets) =>
+  operate("Migrate", vm, "MigrateVm", ({ target, kind }) => ({ vm, target, kind }), [
+    { name: "target", label: "To", choices: { "": "The best host", ...Object.fromEntries(targets.map((node) => [node, node])) } },
+    { name: "kind", label: "How", choices: { Live: "Live", Quick: "Save and restore", Restart: "Shut down and start" } },
+  ]);
+
+export const start = (vm) => operate("Start", vm, "StartVm", () => ({ vm }));
+
+export const stop = (vm) =>
+  operate("Stop", vm, "StopVm", ({ turnOff }) => ({ vm, turnOff }), [
+    { name: "turnOff", label: "Turn it off without a shutdown", type: "checkbox" },
+  ]);
+
+export const setVm = (vm) =>
+  administer("Change", vm, "SetVm", ({ setting, value }) => ({ vm, values: { [setting]: value } }), [
+    {
+      name: "setting",
+      label: "Setting",
+      choices: {
+        priority: "Priority",
+        preferredOwners: "Preferred hosts",
+        possibleOwners: "Possible hosts",
+        memory: "Memory",
+        cpus: "Processors",
+      },
+    },
+    { name: "value", label: "New value" },
+  ]);
+
+export const arm = () => administer("Arm", "the cluster", "Arm", () => ({}));
+
+export const disarm = () =>
+  administer("Disarm", "the cluster", "Disarm", ({ seconds }) => (seconds ? { length: Number(seconds) } : {}), [
+    { name: "seconds", label: "For", choices: { 1800: "30 minutes", 7200: "2 hours", 28800: "8 hours", "": "Until it is armed" } },
+  ]);
+
+export const addRule = () =>
+  administer(
+    "Add",
+    "a rule",
+    "AddRule",
+    ({ name, kind, vms, enforced }) => ({
+      rule: {
+        name,
+        kind,
+        enforced,
+        vms: vms
+          .split(",")
+          .map((vm) => vm.trim())
+          .filter(Boolean),
+      },
+    }),
+    [
+      { name: "name", label: "Name" },
+      { name: "kind", label: "Keep the VMs", choices: { Separate: "On separate hosts", Together: "Together" } },
+      { name: "vms", label: "VMs, separated by commas" },
+      { name: "enforced", label: "Enforce it: move VMs, and keep them waiting", type: "checkbox" },
+    ],
+  );
+
+export const removeRule = (name) => administer("Remove", "rule " + name, "RemoveRule", () => ({ name }));
+
+export const setConfig = ({ name, value }) =>
+  administer("Change", name, "SetConfig", (form) => ({ values: { [name]: form.value } }), [
+    { name: "value", label: "New value; empty for the default", value },
+  ]);

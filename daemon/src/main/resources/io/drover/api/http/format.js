@@ -1,0 +1,74 @@
+// The small parts that all views share.
+import { html, nothing } from "./lit-html.js";
+
+const MOODS = {
+  good: ["Healthy", "Up", "Running", "Completed", "Done"],
+  bad: ["NoCoordinator", "Down", "Failed", "Critical", "Fatal", "Error"],
+  busy: ["Migrating", "Starting", "Stopping", "Joining", "InProgress"],
+  idle: ["Off", "Saved", "Waiting", "Cancelled", "Info"],
+};
+
+export const mood = (word) => Object.keys(MOODS).find((name) => MOODS[name].includes(word)) ?? "warn";
+
+/** Turns "NoAutoStart" into "no auto start". */
+export const words = (word = "") => word.replace(/([a-z])([A-Z])/g, "$1 $2").toLowerCase();
+
+export const sentence = (text) => text.charAt(0).toUpperCase() + text.slice(1);
+
+export const total = (counts) => Object.values(counts).reduce((sum, count) => sum + count, 0);
+
+export const counted = (count, noun) => `${count.toLocaleString("en")} ${noun}${count === 1 ? "" : "s"}`;
+
+export const badge = (word, kind = mood(word)) => html`<span class="badge ${kind}">${words(word)}</span>`;
+
+export function size(bytes) {
+  const unit = bytes >= 2 ** 40 ? 40 : bytes >= 2 ** 30 ? 30 : 20;
+  return `${Number((bytes / 2 ** unit).toFixed(1))} ${{ 20: "MiB", 30: "GiB", 40: "TiB" }[unit]}`;
+}
+
+export const duration = (seconds) =>
+  seconds === undefined ? "" : seconds < 1 ? `${Math.round(seconds * 1000)} ms` : `${seconds.toFixed(1)} s`;
+
+const CLOCK = new Intl.DateTimeFormat(undefined, { weekday: "short", hour: "2-digit", minute: "2-digit", second: "2-digit" });
+
+export const time = (at) => (at ? html`<time datetime=${at} title=${at}>${CLOCK.format(new Date(at))}</time>` : nothing);
+
+export function address({ view, ...query }) {
+  const given = new URLSearchParams(Object.entries(query).filter(([, value]) => value));
+  return "#" + view + (given.size ? "?" + given : "");
+}
+
+export const vmLink = (name) => html`<a href=${address({ view: "vm", name })}>${name}</a>`;
+
+/** Draws a table that may scroll sideways. Each row is a list of cells. */
+export const table = (label, heads, rows) => html`
+  <div class="table" role="region" aria-label=${label} tabindex="0">
+    <table>
+      <thead><tr>${heads.map((head) => html`<th scope="col" aria-sort=${head.order ?? nothing}>${head.title ?? head}</th>`)}</tr></thead>
+      <tbody>${rows.map((cells) => html`<tr>${cells.map((cell) => html`<td>${cell}</td>`)}</tr>`)}</tbody>
+    </table>
+  </div>`;
+
+export const refusal = (problem) => html`
+  <div class="refusal">
+    <p><strong>${sentence(problem.what)}:</strong> ${problem.why}</p>
+    ${problem.remedies.map((remedy) => html`<p>To do: ${remedy}</p>`)}
+  </div>`;
+
+/** Draws the result of a query once it is there. */
+export const whenLoaded = ({ answer, problem }, draw) =>
+  answer ? draw(answer) : problem ? refusal(problem) : html`<p class="muted">Loading</p>`;
+
+export const filter = (label, place) => html`
+  <input type="search" aria-label=${label} placeholder=${label} .defaultValue=${place.filter ?? ""}
+    @input=${(event) => location.replace(address({ ...place, filter: event.target.value, page: 0 }))}>`;
+
+export const pager = ({ page, pages }, place) =>
+  pages > 1
+    ? html`
+  <nav class="pager" aria-label="Pages">
+    ${page > 0 ? html`<a href=${address({ ...place, page: page - 1 })}>Previous</a>` : nothing}
+    <span>Page ${page + 1} of ${pages}</span>
+    ${page + 1 < pages ? html`<a href=${address({ ...place, page: page + 1 })}>Next</a>` : nothing}
+  </nav>`
+    : nothing;

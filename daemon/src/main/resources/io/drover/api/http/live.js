@@ -1,0 +1,90 @@
+// Everything that talks to an agent: the stream of snapshots, calls, and the move to another agent.
+
+/** Longer than an agent takes to give up on a lost coordinator and answer by itself. */
+const SILENCE_MILLIS = 7000;
+const FAILURE_MILLIS = 1500;
+const RELOAD_MILLIS = 2000;
+
+/** The latest snapshot, the view it was made for, and whether the agent has stopped answering. */
+export const live = { snapshot: undefined, view: undefined, isLost: false };
+
+const loaded = new Map();
+let changed = () => {};
+let stream;
+let watchdog;
+
+export function onChange(listener) {
+  changed = listener;
+}
+
+/** Asks the agent for the snapshots that a place of the page needs. */
+export function follow(place) {
+  stream?.close();
+  stream = new EventSource("live?" + new URLSearchParams(place));
+  let hasFailed = false;
+  const expect = (millis) => {
+    clearTimeout(watchdog);
+    watchdog = setTimeout(() => lose(place), millis);
+  };
+  stream.onopen = () => {
+    hasFailed = false;
+    expect(SILENCE_MILLIS);
+  };
+  stream.onmessage = (event) => {
+    const begun = performance.now();
+    Object.assign(live, { snapshot: JSON.parse(event.data), view: place.view, isLost: false });
+    expect(SILENCE_MILLIS);
+    changed();
+    performance.clearMeasures("update");
+    performance.measure("update", { start: begun });
+  };
+  // The agent ends each stream after a while, so one error is no failure yet.
+  stream.onerror = () => {
+    if (!hasFailed) expect(FAILURE_MILLIS);
+    hasFailed = true;
+  };
+  expect(SILENCE_MILLIS);
+}
+
+/** Goes on at the first other agent that answers, or else keeps trying this one. */
+async function lose(place) {
+  live.isLost = true;
+  changed();
+  const reach = async (origin) => {
+    await fetch(origin + "/healthz", { mode: "no-cors", credentials: "include", signal: AbortSignal.timeout(2000) });
+    return origin;
+  };
+  const lost = stream;
+  const other = await Promise.any((live.snapshot?.others ?? []).map(reach)).catch(() => undefined);
+  if (!live.isLost || stream !== lost) return;
+  if (other) location.replace(other + "/" + location.hash);
+  else follow(place);
+}
+
+/** Calls a method of the API. Resolves to {answer} or {problem}; never rejects. */
+export async function call(method, request, key) {
+  try {
+    const response = await fetch("api/v1/" + method, {
+      method: "POST",
+      headers: { "Content-Type": "application/json", ...(key && { "Idempotency-Key": key }) },
+      body: JSON.stringify(request),
+    });
+    return { [response.ok ? "answer" : "problem"]: await response.json() };
+  } catch {
+    return { problem: { what: "the agent does not answer", why: "a change may or may not have been made", remedies: ["try again"] } };
+  }
+}
+
+/** Returns the last result of a query, and repeats the query in the background if that is old. */
+export function load(method, request = {}, key = JSON.stringify(request)) {
+  if (loaded.get(method)?.key !== key) loaded.set(method, { key, result: {}, at: -Infinity });
+  const entry = loaded.get(method);
+  if (performance.now() - entry.at > RELOAD_MILLIS) {
+    entry.at = Infinity;
+    call(method, request).then((result) => {
+      Object.assign(entry, { result, at: performance.now() });
+      changed();
+    });
+  }
+  return entry.result;
+}

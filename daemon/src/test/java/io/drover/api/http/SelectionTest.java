@@ -1,0 +1,69 @@
+package io.drover.api.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.NodeState;
+import io.drover.proto.v1.VmState;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class SelectionTest {
+    private static GetStatusResponse.Builder cluster(int nodes, int vmsEach) {
+        GetStatusResponse.Builder status = GetStatusResponse.newBuilder();
+        for (int node = 0; node < nodes; node++) {
+            status.addNodesBuilder().setName("hv" + node).setState(NodeState.NODE_STATE_UP);
+            for (int vm = 0; vm < vmsEach; vm++) {
+                status.addVmsBuilder()
+                        .setName("vm" + node + "-" + vm)
+                        .setNode("hv" + node)
+                        .setMemory(vm)
+                        .setState(VmState.VM_STATE_RUNNING);
+            }
+        }
+        return status;
+    }
+
+    private static List<String> names(JsonNode tree, String kind) {
+        return tree.path("status").path(kind).findValuesAsText("name");
+    }
+
+    @Test
+    void whatIsWrongInALargeClusterIsOnTheFirstPageAndTheTotalsAreWhole() {
+        GetStatusResponse.Builder status = cluster(1_000, 40);
+        status.getNodesBuilder(999).setState(NodeState.NODE_STATE_DOWN);
+        status.getVmsBuilder(39_999).setState(VmState.VM_STATE_FAILED);
+
+        JsonNode tree = new Selection("hosts", "", "", 0).of(status.build());
+
+        assertThat(names(tree, "nodes")).hasSize(24).startsWith("hv999");
+        assertThat(names(tree, "vms")).hasSize(24 * 24).contains("vm999-39");
+        assertThat(tree.path("vms").toString()).isEqualTo("{\"Running\":39999,\"Failed\":1}");
+        assertThat(tree.at("/hosted/hv999").asInt()).isEqualTo(40);
+    }
+
+    @Test
+    void aVmThatArrivesFromAnotherPageIsShown() {
+        GetStatusResponse.Builder status = cluster(30, 1);
+        status.getVmsBuilder(29).getMoveBuilder().setSource("hv29").setTarget("hv0");
+
+        assertThat(names(new Selection("hosts", "", "", 0).of(status.build()), "vms"))
+                .contains("vm29-0")
+                .doesNotContain("vm28-0");
+    }
+
+    @Test
+    void theTableIsFilteredSortedAndPaged() {
+        GetStatusResponse status = cluster(3, 60).build();
+
+        assertThat(names(new Selection("vms", " HV1 running", "-memory", 0).of(status), "vms"))
+                .hasSize(50)
+                .startsWith("vm1-59", "vm1-58");
+        JsonNode beyond = new Selection("vms", "hv1", "-memory", 7).of(status);
+        assertThat(names(beyond, "vms")).hasSize(10).endsWith("vm1-0");
+        assertThat(beyond.path("page").asInt()).isEqualTo(1);
+        assertThat(names(new Selection("vms", "nothing", "", 0).of(status), "vms"))
+                .isEmpty();
+    }
+}
