@@ -36,11 +36,12 @@ final class OneVoterAtATime extends Invariant {
                     && change.after() instanceof VoterSet after
                     && after.version() != before.version()) {
                 check(before, after);
+            } else if (change.after() instanceof VoterSet first
+                    && first.known()
+                    && first.previous().isEmpty()) {
+                checkFirstOfEra(first);
             } else if (change.after() instanceof VoterSet same && same.known()) {
-                // The first set of an era has no promises of an earlier one to wait for.
-                knownSince = same.previous().isEmpty()
-                        ? Long.MIN_VALUE
-                        : cluster.world().kernel().now();
+                knownSince = cluster.world().kernel().now();
             } else if (change.after() instanceof ClusterSettings settings
                     && settings.lease().duration().toNanos() != length) {
                 lengthBefore = length;
@@ -57,18 +58,18 @@ final class OneVoterAtATime extends Invariant {
         return mayLive ? Math.max(length, lengthBefore) : length;
     }
 
-    /** A forced set shares no majority with the one before, so it is safe only if no lease is left. */
-    private void checkForced(VoterSet after) {
-        knownSince = Long.MIN_VALUE;
+    /** A forced set shares no majority with the one before, so it may count only once no lease of that is left. */
+    private void checkFirstOfEra(VoterSet first) {
         cluster.agents().stream()
                 .filter(agent -> agent.leaseState() == LeaseState.HELD || agent.leaseState() == LeaseState.ENDING)
-                .forEach(agent ->
-                        broken(after + " is forced while " + agent.machine().id() + " holds a lease"));
+                .filter(agent -> agent.voters().era() < first.era())
+                .forEach(agent -> broken(
+                        first + " counts while " + agent.machine().id() + " holds a lease of " + agent.voters()));
     }
 
     private void check(VoterSet before, VoterSet after) {
         if (after.era() > before.era()) {
-            checkForced(after);
+            knownSince = Long.MIN_VALUE;
             return;
         }
         TreeSet<NodeId> different = new TreeSet<>(before.members());

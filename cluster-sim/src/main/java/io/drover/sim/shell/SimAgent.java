@@ -5,6 +5,7 @@ import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
 import io.drover.model.ProbeStatus;
 import io.drover.model.VmId;
+import io.drover.model.VoterSet;
 import io.drover.node.Identity;
 import io.drover.node.LeaseParts;
 import io.drover.node.Node;
@@ -147,6 +148,11 @@ public final class SimAgent {
 
     public LeaseState leaseState() {
         return lease.keeper().state(node.incarnation());
+    }
+
+    /** Returns the voters whose promises it counts. */
+    public VoterSet voters() {
+        return lease.keeper().voters();
     }
 
     /** Returns whether the agent has no work in progress. */

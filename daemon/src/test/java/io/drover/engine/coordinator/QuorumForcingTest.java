@@ -55,6 +55,21 @@ class QuorumForcingTest extends FailoverFixture {
     }
 
     @Test
+    void theNewVotersProveNothingUntilEveryNodeHasHeardOfThem() {
+        ClusterModel cluster = ClusterModel.of(4).ticks(2);
+        cluster.host("hv2").powerOff();
+        cluster.host("hv3").powerOff();
+        cluster.ticks(30).ask(force());
+        cluster.host("hv4").cut(true);
+
+        assertThat(cluster.ticks(30).voters().known()).isFalse();
+        assertThat(cluster.node("hv4").fencing()).isNotEqualTo(FencingState.FENCED);
+
+        cluster.host("hv4").cut(false);
+        cluster.until(() -> cluster.voters().known(), PATIENCE);
+    }
+
+    @Test
     void removingTheLostNodesEndsItToo() {
         ClusterModel cluster = withoutMajority(30);
         cluster.ask(force());

@@ -9,6 +9,7 @@ import io.drover.model.FencingState;
 import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
+import io.drover.model.NodeReport;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
@@ -138,7 +139,22 @@ public final class Voters {
         boolean isAddedTold = voters.members().stream()
                 .filter(member -> !previous.contains(member))
                 .allMatch(member -> hasOnDisk(member, view) || isNotNeeded(member, view));
-        return isAddedTold && open < previous.size() / 2 + 1;
+        boolean isForced = previous.isEmpty() && voters.era() > 0;
+        return isAddedTold && open < previous.size() / 2 + 1 && (!isForced || isEarlierEraOver(view));
+    }
+
+    /**
+     * Returns whether no node relies on the voters before a forced quorum. Those may have returned and promised again
+     * while the write was under way, and the new voters cannot revoke that.
+     */
+    private static boolean isEarlierEraOver(ClusterView view) {
+        return view.nodes().values().stream()
+                .filter(node -> node.record().incarnation() > 0 && !NodeStates.isGone(node.record()))
+                .allMatch(node -> node.report()
+                        .map(NodeReport::voters)
+                        .filter(used -> used.version() == 0
+                                || used.era() == view.voters().era())
+                        .isPresent());
     }
 
     /**
