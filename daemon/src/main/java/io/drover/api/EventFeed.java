@@ -3,6 +3,7 @@ package io.drover.api;
 import io.drover.api.events.EventJournal;
 import io.drover.coordination.codec.Times;
 import io.drover.model.NodeId;
+import io.drover.proto.client.EventFilter;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.ListEventsRequest;
@@ -14,6 +15,7 @@ import io.grpc.Channel;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -61,34 +63,42 @@ public final class EventFeed {
         this.patience = patience;
     }
 
-    /** Returns the newest events from all nodes that respond. */
+    /** Returns the newest events that pass the filters, from all nodes that respond. */
     CompletionStage<ListEventsResponse> list(ListEventsRequest request, Map<NodeId, Channel> peers) {
         int limit = request.getLimit() == 0 ? LIMIT_DEFAULT : Math.min(LIMIT_MOST, Math.max(1, request.getLimit()));
         boolean isOwnOnly = request.getLocalOnly() || Forwarding.isForwarded();
         Supplier<CompletionStage<ListEventsResponse>> answer = isOwnOnly
-                ? () -> CompletableFuture.completedStage(
-                        ListEventsResponse.newBuilder().addAllEvents(own(limit)).build())
-                : () -> gather(limit, peers);
-        if (limit <= EventJournal.IN_MEMORY) {
+                ? () -> CompletableFuture.completedStage(ListEventsResponse.newBuilder()
+                        .addAllEvents(own(request, limit))
+                        .build())
+                : () -> gather(request, limit, peers);
+        if (limit <= EventJournal.IN_MEMORY && new EventFilter(request).isEmpty()) {
             return answer.get();
         }
         // The queues are separate, or two agents that query each other would deadlock.
         return (isOwnOnly ? longOwn : longGathered).next(answer);
     }
 
-    private List<Event> own(int limit) {
-        return journal.latest(limit).stream().map(EventCodec::toProto).toList();
+    private List<Event> own(ListEventsRequest request, int limit) {
+        EventFilter filter = new EventFilter(request);
+        Instant horizon = request.hasSince() ? Times.fromProto(request.getSince()) : Instant.MIN;
+        return journal.latest(limit, horizon, event -> filter.test(EventCodec.toProto(event))).stream()
+                .map(EventCodec::toProto)
+                .toList();
     }
 
-    private CompletionStage<ListEventsResponse> gather(int limit, Map<NodeId, Channel> peers) {
-
-        ListEventsRequest question = ListEventsRequest.newBuilder()
+    private CompletionStage<ListEventsResponse> gather(
+            ListEventsRequest request, int limit, Map<NodeId, Channel> peers) {
+        EventFilter filter = new EventFilter(request);
+        ListEventsRequest question = request.toBuilder()
+                .clearPageSize()
+                .clearPageToken()
                 .setLimit(limit)
                 .setLocalOnly(true)
                 .build();
         // Merge each response on arrival, so that only the newest events stay in memory at any cluster size.
         PriorityQueue<Event> newest = new PriorityQueue<>(OLDEST_FIRST);
-        newest.addAll(own(limit));
+        newest.addAll(own(request, limit));
         Set<String> silent = new ConcurrentSkipListSet<>();
         List<CompletableFuture<Void>> merged = new ArrayList<>();
         peers.forEach((node, peer) -> merged.add(ask(peer, question)
@@ -98,7 +108,8 @@ public final class EventFeed {
                         return;
                     }
                     synchronized (newest) {
-                        newest.addAll(theirs.getEventsList());
+                        // An older agent ignores the filters.
+                        theirs.getEventsList().stream().filter(filter).forEach(newest::add);
                         while (newest.size() > limit) {
                             newest.remove();
                         }

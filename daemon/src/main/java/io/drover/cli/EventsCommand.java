@@ -6,6 +6,8 @@ import io.drover.cli.output.EventView;
 import io.drover.cli.output.Printer;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
+import io.drover.cli.shell.Surroundings;
+import io.drover.proto.client.EventFilter;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.ListEventsRequest;
 import io.drover.proto.v1.ListEventsResponse;
@@ -15,7 +17,9 @@ import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code drover events}. */
@@ -30,6 +34,9 @@ final class EventsCommand extends BaseCommand.Client {
     @Option(names = "--limit", paramLabel = "N", description = "The newest N, 1 to 10000. Default: 100.")
     private int limit = DEFAULT_LIMIT;
 
+    @Mixin
+    private final EventOptions filters = new EventOptions();
+
     @Override
     ExitCode run(ClusterClient client) {
         if (limit < 1 || limit > GREATEST_LIMIT) {
@@ -39,39 +46,60 @@ final class EventsCommand extends BaseCommand.Client {
                     "",
                     "give another");
         }
-        return follow ? follow(client) : list(client);
+        Surroundings here = program().surroundings();
+        ListEventsRequest request = filters.request(here.clock().instant().atZone(here.zone()))
+                .setLimit(limit)
+                .build();
+        if (follow && request.hasUntil()) {
+            throw CommandException.of(ExitCode.USAGE, "--follow has no end", "", "leave out --until or --follow");
+        }
+        return follow ? follow(client, request) : list(client, request);
     }
 
-    private ExitCode list(ClusterClient client) {
-        ListEventsRequest request =
-                ListEventsRequest.newBuilder().setLimit(limit).build();
+    private List<Event> past(ClusterClient client, ListEventsRequest request) {
         ListEventsResponse answer = client.read(stub -> stub.listEvents(request));
-        List<Event> events = answer.getEventsList();
+        if (answer.getSilentNodesCount() > 0) {
+            program().note("could not be asked: " + String.join(", ", answer.getSilentNodesList()));
+        }
+        // An older agent ignores the filters.
+        return answer.getEventsList().stream().filter(new EventFilter(request)).toList();
+    }
+
+    private ExitCode list(ClusterClient client, ListEventsRequest request) {
+        List<Event> events = past(client, request);
         Printer printer = program().printer();
         printer.print(
                 () -> ProtoJson.array(events),
                 () -> EventView.list(events, program().surroundings().zone(), printer.colours()));
-        if (answer.getSilentNodesCount() > 0) {
-            program().note("could not be asked: " + String.join(", ", answer.getSilentNodesList()));
+        if (events.size() == limit && request.hasSince()) {
+            program().note("these are the newest " + limit + "; see more with --limit");
         }
         return ExitCode.DONE;
     }
 
-    private ExitCode follow(ClusterClient client) {
+    private ExitCode follow(ClusterClient client, ListEventsRequest request) {
         Printer printer = program().printer();
         ZoneId zone = program().surroundings().zone();
+        EventFilter filter = new EventFilter(request);
         // The stream is reopened periodically, so skip duplicates by each origin's sequence number.
         Map<String, Long> seen = new HashMap<>();
-        WatchEventsRequest request =
-                WatchEventsRequest.newBuilder().setBacklog(limit).build();
-        client.<WatchEventsResponse>follow(stub -> stub.watchEvents(request), message -> {
-            Event event = message.getEvent();
+        Consumer<Event> show = event -> {
             // A notice of missing events has no number.
-            if (event.getSequence() == 0 || event.getSequence() > seen.getOrDefault(event.getOrigin(), 0L)) {
+            if (event.getSequence() == 0
+                    || (event.getSequence() > seen.getOrDefault(event.getOrigin(), 0L) && filter.test(event))) {
                 seen.merge(event.getOrigin(), event.getSequence(), Math::max);
                 printer.printNext(
                         () -> ProtoJson.tree(event), () -> List.of(EventView.line(event, zone, printer.colours())));
             }
+        };
+        if (!filter.isEmpty()) {
+            // The stream's backlog is not filtered, so it may hold none of them.
+            past(client, request).forEach(show);
+        }
+        WatchEventsRequest watch =
+                WatchEventsRequest.newBuilder().setBacklog(limit).build();
+        client.<WatchEventsResponse>follow(stub -> stub.watchEvents(watch), message -> {
+            show.accept(message.getEvent());
             return !program().surroundings().out().checkError();
         });
         return ExitCode.DONE;

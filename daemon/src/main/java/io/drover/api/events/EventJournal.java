@@ -8,11 +8,14 @@ import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -103,11 +106,38 @@ public final class EventJournal implements AutoCloseable {
      * @param limit the most events to return; at least 0
      */
     public List<Event> latest(int limit) {
-        List<Event> fromMemory;
+        return latest(limit, Instant.MIN, any -> true);
+    }
+
+    /**
+     * Returns the newest events that are wanted, oldest first. Reads the files if memory holds too few.
+     *
+     * @param limit the most events to return; at least 0
+     * @param horizon no earlier event is wanted, so the files are not read if memory reaches back that far
+     */
+    public List<Event> latest(int limit, Instant horizon, Predicate<Event> isWanted) {
+        List<Event> recent;
         synchronized (lock) {
-            fromMemory = List.copyOf(newest);
+            recent = List.copyOf(newest);
         }
-        return withOlder(fromMemory, limit);
+        List<Event> found = recent.stream().filter(isWanted).toList();
+        Optional<Event> oldest = recent.stream().findFirst();
+        boolean isAll = oldest.filter(
+                        first -> first.sequence() == 1 || first.at().isBefore(horizon))
+                .isPresent();
+        if (isAll || limit <= found.size()) {
+            return found.subList(Math.max(0, found.size() - limit), found.size());
+        }
+        long before = oldest.map(Event::sequence).orElse(Long.MAX_VALUE);
+        try {
+            List<Event> events = new ArrayList<>(
+                    files.read(event -> event.sequence() < before && isWanted.test(event), limit - found.size()));
+            events.addAll(found);
+            return events;
+        } catch (IOException e) {
+            LOG.warn("events: the files cannot be read: {}", e.toString());
+            return found;
+        }
     }
 
     /**
@@ -137,21 +167,6 @@ public final class EventJournal implements AutoCloseable {
     @Override
     public void close() {
         writer.close();
-    }
-
-    private List<Event> withOlder(List<Event> fromMemory, int limit) {
-        if (limit <= fromMemory.size()) {
-            return fromMemory.subList(fromMemory.size() - Math.max(0, limit), fromMemory.size());
-        }
-        long before = fromMemory.isEmpty() ? Long.MAX_VALUE : fromMemory.get(0).sequence();
-        try {
-            List<Event> events = new ArrayList<>(files.read(before, limit - fromMemory.size()));
-            events.addAll(fromMemory);
-            return events;
-        } catch (IOException e) {
-            LOG.warn("events: the files cannot be read: {}", e.toString());
-            return fromMemory;
-        }
     }
 
     /** Returns the newest {@code limit} events, including those only on disk. The caller holds the lock. */

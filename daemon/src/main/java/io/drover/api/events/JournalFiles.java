@@ -15,6 +15,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Stores events in {@code events.jsonl}, which rotates to {@code events.1.jsonl} when full. Writes are not synced, so a
@@ -102,23 +103,24 @@ final class JournalFiles {
         }
     }
 
-    /** Returns up to {@code limit} of the newest events numbered below {@code before}, oldest first. */
-    synchronized List<Event> read(long before, int limit) throws IOException {
+    /** Returns up to {@code limit} of the newest events that are wanted, oldest first. */
+    synchronized List<Event> read(Predicate<Event> isWanted, int limit) throws IOException {
         ArrayDeque<Event> newest = new ArrayDeque<>();
         for (Path file : List.of(previous, current)) {
             if (Files.exists(file)) {
-                collect(file, before, limit, newest);
+                collect(file, isWanted, limit, newest);
             }
         }
         return List.copyOf(newest);
     }
 
-    private static void collect(Path file, long before, int limit, ArrayDeque<Event> newest) throws IOException {
+    private static void collect(Path file, Predicate<Event> isWanted, int limit, ArrayDeque<Event> newest)
+            throws IOException {
         // Avoid Files.newBufferedReader, so that invalid UTF-8 spoils only its own line.
         try (BufferedReader reader =
                 new BufferedReader(new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-                Optional<Event> event = EventLine.read(line).filter(found -> found.sequence() < before);
+                Optional<Event> event = EventLine.read(line).filter(isWanted);
                 if (event.isPresent()) {
                     newest.addLast(event.get());
                     if (newest.size() > limit) {
@@ -208,7 +210,7 @@ final class JournalFiles {
                 .flatMap(Optional::stream)
                 .forEach(newest::addLast);
         if (newest.isEmpty()) {
-            collect(path, Long.MAX_VALUE, 1, newest);
+            collect(path, any -> true, 1, newest);
         }
         return newest.stream().mapToLong(Event::sequence).max().orElse(0);
     }

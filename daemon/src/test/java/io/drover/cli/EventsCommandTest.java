@@ -1,0 +1,76 @@
+package io.drover.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.cli.output.Quantities;
+import io.drover.proto.v1.Event;
+import io.drover.proto.v1.ListEventsRequest;
+import io.drover.proto.v1.Severity;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The filters of {@code drover events}. The fake agent ignores them, as an older one does. */
+class EventsCommandTest {
+    @TempDir
+    Path home;
+
+    @ParameterizedTest
+    @CsvSource({"2h, -120", "9:30, -150", "11:59:00, -1"})
+    void ageAndTimeOfDayCountFromNow(String text, long minutes) throws IOException {
+        assertThat(since(text)).isEqualTo(Samples.NOON.plusSeconds(minutes * 60));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2026-03-01", "2026-03-01 00:00", "2026-03-01T00:00:00Z", "2026-03-01T01:00+01:00"})
+    void datesAreTakenAsTablesAndJsonPrintThem(String text) throws IOException {
+        assertThat(since(text)).isEqualTo("2026-03-01T00:00:00Z");
+    }
+
+    private Instant since(String text) throws IOException {
+        try (FakeCluster cluster = new FakeCluster()) {
+            new Run(home).agents(cluster.address()).drover("events", "--since", text);
+            return Quantities.instant(
+                    cluster.requests(ListEventsRequest.class).get(0).getSince());
+        }
+    }
+
+    @Test
+    void answerOfAnOlderAgentIsFiltered() throws IOException {
+        Event.Builder event =
+                Event.newBuilder().setTopic("vm").setSubject("web").setSeverity(Severity.SEVERITY_ERROR);
+        try (FakeCluster cluster = new FakeCluster()) {
+            cluster.events(
+                    event.clone().setText("wanted").build(),
+                    event.clone()
+                            .setText("harmless")
+                            .setSeverity(Severity.SEVERITY_INFO)
+                            .build(),
+                    event.clone().setText("foreign").setSubject("db").build());
+
+            Run.Result result =
+                    new Run(home).agents(cluster.address()).drover("events", "--vm", "web", "--severity", "Warning");
+
+            assertThat(result.out()).contains("wanted").doesNotContain("harmless", "foreign");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--since soon, is not a time",
+        "--since 1h --until 2h, exchange them",
+        "--severity bad, choose info",
+        "--follow --until 1h, leave out --until"
+    })
+    void mistakeIsNamed(String options, String answer) {
+        Run.Result result = new Run(home).drover(("events " + options).split(" "));
+
+        assertThat(result.exit()).isEqualTo(2);
+        assertThat(result.err()).contains(answer);
+    }
+}

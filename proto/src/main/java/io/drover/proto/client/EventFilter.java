@@ -1,0 +1,61 @@
+package io.drover.proto.client;
+
+import com.google.protobuf.Timestamp;
+import io.drover.proto.v1.Event;
+import io.drover.proto.v1.ListEventsRequest;
+import io.drover.proto.v1.Severity;
+import java.util.Comparator;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * The filters of a {@link ListEventsRequest}. Agents apply them. Clients need them for {@code WatchEvents}, and for the
+ * answers of older agents, which ignore filters. Names match in any case, and a node's with any domain. Immutable.
+ */
+public final class EventFilter implements Predicate<Event> {
+    private static final Comparator<Timestamp> EARLIER_FIRST =
+            Comparator.comparingLong(Timestamp::getSeconds).thenComparingInt(Timestamp::getNanos);
+
+    private final ListEventsRequest request;
+    private final Pattern node;
+
+    public EventFilter(ListEventsRequest request) {
+        this.request = request;
+        // An address has dots too, but no domain.
+        String host = request.getNode().replaceFirst("\\.[^0-9].*", "");
+        this.node = Pattern.compile(
+                "(?<![\\w.-])" + Pattern.quote(host) + "(\\.[\\w.-]+)?(?![\\w-])", Pattern.CASE_INSENSITIVE);
+    }
+
+    /** Whether every event passes. */
+    public boolean isEmpty() {
+        return request.getVm().isEmpty()
+                && request.getNode().isEmpty()
+                && !request.hasSince()
+                && !request.hasUntil()
+                && request.getLeastSeverityValue() <= Severity.SEVERITY_INFO_VALUE;
+    }
+
+    @Override
+    public boolean test(Event event) {
+        return event.getSeverityValue() >= request.getLeastSeverityValue()
+                && (!request.hasSince() || EARLIER_FIRST.compare(event.getAt(), request.getSince()) >= 0)
+                && (!request.hasUntil() || EARLIER_FIRST.compare(event.getAt(), request.getUntil()) < 0)
+                && (request.getVm().isEmpty() || concernsVm(event))
+                && (request.getNode().isEmpty() || concernsNode(event));
+    }
+
+    private boolean concernsVm(Event event) {
+        return isAboutVm(event) && event.getSubject().equalsIgnoreCase(request.getVm());
+    }
+
+    private boolean concernsNode(Event event) {
+        String place = isAboutVm(event) ? event.getOrigin() : event.getSubject();
+        return node.matcher(place).matches() || node.matcher(event.getText()).find();
+    }
+
+    /** A VM may have the name of a node, so the subject alone does not tell. */
+    private static boolean isAboutVm(Event event) {
+        return event.getTopic().equals("vm") || event.getTopic().equals("migration");
+    }
+}
