@@ -69,7 +69,7 @@ class ArchitectureTest {
         return Stream.of(
                 room("model.."),
                 room("engine..", "model.."),
-                room("config..", "tls", "hostsetup..", "model.."),
+                room("config..", "files", "tls", "hostsetup..", "model.."),
                 room("coordination", "model.."),
                 room("coordination.codec..", "coordination", "model..", "proto.."),
                 room(
@@ -143,7 +143,7 @@ class ArchitectureTest {
                         "config",
                         "proto.."),
                 room("api.json..", "proto.."),
-                room("cli..", "backup", "tls", "files", "api.json..", "proto.."));
+                room("cli..", "backup", "tls", "files", "api.json..", "model.text", "proto.."));
     }
 
     @ParameterizedTest(name = "{0} knows only {1}")

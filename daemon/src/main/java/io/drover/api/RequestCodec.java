@@ -17,6 +17,10 @@ import io.drover.model.Problem;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
 import io.drover.model.VmId;
+import io.drover.model.text.NameMatch;
+import io.drover.model.text.NearMiss;
+import io.drover.model.text.Printable;
+import io.drover.model.text.SizeText;
 import io.drover.proto.v1.AddRuleRequest;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.AddVoterRequest;
@@ -44,6 +48,7 @@ import io.drover.proto.v1.SetConfigRequest;
 import io.drover.proto.v1.SetVmRequest;
 import io.drover.proto.v1.StartVmRequest;
 import io.drover.proto.v1.StopVmRequest;
+import io.drover.proto.v1.VmSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +57,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Converts operator messages to requests, and rejects invalid ones before any decision is made. */
@@ -67,7 +73,7 @@ final class RequestCodec {
             });
             return new Request.Drain(
                     context(message.getContext()),
-                    new NodeId(message.getNode()),
+                    NodeId.typed(message.getNode()),
                     optionalNode(message.getTarget()),
                     deadline,
                     message.getForce());
@@ -77,25 +83,36 @@ final class RequestCodec {
     static Request resume(ResumeNodeRequest message) {
         return checked(() -> new Request.Resume(
                 context(message.getContext()),
-                new NodeId(message.getNode()),
+                NodeId.typed(message.getNode()),
                 message.getFailback() == io.drover.proto.v1.FailbackMode.FAILBACK_MODE_UNSPECIFIED
                         ? FailbackMode.POLICY
                         : Enums.FAILBACK_MODE.fromProto(message.getFailback())));
     }
 
     static Request evacuate(EvacuateNodeRequest message) {
-        return checked(() -> new Request.Evacuate(context(message.getContext()), new NodeId(message.getNode())));
+        return checked(() -> new Request.Evacuate(context(message.getContext()), NodeId.typed(message.getNode())));
     }
 
     static Request add(AddVmRequest message) {
         return checked(() -> new Request.AddVm(
                 context(message.getContext()),
-                VmCodec.fromProto(message.getSpec()),
+                VmCodec.fromProto(withTypedOwners(message.getSpec())),
                 optionalNode(message.getNode()),
                 message.getDesired() == io.drover.proto.v1.DesiredState.DESIRED_STATE_UNSPECIFIED
                         ? DesiredState.RUNNING
                         : Enums.DESIRED_STATE.fromProto(message.getDesired()),
                 message.getConfirmedOff()));
+    }
+
+    private static VmSpec withTypedOwners(VmSpec spec) {
+        UnaryOperator<List<String>> typed =
+                names -> names.stream().map(name -> NodeId.typed(name).value()).toList();
+        return spec.toBuilder()
+                .clearPreferredOwners()
+                .addAllPreferredOwners(typed.apply(spec.getPreferredOwnersList()))
+                .clearPossibleOwners()
+                .addAllPossibleOwners(typed.apply(spec.getPossibleOwnersList()))
+                .build();
     }
 
     static Request remove(RemoveVmRequest message) {
@@ -123,12 +140,12 @@ final class RequestCodec {
     }
 
     static Request fence(FenceNodeRequest message) {
-        return checked(() -> new Request.Fence(context(message.getContext()), new NodeId(message.getNode())));
+        return checked(() -> new Request.Fence(context(message.getContext()), NodeId.typed(message.getNode())));
     }
 
     static Request confirmDead(ConfirmNodeDeadRequest message) {
         return checked(() -> new Request.ConfirmDead(
-                context(message.getContext()), new NodeId(message.getNode()), message.getForce()));
+                context(message.getContext()), NodeId.typed(message.getNode()), message.getForce()));
     }
 
     static Request forceQuorum(ForceQuorumRequest message) {
@@ -137,20 +154,21 @@ final class RequestCodec {
     }
 
     static Request clearQuarantine(ClearQuarantineRequest message) {
-        return checked(() -> new Request.ClearQuarantine(context(message.getContext()), new NodeId(message.getNode())));
+        return checked(
+                () -> new Request.ClearQuarantine(context(message.getContext()), NodeId.typed(message.getNode())));
     }
 
     static Request removeNode(RemoveNodeRequest message) {
-        return checked(() -> new Request.RemoveNode(context(message.getContext()), new NodeId(message.getNode())));
+        return checked(() -> new Request.RemoveNode(context(message.getContext()), NodeId.typed(message.getNode())));
     }
 
     static Request addVoter(AddVoterRequest message) {
-        return checked(() -> new Request.AddVoter(context(message.getContext()), new NodeId(message.getNode())));
+        return checked(() -> new Request.AddVoter(context(message.getContext()), NodeId.typed(message.getNode())));
     }
 
     static Request removeVoter(RemoveVoterRequest message) {
         return checked(() -> new Request.RemoveVoter(
-                context(message.getContext()), new NodeId(message.getNode()), message.getForce()));
+                context(message.getContext()), NodeId.typed(message.getNode()), message.getForce()));
     }
 
     static Request arm(ArmRequest message) {
@@ -181,7 +199,10 @@ final class RequestCodec {
             String what = values.entrySet().stream()
                     .map(value -> value.getValue().isBlank()
                             ? value.getKey() + " as by default"
-                            : value.getKey() + "=" + value.getValue())
+                            : value.getKey() + "=" + value.getValue()
+                                    + SizeText.warning(value.getValue(), SizeText.Gb.DECIMAL)
+                                            .map(text -> " (" + text + ")")
+                                            .orElse(""))
                     .collect(Collectors.joining(", "));
             return new Request.Configure(
                     context(message.getContext()), settings -> SettingNames.with(settings, values), what);
@@ -215,14 +236,14 @@ final class RequestCodec {
         return checked(() -> new Request.Configure(
                 context(message.getContext()),
                 settings -> {
-                    List<AffinityRule> next = new ArrayList<>(settings.rules());
-                    if (!next.removeIf(known -> known.name().equals(name))) {
-                        throw new IllegalArgumentException("rule '" + name + "': there is none (expected: one of "
-                                + settings.rules().stream()
-                                        .map(AffinityRule::name)
-                                        .toList() + ")");
-                    }
-                    return settings.withRules(next);
+                    List<String> known =
+                            settings.rules().stream().map(AffinityRule::name).toList();
+                    String found = NameMatch.of(name, known)
+                            .orElseThrow(() -> new IllegalArgumentException("rule '" + name + "': there is none"
+                                    + NearMiss.hint(name, known) + " (expected: one of " + known + ")"));
+                    return settings.withRules(settings.rules().stream()
+                            .filter(rule -> !rule.name().equals(found))
+                            .toList());
                 },
                 "rule " + name + " is removed"));
     }
@@ -252,14 +273,14 @@ final class RequestCodec {
 
     private static Request.Context context(RequestContext message) {
         return new Request.Context(
-                message.getActor().isEmpty() ? "unknown" : message.getActor(),
-                message.getReason(),
+                message.getActor().isEmpty() ? "unknown" : Printable.line(message.getActor()),
+                Printable.line(message.getReason()),
                 message.getDryRun(),
                 message.getRequestId());
     }
 
     private static Optional<NodeId> optionalNode(String name) {
-        return name.isEmpty() ? Optional.empty() : Optional.of(new NodeId(name));
+        return name.isEmpty() ? Optional.empty() : Optional.of(NodeId.typed(name));
     }
 
     static io.drover.proto.v1.Plan toProto(Plan plan) {

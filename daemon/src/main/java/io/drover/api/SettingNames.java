@@ -4,18 +4,22 @@ import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageOrBuilder;
-import io.drover.config.DurationText;
-import io.drover.config.SizeText;
 import io.drover.coordination.codec.SettingsCodec;
 import io.drover.coordination.codec.Times;
 import io.drover.model.ClusterSettings;
+import io.drover.model.text.DurationText;
+import io.drover.model.text.NearMiss;
+import io.drover.model.text.SizeText;
+import io.drover.model.text.Words;
 import io.drover.proto.v1.ClusterSettingsRecord;
 import io.drover.proto.v1.Setting;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Reads and writes cluster settings as text, by name. A name is the field's path in the settings message. */
@@ -48,12 +52,16 @@ public final class SettingNames {
     static ClusterSettings with(ClusterSettings settings, Map<String, String> values) {
         ClusterSettingsRecord usual = SettingsCodec.toProto(ClusterSettings.DEFAULTS);
         ClusterSettingsRecord.Builder next = SettingsCodec.toProto(settings).toBuilder();
-        values.forEach((name, value) -> {
-            String meaning = MEANINGS.get(name);
-            if (meaning == null) {
-                throw new IllegalArgumentException("setting '" + name + "': unknown (expected: one of "
-                        + String.join(", ", MEANINGS.keySet()) + ")");
+        Set<String> given = new HashSet<>();
+        values.forEach((written, value) -> {
+            String name = Words.find(written, MEANINGS.keySet())
+                    .orElseThrow(() -> new IllegalArgumentException("setting '" + written + "': unknown"
+                            + NearMiss.hint(written, MEANINGS.keySet()) + " (expected: one of "
+                            + String.join(", ", MEANINGS.keySet()) + ")"));
+            if (!given.add(name)) {
+                throw new IllegalArgumentException(name + " is given twice (expected: each setting once)");
             }
+            String meaning = MEANINGS.get(name);
             try {
                 set(next, name, value.isBlank() ? get(usual, name) : value.strip());
             } catch (IllegalArgumentException e) {
@@ -138,7 +146,7 @@ public final class SettingNames {
                 switch (field.getJavaType()) {
                     case MESSAGE -> Times.toProto(DurationText.parse(text));
                     case ENUM -> word(field.getEnumType().getValues(), text);
-                    case LONG -> text.equals("0") ? 0L : SizeText.parse(text);
+                    case LONG -> SizeText.parse(text);
                     default -> number(text);
                 });
     }
@@ -170,7 +178,7 @@ public final class SettingNames {
     private static EnumValueDescriptor word(List<EnumValueDescriptor> words, String text) {
         List<EnumValueDescriptor> real = words.subList(1, words.size());
         return real.stream()
-                .filter(word -> text(word).equals(text))
+                .filter(word -> Words.find(text, List.of(text(word))).isPresent())
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is not one of "
                         + real.stream().map(SettingNames::text).collect(Collectors.joining(", "))));

@@ -1,6 +1,5 @@
 package io.drover.api;
 
-import io.drover.config.DurationText;
 import io.drover.coordination.codec.Enums;
 import io.drover.coordination.codec.OperationCodec;
 import io.drover.coordination.codec.SettingsCodec;
@@ -31,6 +30,7 @@ import io.drover.model.Phase;
 import io.drover.model.StorageMove;
 import io.drover.model.VmRecord;
 import io.drover.model.VmState;
+import io.drover.model.text.DurationText;
 import io.drover.proto.v1.CandidateNode;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.ExplainVmResponse;

@@ -20,11 +20,16 @@ final class Choices {
 
     private Choices() {}
 
+    /** Returns the known word that the text spells, or nothing. */
+    private static String word(String text, String... known) {
+        return io.drover.model.text.Words.find(text, List.of(known)).orElse("");
+    }
+
     /** How VMs return to a node. */
     static final class Failback implements ITypeConverter<FailbackMode> {
         @Override
         public FailbackMode convert(String text) {
-            return switch (text) {
+            return switch (word(text, "immediate", "policy", "none")) {
                 case "immediate" -> FailbackMode.FAILBACK_MODE_IMMEDIATE;
                 case "policy" -> FailbackMode.FAILBACK_MODE_POLICY;
                 case "none" -> FailbackMode.FAILBACK_MODE_NONE;
@@ -38,7 +43,7 @@ final class Choices {
     static final class Priority implements ITypeConverter<VmPriority> {
         @Override
         public VmPriority convert(String text) {
-            return switch (text.toLowerCase(Locale.ROOT)) {
+            return switch (word(text, "high", "medium", "low", "noautostart")) {
                 case "high" -> VmPriority.VM_PRIORITY_HIGH;
                 case "medium" -> VmPriority.VM_PRIORITY_MEDIUM;
                 case "low" -> VmPriority.VM_PRIORITY_LOW;
@@ -54,7 +59,7 @@ final class Choices {
     static final class State implements ITypeConverter<DesiredState> {
         @Override
         public DesiredState convert(String text) {
-            return switch (text) {
+            return switch (word(text, "running", "off")) {
                 case "running" -> DesiredState.DESIRED_STATE_RUNNING;
                 case "off" -> DesiredState.DESIRED_STATE_OFF;
                 default -> throw new TypeConversionException("state '" + text + "' (expected: running or off)");
@@ -69,7 +74,7 @@ final class Choices {
     static final class MoveType implements ITypeConverter<MoveKind> {
         @Override
         public MoveKind convert(String text) {
-            return switch (text) {
+            return switch (word(text, "live", "quick", "restart", "auto")) {
                 case "live" -> MoveKind.MOVE_KIND_LIVE;
                 case "quick" -> MoveKind.MOVE_KIND_QUICK;
                 case "restart" -> MoveKind.MOVE_KIND_RESTART;
@@ -91,7 +96,7 @@ final class Choices {
     static final class OtherwiseType implements ITypeConverter<MoveKind> {
         @Override
         public MoveKind convert(String text) {
-            return switch (text) {
+            return switch (word(text, "quick", "restart")) {
                 case "quick" -> MoveKind.MOVE_KIND_QUICK;
                 case "restart" -> MoveKind.MOVE_KIND_RESTART;
                 default -> throw new TypeConversionException("type '" + text + "' (expected: quick or restart)");
@@ -110,7 +115,7 @@ final class Choices {
     static final class RuleKind implements ITypeConverter<AffinityKind> {
         @Override
         public AffinityKind convert(String text) {
-            return switch (text) {
+            return switch (word(text, "together", "separate")) {
                 case "together" -> AffinityKind.AFFINITY_KIND_TOGETHER;
                 case "separate" -> AffinityKind.AFFINITY_KIND_SEPARATE;
                 default -> throw new TypeConversionException("kind '" + text + "' (expected: together or separate)");
@@ -163,7 +168,7 @@ final class Choices {
             String suffix = text.substring(colon + 1);
             boolean named = colon > 0 && suffix.matches("[A-Za-z0-9]+");
             String path = named ? text.substring(0, colon) : text;
-            String format = named ? suffix : formatOf(path);
+            String format = named ? suffix.toLowerCase(Locale.ROOT) : formatOf(path);
             if (path.isEmpty() || !DISK_FORMATS.contains(format)) {
                 throw new TypeConversionException(
                         "disk '" + text + "' (expected: PATH or PATH:FORMAT, where FORMAT is raw, qcow2 or vhdx)");

@@ -7,10 +7,15 @@ import io.drover.cli.output.Printer;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.Durations;
 import io.drover.cli.shell.ExitCode;
+import io.drover.cli.shell.ProcessText;
+import io.drover.cli.shell.Sizes;
 import io.drover.cli.shell.Surroundings;
+import io.drover.model.text.SizeText;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -91,7 +96,7 @@ public final class Drover {
     public static void main(String[] args) {
         System.exit(ServiceLine.of(args)
                 .map(service -> service.applyAsInt(services()))
-                .orElseGet(() -> run(Surroundings.ofProcess(), args)));
+                .orElseGet(() -> run(Surroundings.ofProcess(), ProcessText.arguments(args))));
     }
 
     /** Runs a command in the given environment and returns its exit code. */
@@ -102,9 +107,32 @@ public final class Drover {
         commandLine.setOut(new PrintWriter(surroundings.out(), true, charset));
         commandLine.setErr(new PrintWriter(surroundings.err(), true, charset));
         commandLine.setColorScheme(CommandLine.Help.defaultColorScheme(program.colours() ? Ansi.ON : Ansi.OFF));
+
+        commandLine.setExecutionStrategy(program::execute);
         commandLine.setParameterExceptionHandler(program::misused);
         commandLine.setExecutionExceptionHandler(program::failed);
-        return commandLine.execute(args);
+        return commandLine.execute(withLiteralReason(args));
+    }
+
+    /** picocli replaces an argument such as @oncall by that file's content, but not after an equals sign. */
+    private static String[] withLiteralReason(String[] args) {
+        List<String> line = new ArrayList<>(List.of(args));
+        for (int i = 0; i + 1 < line.size(); i++) {
+            if (line.get(i).equals("--reason") && line.get(i + 1).startsWith("@")) {
+                line.set(i, "--reason=" + line.remove(i + 1));
+            }
+        }
+        return line.toArray(String[]::new);
+    }
+
+    private int execute(CommandLine.ParseResult parsed) {
+        for (CommandLine.ParseResult part = parsed; part != null; part = part.subcommand()) {
+            part.matchedOptions().stream()
+                    .filter(option -> Arrays.stream(option.converters()).anyMatch(Sizes.class::isInstance))
+                    .flatMap(option -> option.stringValues().stream())
+                    .forEach(size -> SizeText.warning(size, SizeText.Gb.BINARY).ifPresent(this::warn));
+        }
+        return new CommandLine.RunLast().execute(parsed);
     }
 
     Surroundings surroundings() {
@@ -128,8 +156,12 @@ public final class Drover {
 
     /** Prints a message for the operator to standard error. */
     void note(String text) {
-        surroundings.err().println(text);
+        surroundings.err().println(Printer.harmless(text, colours()));
         surroundings.err().flush();
+    }
+
+    void warn(String text) {
+        note("drover: warning: " + text);
     }
 
     /** The operator's reason; empty if none was given. */

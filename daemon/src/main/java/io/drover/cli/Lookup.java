@@ -2,35 +2,33 @@ package io.drover.cli;
 
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
+import io.drover.model.text.NameMatch;
+import io.drover.model.text.NearMiss;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.VmStatus;
+import java.util.ArrayList;
 import java.util.List;
 
-/** Finds nodes and VMs in a status by name. */
+/** Finds nodes and VMs in a status by name, as the coordinator does. */
 final class Lookup {
     private static final int GREATEST_LIST = 20;
 
     private Lookup() {}
 
     static NodeStatus node(GetStatusResponse status, String name) {
-        return status.getNodesList().stream()
-                .filter(node -> node.getName().equals(name))
-                .findFirst()
-                .orElseThrow(() -> unknown(
-                        "node",
-                        name,
-                        status.getNodesList().stream().map(NodeStatus::getName).toList()));
+        List<String> names = nodeNames(status);
+        return status.getNodes(
+                names.indexOf(NameMatch.ofNode(name, names).orElseThrow(() -> unknown("node", name, names))));
     }
 
     static VmStatus vm(GetStatusResponse status, String name) {
-        return status.getVmsList().stream()
-                .filter(vm -> vm.getName().equals(name))
-                .findFirst()
-                .orElseThrow(() -> unknown(
-                        "vm",
-                        name,
-                        status.getVmsList().stream().map(VmStatus::getName).toList()));
+        List<String> names = status.getVmsList().stream().map(VmStatus::getName).toList();
+        return status.getVms(names.indexOf(NameMatch.of(name, names).orElseThrow(() -> unknown("vm", name, names))));
+    }
+
+    static List<String> nodeNames(GetStatusResponse status) {
+        return status.getNodesList().stream().map(NodeStatus::getName).toList();
     }
 
     private static CommandException unknown(String kind, String name, List<String> known) {
@@ -39,7 +37,9 @@ final class Lookup {
         String why = known.isEmpty()
                 ? "the cluster has no " + noun
                 : "the cluster has " + list + (known.size() > GREATEST_LIST ? ", ..." : "");
-        return CommandException.of(
-                ExitCode.USAGE, "unknown " + noun + " '" + name + "'", why, "list them with: drover " + kind + " list");
+        List<String> remedies = new ArrayList<>();
+        NearMiss.of(name, known).ifPresent(nearest -> remedies.add("did you mean '" + nearest + "'?"));
+        remedies.add("list them with: drover " + kind + " list");
+        return new CommandException(ExitCode.USAGE, "unknown " + noun + " '" + name + "'", why, remedies);
     }
 }

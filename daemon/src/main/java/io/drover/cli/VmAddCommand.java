@@ -8,6 +8,10 @@ import io.drover.cli.output.VmDetails;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.cli.shell.Sizes;
+import io.drover.model.text.NameMatch;
+import io.drover.model.text.NearMiss;
+import io.drover.model.text.SizeText;
+import io.drover.model.text.Words;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.Disk;
@@ -19,6 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -136,6 +142,7 @@ final class VmAddCommand extends WriteCommand.OfVm {
         String title = "add VM " + name + " with " + Quantities.bytes(spec.getMemory()) + " and "
                 + Quantities.count(spec.getCpus(), "processor") + (owner.isEmpty() ? "" : " on " + owner) + ", "
                 + StateLabels.lower(desired);
+        warn(client, spec);
         return carryOutAtOnce(
                 client,
                 title,
@@ -148,6 +155,21 @@ final class VmAddCommand extends WriteCommand.OfVm {
                         program().colours()));
     }
 
+    /** The answer has no room for warnings, which other callers find in the events. */
+    private void warn(ClusterClient client, VmSpec spec) {
+        one("memory", memory)
+                .flatMap(text -> SizeText.warning(text, SizeText.Gb.BINARY))
+                .ifPresent(program()::warn);
+        Set<String> owners = new TreeSet<>(spec.getPossibleOwnersList());
+        owners.addAll(spec.getPreferredOwnersList());
+        List<String> nodes = owners.isEmpty() ? List.of() : Lookup.nodeNames(client.status());
+        owners.stream()
+                .filter(owner ->
+                        !nodes.isEmpty() && NameMatch.ofNode(owner, nodes).isEmpty())
+                .forEach(owner ->
+                        program().warn("owner '" + owner + "' is not in the cluster" + NearMiss.hint(owner, nodes)));
+    }
+
     private VmSpec specification() {
         return VmSpec.newBuilder()
                 .setName(name)
@@ -157,8 +179,8 @@ final class VmAddCommand extends WriteCommand.OfVm {
                 .addAllNetworks(many("network", networks))
                 .setPriority(
                         converted("priority", priority, new Choices.Priority()).orElse(VmPriority.VM_PRIORITY_MEDIUM))
-                .addAllPreferredOwners(many("preferred", preferred))
-                .addAllPossibleOwners(many("possible", possible))
+                .addAllPreferredOwners(nodes("preferred", preferred))
+                .addAllPossibleOwners(nodes("possible", possible))
                 .setLiveMigratable(
                         !noLive && !converted("no-live", null, new Flag()).orElse(false))
                 .setFailback(converted("failback", failback, new Choices.Failback())
@@ -184,6 +206,14 @@ final class VmAddCommand extends WriteCommand.OfVm {
 
     private List<String> many(String key, @Nullable List<String> option) {
         return option != null ? option : yaml.map(entries -> entries.list(key)).orElse(List.of());
+    }
+
+    /** Nodes may also be separated by commas, as in {@code vm set}. */
+    private List<String> nodes(String key, @Nullable List<String> option) {
+        return many(key, option).stream()
+                .flatMap(text -> Stream.of(text.split(",", -1)))
+                .map(String::strip)
+                .toList();
     }
 
     private <T> Optional<T> converted(String key, @Nullable String option, ITypeConverter<T> converter) {
@@ -224,10 +254,11 @@ final class VmAddCommand extends WriteCommand.OfVm {
     private static final class Flag implements ITypeConverter<Boolean> {
         @Override
         public Boolean convert(String text) {
-            if (!text.equals("true") && !text.equals("false")) {
+            try {
+                return Words.truth(text);
+            } catch (IllegalArgumentException e) {
                 throw new TypeConversionException("no-live '" + text + "' (expected: true or false)");
             }
-            return text.equals("true");
         }
     }
 }

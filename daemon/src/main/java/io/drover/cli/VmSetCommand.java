@@ -14,7 +14,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "set",
         description = {
-            "Changes how a VM is treated, while it runs; all of the settings or none.",
+            "Changes a VM's settings, all of them or none.",
+            "cpus, memory: only while it is off. On Hyper-V use Set-VM, then set memory to what it runs with.",
             "failback: immediate, policy or none.",
             "liveMigratable: true or false.",
             "maxRelocates, maxRestarts: restarts elsewhere and in place within failover.restartWindow, from 0.",
@@ -26,10 +27,12 @@ import picocli.CommandLine.Parameters;
 final class VmSetCommand extends WriteCommand {
     /** The supported settings. */
     static final List<String> NAMES = List.of(
+            "cpus",
             "failback",
             "liveMigratable",
             "maxRelocates",
             "maxRestarts",
+            "memory",
             "possibleOwners",
             "preferredOwners",
             "priority",

@@ -2,6 +2,8 @@ package io.drover.config;
 
 import io.drover.config.ZooKeeperConfig.ServerAddress;
 import io.drover.model.NodeId;
+import io.drover.model.text.NameMatch;
+import io.drover.model.text.SizeText;
 import io.drover.tls.TlsFolder;
 import io.drover.tls.TlsMode;
 import java.nio.file.Path;
@@ -63,6 +65,7 @@ final class AgentReader {
         Optional<String> role = root.optional("role", ROLE);
         boolean isWitness = role.equals(Optional.of("witness"));
         Host host = host(role, advertisedGrpc.host());
+        checkSpelling(node, host.fencing);
         List<ProbeConfig> probes = new ProbeReader(root, folder, host.hypervisor, isWitness).read(dataDirectory);
         Optional<TlsConfig> tls = root.section("tls").map(section -> tls(section, dataDirectory));
         root.finish();
@@ -100,6 +103,18 @@ final class AgentReader {
         FencingConfig fencing =
                 root.section("fencing").map(new FencingReader(folder)::read).orElse(FencingReader.NONE);
         return new Host(hypervisor, reserve, fencing, root.section("watchdog").map(this::watchdog));
+    }
+
+    /** Power is never switched on a guess, so a device belongs only to the node with exactly its name. */
+    private void checkSpelling(NodeId node, FencingConfig fencing) {
+        NameMatch.ofNode(
+                        node.value(),
+                        fencing.nodes().keySet().stream().map(NodeId::value).toList())
+                .filter(name -> !name.equals(node.value()))
+                .ifPresent(name -> root.warn(
+                        "fencing",
+                        "'" + name + "' is not this node, '" + node
+                                + "'; devices are used only for nodes that are spelled as in their own files"));
     }
 
     /** Rejects a file copied from a host instead of ignoring half of it. */

@@ -1,14 +1,16 @@
 package io.drover.config;
 
-import io.drover.config.YamlNode.Place;
+import io.drover.files.YamlText;
+import io.drover.model.text.SizeText;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -33,36 +35,54 @@ public final class ConfigFile {
         return read(file, ConfigFile::nameOfThisMachine);
     }
 
+    /** Reads the file like {@link #read(Path)}, and passes on a warning for each value that has two meanings. */
+    public static AgentConfig readWarning(Path file, Consumer<String> warnings) {
+        return read(file, ConfigFile::nameOfThisMachine, warnings);
+    }
+
     /** Reads the file, looking up the machine's name only if an address needs it. */
     static AgentConfig read(Path file, Supplier<Optional<String>> hostName) {
+        return read(file, hostName, warning -> {});
+    }
+
+    private static AgentConfig read(Path file, Supplier<Optional<String>> hostName, Consumer<String> warnings) {
         ConfigProblems problems = new ConfigProblems(file);
-        String text = text(file, problems);
-        problems.throwIfAny();
-        YamlNode root = YamlReader.read(text, problems);
+        YamlNode root = YamlReader.read(text(file, "a configuration file"), problems);
         // A malformed file has no usable keys, and reporting them as missing would bury the real error.
         problems.throwIfAny();
         Path folder = Optional.ofNullable(file.toAbsolutePath().normalize().getParent())
                 .orElseGet(file::toAbsolutePath);
         AgentConfig config = new AgentReader(Section.root(root, problems), folder, hostName).read();
         problems.throwIfAny();
+        problems.warnings().forEach(warnings);
         return config;
     }
 
-    private static String text(Path file, ConfigProblems problems) {
+    /**
+     * Returns the text of a YAML file; see {@link YamlText}.
+     *
+     * @param kind what the file should be, such as "a scenario"
+     * @throws ConfigException if it is missing, unreadable or larger than 1 MiB
+     */
+    public static String text(Path file, String kind) {
         try {
             if (Files.size(file) > BYTES_MAX) {
-                problems.add(Place.START, "", "is larger than " + SizeText.format(BYTES_MAX), "a configuration file");
-                return "";
+                throw ConfigException.of(file, "is larger than " + SizeText.format(BYTES_MAX), kind);
             }
-            return Files.readString(file);
+            return YamlText.read(file);
         } catch (NoSuchFileException e) {
-            problems.add(Place.START, "", "there is no such file", "a configuration file");
-        } catch (CharacterCodingException e) {
-            problems.add(Place.START, "", "is not text in UTF-8", "a YAML file in UTF-8");
+            throw ConfigException.of(file, "there is no such file", kind);
+        } catch (YamlText.EncodingException e) {
+            throw new ConfigException(List.of(new ConfigProblem(
+                    file,
+                    e.line(),
+                    e.column(),
+                    "",
+                    String.valueOf(e.getMessage()),
+                    YamlText.EncodingException.EXPECTED)));
         } catch (IOException e) {
-            problems.add(Place.START, "", "cannot be read: " + e, "a readable file");
+            throw ConfigException.of(file, "cannot be read: " + e, "a readable file");
         }
-        return "";
     }
 
     private static Optional<String> nameOfThisMachine() {

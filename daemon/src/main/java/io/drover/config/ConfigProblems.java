@@ -12,6 +12,7 @@ import java.util.Map;
 public final class ConfigProblems {
     private final Path file;
     private final List<ConfigProblem> found = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
     private final Map<String, String> expected = new LinkedHashMap<>();
 
     public ConfigProblems(Path file) {
@@ -26,6 +27,16 @@ public final class ConfigProblems {
     /** Returns the values of each key that a reader asked for. */
     Map<String, String> expected() {
         return expected;
+    }
+
+    /** Notes something about a valid value that its writer may not expect. */
+    void warn(Place place, String key, String what) {
+        warnings.add(file + ":" + place.line() + ":" + place.column() + ": " + key + ": " + what);
+    }
+
+    /** Returns the warnings, each as {@code file:line:column: key: text}. */
+    public List<String> warnings() {
+        return List.copyOf(warnings);
     }
 
     public void add(Place place, String key, String what, String expected) {

@@ -4,6 +4,7 @@ import io.drover.config.ProbeConfig.Check;
 import io.drover.model.HealthLevel;
 import io.drover.model.HostAspect;
 import io.drover.model.TimeOrder;
+import io.drover.model.text.DurationText;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,6 +5,8 @@ import io.drover.config.YamlNode.Mapping;
 import io.drover.config.YamlNode.Place;
 import io.drover.config.YamlNode.Scalar;
 import io.drover.config.YamlNode.Sequence;
+import io.drover.model.text.NearMiss;
+import io.drover.model.text.Words;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,10 +14,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * A YAML mapping and its key path. Each read reports any error and still returns a value, so that one pass finds every
- * error. {@link #finish} reports the keys that were never read.
+ * error. Keys are {@link Words}. {@link #finish} reports the keys that were never read.
  */
 public final class Section {
     private static final String COMMAND_EXPECTED = "a list: a program and its arguments";
@@ -214,6 +217,11 @@ public final class Section {
         }
     }
 
+    /** Warns about a key's value, which is used all the same. */
+    void warn(String key, String what) {
+        problems.warn(value(key).map(YamlNode::place).orElse(node.place()), keyPath(key), what);
+    }
+
     /** Reports an error about the whole section. */
     public void reject(String what, String expected) {
         if (!absent) {
@@ -223,12 +231,13 @@ public final class Section {
 
     /** Reports every key that was never read. */
     public void finish() {
+        Set<String> read = known.stream().flatMap(key -> written(key).stream()).collect(Collectors.toSet());
         node.entries().forEach((key, entry) -> {
-            if (!known.contains(key)) {
-                String suggestion =
-                        NearMiss.of(key, known).map(ValueKind::suggestion).orElse("");
-                problems.add(
-                        entry.key(), keyPath(key), "unknown key" + suggestion, "one of " + String.join(", ", known));
+            if (!read.contains(key)) {
+                String what = Words.find(key, known)
+                        .map(same -> "repeats '" + same + "'")
+                        .orElse("unknown key" + NearMiss.hint(key, known));
+                problems.add(entry.key(), keyPath(key), what, "one of " + String.join(", ", known));
             }
         });
     }
@@ -249,7 +258,9 @@ public final class Section {
             return Optional.empty();
         }
         try {
-            return Optional.of(kind.reader().apply(scalar.text()));
+            T parsed = kind.reader().apply(scalar.text());
+            kind.warning().apply(scalar.text()).ifPresent(text -> problems.warn(scalar.place(), valuePath, text));
+            return Optional.of(parsed);
         } catch (IllegalArgumentException e) {
             problems.add(scalar.place(), valuePath, String.valueOf(e.getMessage()), kind.expected());
             return Optional.empty();
@@ -258,15 +269,21 @@ public final class Section {
 
     /** A key without a value, as in {@code node:}, counts as absent. */
     private Optional<YamlNode> value(String key) {
-        return Optional.ofNullable(node.entries().get(key))
+        return written(key)
+                .map(node.entries()::get)
                 .map(Entry::value)
                 .filter(value ->
                         !(value instanceof Scalar scalar && scalar.text().isBlank()));
     }
 
+    /** Returns a key as the file spells it. */
+    private Optional<String> written(String key) {
+        return Words.find(key, node.entries().keySet());
+    }
+
     private void missing(String key, String expected) {
         problems.expect(keyPath(key), expected);
-        Entry empty = node.entries().get(key);
+        Entry empty = written(key).map(node.entries()::get).orElse(null);
         if (!absent) {
             Place place = empty == null ? node.place() : empty.key();
             problems.add(place, keyPath(key), empty == null ? "missing" : "has no value", expected);

@@ -1,11 +1,14 @@
 package io.drover.config;
 
 import io.drover.model.NodeId;
+import io.drover.model.text.DurationText;
+import io.drover.model.text.SizeText;
+import io.drover.model.text.Words;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -16,8 +19,10 @@ import java.util.regex.Pattern;
  * @param expected describes valid values, for error messages
  * @param standIn a placeholder used after an error, so that reading can continue
  * @param reader parses the text, or throws {@link IllegalArgumentException} with the reason
+ * @param warning for a valid text with two meanings, says which counts
  */
-public record ValueKind<T>(String expected, T standIn, Function<String, T> reader) {
+public record ValueKind<T>(
+        String expected, T standIn, Function<String, T> reader, Function<String, Optional<String>> warning) {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
     private static final String NAME_EXPECTED = "1 to 63 letters, digits, '.', '_' or '-', the first a letter or digit";
 
@@ -44,11 +49,16 @@ public record ValueKind<T>(String expected, T standIn, Function<String, T> reade
             new ValueKind<>(HostPortText.EXPECTED, new HostPort("x", 0), HostPortText::parse);
 
     /** true or false. */
-    public static final ValueKind<Boolean> TRUTH = new ValueKind<>("true or false", false, ValueKind::truth);
+    public static final ValueKind<Boolean> TRUTH = new ValueKind<>("true or false", false, Words::truth);
 
     /** A percentage from 0% to 100%, as 0 to 1. */
     static final ValueKind<Double> SHARE =
             new ValueKind<>("a share from 0% to 100%, such as 10%", 0.0, ValueKind::share);
+
+    /** Creates a kind whose values have one meaning. */
+    public ValueKind(String expected, T standIn, Function<String, T> reader) {
+        this(expected, standIn, reader, text -> Optional.empty());
+    }
 
     /** An integer within inclusive bounds. */
     public static ValueKind<Integer> integer(int least, int most) {
@@ -80,11 +90,15 @@ public record ValueKind<T>(String expected, T standIn, Function<String, T> reade
     /** A size of at least this many bytes. */
     public static ValueKind<Long> size(long least) {
         String expected = "at least " + SizeText.format(least) + "; " + SizeText.EXPECTED;
-        return new ValueKind<>(expected, least, text -> {
-            long size = SizeText.parse(text);
-            checkRange(size >= least, text);
-            return size;
-        });
+        return new ValueKind<>(
+                expected,
+                least,
+                text -> {
+                    long size = SizeText.parse(text);
+                    checkRange(size >= least, text);
+                    return size;
+                },
+                text -> SizeText.warning(text, SizeText.Gb.DECIMAL));
     }
 
     /** A path, resolved against the given folder if relative. */
@@ -98,21 +112,10 @@ public record ValueKind<T>(String expected, T standIn, Function<String, T> reade
         });
     }
 
-    /** One of a few words. */
+    /** One of a few words, in any case. The value is the word as it is given here. */
     public static ValueKind<String> oneOf(String... words) {
-        List<String> known = Arrays.asList(words);
-        return new ValueKind<>("one of " + String.join(", ", words), words[0], text -> {
-            if (!known.contains(text)) {
-                throw new IllegalArgumentException("'" + text + "' is unknown"
-                        + NearMiss.of(text, known).map(ValueKind::suggestion).orElse(""));
-            }
-            return text;
-        });
-    }
-
-    /** The text of a suggestion. */
-    public static String suggestion(String nearest) {
-        return ", did you mean '" + nearest + "'?";
+        return new ValueKind<>(
+                "one of " + String.join(", ", words), words[0], text -> Words.oneOf(text, List.of(words)));
     }
 
     private static String name(String text) {
@@ -130,18 +133,11 @@ public record ValueKind<T>(String expected, T standIn, Function<String, T> reade
         }
     }
 
-    private static boolean truth(String text) {
-        if (!text.equals("true") && !text.equals("false")) {
-            throw new IllegalArgumentException("'" + text + "' is neither true nor false");
-        }
-        return text.equals("true");
-    }
-
     private static double share(String text) {
-        if (!text.matches("\\d{1,3}(\\.\\d{1,6})?%")) {
+        if (!text.matches("\\d{1,3}([.,]\\d{1,6})?\\h?%")) {
             throw new IllegalArgumentException("'" + text + "' is not a share");
         }
-        double percent = Double.parseDouble(text.substring(0, text.length() - 1));
+        double percent = Double.parseDouble(text.replaceAll("\\h?%", "").replace(',', '.'));
         checkRange(percent <= 100, text);
         return percent / 100;
     }

@@ -1,8 +1,8 @@
 package io.drover.health;
 
-import io.drover.config.SizeText;
 import io.drover.health.Check.Observation;
 import io.drover.model.HealthLevel;
+import io.drover.model.text.SizeText;
 import java.util.Locale;
 
 /** Rates how much of a resource is free. */

@@ -1,10 +1,10 @@
 package io.drover.health;
 
-import io.drover.config.DurationText;
 import io.drover.config.ProbeConfig;
 import io.drover.engine.agent.ProbeVerdict;
 import io.drover.health.Check.Observation;
 import io.drover.model.ProbeStatus;
+import io.drover.model.text.DurationText;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;

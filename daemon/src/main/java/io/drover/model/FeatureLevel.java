@@ -11,8 +11,11 @@ public final class FeatureLevel {
     /** Large operations keep their steps in {@link StepPage}s. */
     public static final int STEP_PAGES = 2;
 
+    /** VMs may have names that are not {@linkplain VmId#isPlain plain}. */
+    public static final int FREE_NAMES = 3;
+
     /** The highest level that this version knows. */
-    public static final int NEWEST = STEP_PAGES;
+    public static final int NEWEST = FREE_NAMES;
 
     private FeatureLevel() {}
 }

@@ -1,5 +1,6 @@
 package io.drover.model;
 
+import io.drover.model.text.Printable;
 import java.util.Optional;
 
 /**
@@ -22,6 +23,10 @@ public record GuestReport(
         Optional<MoveProgress> move,
         boolean isListed,
         boolean isExpected) {
+    public GuestReport {
+        message = Printable.line(message);
+    }
+
     /** Creates a report for a guest covered by the node's lease. */
     public GuestReport(VmId vm, GuestState state, long memory, String message, Optional<MoveProgress> move) {
         this(vm, state, memory, message, move, true, true);

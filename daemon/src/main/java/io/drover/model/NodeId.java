@@ -7,6 +7,8 @@ import java.util.stream.Collectors;
 
 /** Name of a node: one Hyper-V host with its agent. */
 public record NodeId(String value) implements Comparable<NodeId> {
+    private static final int LENGTH_MAX = 63;
+
     /**
      * Checks the name.
      *
@@ -25,6 +27,16 @@ public record NodeId(String value) implements Comparable<NodeId> {
     @Override
     public String toString() {
         return value;
+    }
+
+    /**
+     * Parses a name as an operator types it. A domain that makes it too long for a name is dropped.
+     *
+     * @throws IllegalArgumentException if it is invalid
+     */
+    public static NodeId typed(String text) {
+        int dot = text.indexOf('.');
+        return new NodeId(dot > 0 && text.length() > LENGTH_MAX ? text.substring(0, dot) : text);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.drover.model;
 
+import io.drover.model.text.Printable;
 import java.time.Instant;
 
 /**
@@ -9,4 +10,8 @@ import java.time.Instant;
  * @param evidence a readable explanation
  * @param since when it reached this level, by its node's clock
  */
-public record ProbeStatus(String name, HealthLevel level, String evidence, Instant since) {}
+public record ProbeStatus(String name, HealthLevel level, String evidence, Instant since) {
+    public ProbeStatus {
+        evidence = Printable.line(evidence);
+    }
+}

@@ -1,5 +1,6 @@
 package io.drover.model;
 
+import io.drover.model.text.Printable;
 import java.util.Optional;
 
 /**
@@ -19,6 +20,12 @@ public record Reason(
         Optional<String> actor) {
     /** The subject of a reason that concerns the whole cluster. */
     public static final String CLUSTER = "cluster";
+
+    /** Keeps it to one printable line, since it may quote operators, guests and probes. */
+    public Reason {
+        text = Printable.line(text);
+        actor = actor.map(Printable::line);
+    }
 
     /** Creates a reason without an operation. */
     public static Reason of(Severity severity, Topic topic, Object subject, String text) {

@@ -1,15 +1,102 @@
 package io.drover.model;
 
-/** Name of a clustered VM, unique in its cluster. */
+import io.drover.model.text.Printable;
+import java.util.HexFormat;
+import java.util.regex.Pattern;
+
+/**
+ * Name of a clustered VM, unique in its cluster, as people give it: {@code SQL Server 01}, {@code Büro-PC}. Every name
+ * is valid in a ZooKeeper path and as a line of text. Where only ASCII is safe, use {@link #plain}.
+ */
 public record VmId(String value) implements Comparable<VmId> {
+    /** Hyper-V's limit. */
+    private static final int LENGTH_MAX = 100;
+
+    /** Hyper-V names a VM's folder after it, and Windows forbids these in a folder's name. */
+    private static final String FORBIDDEN = "\\/:*?\"<>|";
+
+    /** These would begin an option, a hidden file or a spreadsheet's formula. */
+    private static final String FORBIDDEN_FIRST = "-.=+@";
+
+    private static final int STEM_MAX = 12;
+    private static final Pattern ALIAS = Pattern.compile(".*-[0-9a-f]{16}");
+
     /**
      * Checks the name.
      *
-     * @throws IllegalArgumentException if it is not 1 to 63 letters, digits, {@code .}, {@code _} or {@code -},
-     *     beginning with a letter or digit
+     * @throws IllegalArgumentException if it is invalid; the message says why
      */
     public VmId {
-        Names.check("VM", value);
+        if (!Names.isPlain(value)) {
+            check(value);
+        }
+    }
+
+    private static void check(String name) {
+        require(!name.isEmpty() && name.length() <= LENGTH_MAX, name, "1 to " + LENGTH_MAX + " characters");
+        require(name.chars().allMatch(VmId::isVisible), name, "no control characters, invisible ones or emoji");
+        require(name.chars().allMatch(each -> FORBIDDEN.indexOf(each) < 0), name, "none of " + FORBIDDEN);
+        require(FORBIDDEN_FIRST.indexOf(name.charAt(0)) < 0, name, "none of " + FORBIDDEN_FIRST + " at the start");
+        require(
+                !Character.isSpaceChar(name.charAt(0)) && !Character.isSpaceChar(name.charAt(name.length() - 1)),
+                name,
+                "no blank at the start or the end");
+    }
+
+    /** Names ranges, not Unicode's categories: every Java version must accept the names that another has stored. */
+    private static boolean isVisible(int character) {
+        boolean isRefusedByZooKeeper = (character >= 0xd800 && character <= 0xf8ff) || character >= 0xfff0;
+        boolean hasNoWidth = character == 0x200b || character == 0x2060 || character == 0xfeff;
+        return !isRefusedByZooKeeper && !hasNoWidth && !Printable.isControl((char) character);
+    }
+
+    private static void require(boolean holds, String name, String expected) {
+        if (!holds) {
+            throw new IllegalArgumentException("VM name: '" + Printable.line(name) + "' (expected: " + expected + ")");
+        }
+    }
+
+    /** Whether the name is valid below {@link FeatureLevel#FREE_NAMES}: see {@link NodeId} for the rule. */
+    public boolean isPlain() {
+        return Names.isPlain(value);
+    }
+
+    /**
+     * Returns this name if it is plain, or else a plain alias of at most 29 characters, such as
+     * {@code SQL_Server_0-} and a hash. It is safe in file names and command lines under any locale. Folders are named
+     * by it, so it must never change.
+     */
+    public VmId plain() {
+        if (isPlain()) {
+            return this;
+        }
+        // FNV-1a, over UTF-16 code units.
+        long hash = 0xcbf29ce484222325L;
+        for (int i = 0; i < value.length(); i++) {
+            hash = (hash ^ value.charAt(i)) * 0x100000001b3L;
+        }
+        String stem = value.replaceAll("[^A-Za-z0-9]+", "_").replaceFirst("^_", "vm_");
+        return new VmId(stem.substring(0, Math.min(STEM_MAX, stem.length())) + "-"
+                + HexFormat.of().toHexDigits(hash));
+    }
+
+    /** Whether the name has the form of another name's alias. */
+    public boolean mayBeAlias() {
+        return ALIAS.matcher(value).matches();
+    }
+
+    /** Returns the name as one argument of a suggested command, for sh and PowerShell. */
+    public String argument() {
+        if (isPlain()) {
+            return value;
+        }
+        // PowerShell ends a text at typographic quotes too.
+        boolean isExpanded = value.chars().anyMatch(each -> "$`!\u201c\u201d\u201e".indexOf(each) >= 0);
+        if (!isExpanded) {
+            return '"' + value + '"';
+        }
+        // The shells disagree on how a quote is escaped, so such a name gets a placeholder.
+        return value.matches(".*['\u2018-\u201b].*") ? "VM" : "'" + value + "'";
     }
 
     @Override

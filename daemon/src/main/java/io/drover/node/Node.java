@@ -191,6 +191,7 @@ public final class Node {
             ClusterSettings settings = found.orElse(ClusterSettings.DEFAULTS);
             lease.keeper().termsAre(settings.lease(), settings.longestLease());
             joining.requireLevel(settings.featureLevel());
+            reporting.levelIs(settings.featureLevel());
         });
         joinOnceHypervisorAnswers(true);
     }

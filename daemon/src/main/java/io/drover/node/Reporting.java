@@ -11,6 +11,7 @@ import io.drover.model.GuestStatus;
 import io.drover.model.NodeReport;
 import io.drover.model.ProbeStatus;
 import io.drover.model.RenewalSeen;
+import io.drover.model.VmId;
 import io.drover.node.guests.GuestKeeper;
 import io.drover.node.move.Moves;
 import io.drover.node.move.StorageMoves;
@@ -47,6 +48,7 @@ final class Reporting {
     private Runnable answered = () -> {};
     private Optional<Subject> subject = Optional.empty();
     private HostLoad load = new HostLoad(0, 0);
+    private int featureLevel = FeatureLevel.FIRST;
     private long sequence;
     private boolean isDue;
 
@@ -82,6 +84,11 @@ final class Reporting {
      */
     void closedFor(Supplier<Optional<String>> why) {
         closedFor.add(why);
+    }
+
+    /** Notes the cluster's feature level. */
+    void levelIs(int level) {
+        featureLevel = level;
     }
 
     /** Sets the listener for the coordinator's replies. */
@@ -161,7 +168,7 @@ final class Reporting {
         for (GuestStatus guest : keeper.inventory()) {
             String message = guest.message().isEmpty() ? keeper.trouble(guest.vm()) : guest.message();
             guests.add(new GuestReport(
-                    guest.vm(),
+                    reported(guest.vm()),
                     guest.state(),
                     guest.memory(),
                     message,
@@ -189,12 +196,17 @@ final class Reporting {
                 leave.isLeaving(),
                 closedFor.stream().map(Supplier::get).flatMap(Optional::stream).toList(),
                 Optional.of(lease.keeper().terms()),
-                keeper.mayStart(),
+                keeper.mayStart().stream().map(this::reported).toList(),
                 lease.keeper().clockAhead(),
                 lease.desk().highestEpoch(),
                 lease.desk().remembersOtherRecords(),
                 true,
                 FeatureLevel.NEWEST,
                 lease.keeper().voters());
+    }
+
+    /** An older coordinator would drop the whole report because of one guest whose name it cannot read. */
+    private VmId reported(VmId guest) {
+        return featureLevel >= FeatureLevel.FREE_NAMES ? guest : guest.plain();
     }
 }

@@ -10,6 +10,7 @@ import io.drover.coordination.RecordStore;
 import io.drover.coordination.StepPages;
 import io.drover.coordination.Versioned;
 import io.drover.coordination.codec.OperationCodec;
+import io.drover.engine.coordinator.requests.References;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
@@ -279,18 +280,23 @@ final class AgentAccess implements ClusterAccess {
 
     @Override
     public CompletionStage<Optional<VmStatus>> vm(String name) {
-        return here(view ->
-                view.vm(new VmId(name)).map(vm -> StatusResponses.vm(vm, view).build()));
+        return here(
+                view -> named(view, name).map(vm -> StatusResponses.vm(vm, view).build()));
     }
 
     @Override
     public CompletionStage<ExplainVmResponse> explain(String name) {
-        return here(view -> view.vm(new VmId(name)).map(vm -> StatusResponses.explanation(vm, view)))
-                .thenApply(found -> found.orElseThrow(() -> new ProblemException(Problem.of(
-                        ProblemKind.USAGE,
-                        "there is no VM '" + name + "'",
-                        "none of the cluster's VMs has that name",
-                        "drover vm list"))));
+        return here(view -> named(view, name)
+                .map(vm -> StatusResponses.explanation(vm, view))
+                .orElseThrow(() -> new ProblemException(References.noSuchVm(view, name))));
+    }
+
+    private static Optional<VmRecord> named(ClusterView view, String name) {
+        try {
+            return view.vm(References.vm(view, new VmId(name)));
+        } catch (IllegalArgumentException noValidName) {
+            return Optional.empty();
+        }
     }
 
     @Override

@@ -4,6 +4,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.LayoutBase;
+import io.drover.model.text.Printable;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -33,9 +34,16 @@ final class LogLine extends LayoutBase<ILoggingEvent> {
         line.append('\n');
         IThrowableProxy thrown = event.getThrowableProxy();
         if (thrown != null) {
-            line.append(ThrowableProxyUtil.asString(thrown));
+            ThrowableProxyUtil.asString(thrown).lines().forEach(part -> line.append(traceLine(part)));
         }
         return line.toString();
+    }
+
+    /** Indents what would look like a line of the log: an exception's message may quote foreign text. */
+    private static String traceLine(String part) {
+        String text = part.stripLeading();
+        boolean isIndented = text.length() < part.length() || (!text.isEmpty() && Character.isDigit(text.charAt(0)));
+        return (isIndented ? "\t" : "") + oneLine(text) + "\n";
     }
 
     private static void append(KeyValuePair pair, StringBuilder line) {
@@ -58,19 +66,6 @@ final class LogLine extends LayoutBase<ILoggingEvent> {
     }
 
     private static String oneLine(String text) {
-        boolean plain = text.chars().noneMatch(Character::isISOControl);
-        if (plain) {
-            return text;
-        }
-        StringBuilder line = new StringBuilder(text.length() + 8);
-        text.chars().forEach(c -> {
-            switch (c) {
-                case '\n' -> line.append("\\n");
-                case '\r' -> line.append("\\r");
-                case '\t' -> line.append(' ');
-                default -> line.append(Character.isISOControl(c) ? '?' : (char) c);
-            }
-        });
-        return line.toString();
+        return Printable.line(text.replace("\n", "\\n").replace("\r", "\\r"));
     }
 }

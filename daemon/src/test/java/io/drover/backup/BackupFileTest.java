@@ -20,7 +20,7 @@ class BackupFileTest {
     private static final Backup BACKUP = Backup.newBuilder()
             .setCluster("prod")
             .putSettings("lease.duration", "7s")
-            .addVms(VmSpec.newBuilder().setName("vm1").setDefinition("\\\\fs\\Büro\\vm1.vmcx"))
+            .addVms(VmSpec.newBuilder().setName("Büro PC").setDefinition("\\\\fs\\Büro\\vm1.vmcx"))
             .build();
 
     @TempDir

@@ -23,6 +23,7 @@ class CliRoomTest {
                             "io.drover.cli..",
                             "io.drover.proto..",
                             "io.drover.api.json",
+                            "io.drover.model.text",
                             "io.drover.tls",
                             "io.drover.backup",
                             "io.drover.files"))));

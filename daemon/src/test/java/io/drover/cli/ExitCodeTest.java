@@ -131,7 +131,8 @@ class ExitCodeTest {
         assertThat(vm.err()).isEqualTo("""
                         drover: unknown VM 'web9'
                           why:   the cluster has sql1, web1
-                          to do: list them with: drover vm list
+                          to do: did you mean 'web1'?
+                                 list them with: drover vm list
                         """);
         assertThat(run("node", "show", "node9").exit()).isEqualTo(2);
     }

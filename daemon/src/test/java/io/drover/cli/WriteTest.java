@@ -76,6 +76,16 @@ class WriteTest {
     }
 
     @Test
+    void reasonIsNeverReplacedByAFile() throws IOException {
+        String reason = "@" + Files.writeString(home.resolve("oncall"), "secret");
+
+        run().drover("node", "drain", "node1", "--reason", reason);
+
+        assertThat(cluster.requests(DrainNodeRequest.class).get(0).getContext().getReason())
+                .isEqualTo(reason);
+    }
+
+    @Test
     void dryRunPrintsThePlanAndChangesNothing() {
         Run.Result result = run().drover("node", "drain", "node1", "--dry-run", "--wait");
         assertThat(result.exit()).isZero();
@@ -259,7 +269,7 @@ class WriteTest {
     void aMistakeInTheFileIsNamedWithLineAndColumnAndChangesNothing() throws IOException {
         Path file = home.resolve("vm.yaml");
         assertThat(addFrom(file, "memory: 2GiB\nmemmory: 3GiB\n"))
-                .contains("vm.yaml:2:1: unknown key 'memmory' (known: boot-image, cpus,");
+                .contains("vm.yaml:2:1: unknown key 'memmory', did you mean 'memory'? (known: boot-image, cpus,");
         assertThat(addFrom(file, "cpus: 1\nmemory: 2XiB\n")).contains("vm.yaml:2:1: size '2XiB'");
         assertThat(addFrom(file, "memory: {a: b}\n")).contains("vm.yaml:1:9: the value of 'memory' is not a text");
         assertThat(addFrom(file, "memory: 1GiB\nmemory: 2GiB\n")).contains("vm.yaml:2:", "memory");

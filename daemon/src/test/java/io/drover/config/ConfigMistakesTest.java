@@ -29,7 +29,7 @@ class ConfigMistakesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                     nodes: x                             | 6:1: nodes: unknown key, did you mean 'node'? (expected: one of
-                    DATADIRECTORY: x                     | 6:1: DATADIRECTORY: unknown key, did you mean 'dataDirectory'?
+                    DATADIRECTORY: x                     | 6:1: DATADIRECTORY: repeats 'dataDirectory'
                     colour: red                          | 6:1: colour: unknown key (expected: one of advertisedGrpc,
                     node: node2                          | 6:1: node: duplicate key, first in line 2 (expected: each key once)
                     grpc: 7443                           | 6:7: grpc: '7443' has no port (expected: host:port
@@ -39,9 +39,9 @@ class ConfigMistakesTest {
                     http: [a, b]                         | 6:7: http: is a list (expected: host:port
                     http: {a: b}                         | 6:7: http: is a mapping (expected: host:port
                     http: *x                             | 6:7: http: an alias is not supported
-                    memoryReserve: 5                     | 6:16: memoryReserve: '5' is not a size (expected: at least 0B; a number and
+                    memoryReserve: 5                     | 6:16: memoryReserve: '5' has no unit (expected: at least 0B; a number and
                     memoryReserve: 5 gallons             | 6:16: memoryReserve: '5 gallons' is not a size
-                    memoryReserve: 5GIB                  | 6:16: memoryReserve: '5GIB' has an unknown unit
+                    memoryReserve: 5GiBs                 | 6:16: memoryReserve: '5GiBs' is not a size
                     memoryReserve: 8GiB                  | 6:16: memoryReserve: 8GiB leaves nothing for VMs (expected: less than hypervisor.memory, 8GiB)
                     builtInProbes: maybe                 | 6:16: builtInProbes: 'maybe' is neither true nor false (expected: true or false)
                     probes: 5                            | 6:9: probes: is a single value (expected: a list)
@@ -59,7 +59,7 @@ class ConfigMistakesTest {
                     probes: [{name: a, type: command, command: ['']}] | 6:45: probes[0].command[0]: is empty (expected: a program)
                     probes: [{name: a, type: command, command: [x, [y]]}] | 6:48: probes[0].command[1]: is a list (expected: text)
                     probes: [{name: a, type: disc, path: /x}] | 6:26: probes[0].type: 'disc' is unknown, did you mean 'disk'?
-                    probes: [{name: a, type: hypervisor, interval: 10}] | 6:48: probes[0].interval: '10' is not a duration (expected: 100ms to 1h;
+                    probes: [{name: a, type: hypervisor, interval: 10}] | 6:48: probes[0].interval: '10' has no unit (expected: 100ms to 1h;
                     probes: [{name: a, type: hypervisor, interval: 1ms}] | 6:48: probes[0].interval: '1ms' is out of range
                     probes: [{name: a, type: hypervisor, timeout: 11s}] | 6:47: probes[0].timeout: 11s is longer than the interval (expected: at most 10s)
                     probes: [{name: a, type: hypervisor, failures: 3, window: 2}] | 6:48: probes[0].failures: 3 is more than the window 2
@@ -305,14 +305,14 @@ class ConfigMistakesTest {
 
     @Test
     void missingFolderOrStrangeFileIsReported() throws IOException {
-        Path binary = Files.write(folder.resolve("binary"), new byte[] {(byte) 0xff, (byte) 0xfe, 0, 1});
+        Path binary = Files.write(folder.resolve("binary"), new byte[] {(byte) 0xff, (byte) 0xd8, 0, 1});
         Path large = Files.writeString(
                 folder.resolve("large"), "#".repeat((int) ConfigFile.BYTES_MAX + 1), StandardCharsets.UTF_8);
 
         assertThat(message(folder.resolve("none.yaml")))
                 .endsWith("none.yaml:1:1: there is no such file (expected: a configuration file)");
         assertThat(message(folder)).contains("cannot be read");
-        assertThat(message(binary)).contains("is not text in UTF-8");
+        assertThat(message(binary)).contains("is not UTF-8");
         assertThat(message(large)).contains("is larger than 1MiB");
     }
 

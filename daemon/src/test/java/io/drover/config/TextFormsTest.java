@@ -3,6 +3,9 @@ package io.drover.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.drover.model.text.DurationText;
+import io.drover.model.text.NearMiss;
+import io.drover.model.text.SizeText;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +24,14 @@ class TextFormsTest {
         "7d, PT168H",
         "1m30s, PT1M30S",
         "1s500ms, PT1.5S",
-        "3660d, PT87840H"
+        "3660d, PT87840H",
+        "0, PT0S",
+        "6 S, PT6S",
+        "10 min, PT10M",
+        "1.5h, PT1H30M",
+        "'0,5s', PT0.5S",
+        "2 Hours 1 minute, PT2H1M",
+        "01:30:00, PT1H30M"
     })
     void lengthOfTimeIsRead(String text, Duration expected) {
         assertThat(DurationText.parse(text)).isEqualTo(expected);
@@ -29,7 +39,20 @@ class TextFormsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"", "6", "s", "6 s", "-6s", "1.5s", "6S", "30m1h", "PT6S", "6sec", "6s6s", "3661d", "1000000000d"
+            strings = {
+                "",
+                "6",
+                "s",
+                "-6s",
+                "0.5ms",
+                "1,000s",
+                "1:30",
+                "30m1h",
+                "PT6S",
+                "6 months",
+                "6s6s",
+                "3661d",
+                "1000000000d"
             })
     void textThatIsNoLengthOfTimeIsRefused(String text) {
         assertThatIllegalArgumentException()
@@ -55,14 +78,20 @@ class TextFormsTest {
         "4GB, 4000000000",
         "3kB, 3000",
         "0.1KiB, 102",
-        "7PiB, 7881299347898368"
+        "7PiB, 7881299347898368",
+        "0, 0",
+        "1gib, 1073741824",
+        "64m, 67108864",
+        "1Gi, 1073741824",
+        "4gb, 4000000000",
+        "'1,5 G', 1610612736"
     })
     void sizeIsRead(String text, long expected) {
         assertThat(SizeText.parse(text)).isEqualTo(expected);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "5", "GiB", "-1GiB", "1gib", "1G", "1,5GiB", "999999999PiB", "1e3B"})
+    @ValueSource(strings = {"", "5", "GiB", "-1GiB", "1,024MiB", "1Gbit", "999999999PiB", "1e3B"})
     void textThatIsNoSizeIsRefused(String text) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> SizeText.parse(text))

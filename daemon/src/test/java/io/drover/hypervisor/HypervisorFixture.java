@@ -23,7 +23,9 @@ import org.junit.jupiter.api.Assumptions;
 public abstract class HypervisorFixture {
     protected static final NodeId A = new NodeId("a");
     protected static final NodeId B = new NodeId("b");
-    protected static final VmId VM = new VmId("vm1");
+
+    /** A name that needs care in paths, command lines, XML and WQL. */
+    protected static final VmId VM = new VmId("Büro's R&D, 01");
 
     /** Bytes a second at which sending a guest takes about four seconds. */
     static final long SLOW = 16L << 20;

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.drover.coordination.Candidate;
 import io.drover.coordination.Coordination;
 import io.drover.coordination.Election;
+import io.drover.coordination.Epoch;
 import io.drover.coordination.Membership;
 import io.drover.coordination.RecordKey;
+import io.drover.coordination.RecordKind;
 import io.drover.coordination.RecordStore;
 import io.drover.coordination.Versioned;
 import io.drover.disk.BootMark;
@@ -17,10 +19,14 @@ import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
 import io.drover.model.FeatureLevel;
 import io.drover.model.FencingState;
+import io.drover.model.GuestReport;
+import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
 import io.drover.model.LeaseTerms;
 import io.drover.model.LiveNode;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
+import io.drover.model.NodeReport;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
@@ -33,6 +39,9 @@ import io.drover.node.port.NodeObserver;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -54,7 +63,14 @@ class NodeTest {
     private final TestLog log = new TestLog();
     private final MemoryRecords records = new MemoryRecords();
     private final SlowRecords store = new SlowRecords(records);
-    private final EmptyHost host = new EmptyHost(MEMORY);
+    private final List<GuestStatus> guests = new ArrayList<>();
+    private final Deque<NodeReport> reports = new ArrayDeque<>();
+    private final EmptyHost host = new EmptyHost(MEMORY) {
+        @Override
+        public CompletionStage<List<GuestStatus>> look() {
+            return CompletableFuture.completedStage(List.copyOf(guests));
+        }
+    };
 
     @TempDir
     private Path folder;
@@ -92,7 +108,7 @@ class NodeTest {
                         (address, offer, attempt, longest, heard) -> {
                             throw new AssertionError("there is no other node");
                         },
-                        (address, report, orders) -> {},
+                        (address, report, orders) -> reports.add(report),
                         new Alone(),
                         log,
                         observer),
@@ -202,5 +218,21 @@ class NodeTest {
         assertThatThrownBy(() -> loop.pass(Duration.ofSeconds(1)))
                 .rootCause()
                 .hasMessageContaining("too old for the cluster");
+    }
+
+    @Test
+    void guestIsReportedByItsAliasWhileTheCoordinatorMayBeTooOldForItsName() {
+        NodeId other = new NodeId("b");
+        VmId guest = new VmId("SQL Server 01");
+        guests.add(new GuestStatus(guest, GuestState.RUNNING, MEMORY, false, ""));
+        records.put(new RecordKey<>(RecordKind.LIVE, "b"), new LiveNode(other, 1, "b:7400", "b:7480", "0"));
+        records.put(RecordKey.EPOCH, new Epoch(1, other, loop.instant(), loop.instant()));
+        loop.pass(Duration.ofSeconds(5));
+        assertThat(reports.getLast().guests()).extracting(GuestReport::vm).containsExactly(guest.plain());
+
+        records.put(RecordKey.CONFIG, ClusterSettings.DEFAULTS.withFeatureLevel(FeatureLevel.FREE_NAMES));
+        loop.pass(Duration.ofSeconds(2));
+
+        assertThat(reports.getLast().guests()).extracting(GuestReport::vm).containsExactly(guest);
     }
 }

@@ -6,6 +6,7 @@ import io.drover.model.FailbackMode;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.text.Words;
 import io.drover.sim.world.Baseboard;
 import io.drover.sim.world.Machine;
 import java.time.Duration;
@@ -42,7 +43,8 @@ final class ActReader {
     List<Act> read(Section entry) {
         List<Act> acts = new ArrayList<>();
         for (String key : entry.keys()) {
-            Function<Section, Act> reader = readers.get(key);
+            Function<Section, Act> reader =
+                    Words.find(key, readers.keySet()).map(readers::get).orElse(null);
             if (reader == null) {
                 continue;
             }

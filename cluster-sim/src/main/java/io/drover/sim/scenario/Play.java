@@ -12,6 +12,7 @@ import io.drover.model.NodeRecord;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmState;
+import io.drover.model.text.Words;
 import io.drover.sim.checks.Checks;
 import io.drover.sim.checks.Violation;
 import io.drover.sim.kernel.Journal;
@@ -122,7 +123,7 @@ public final class Play {
         if (known == null || view.isEmpty()) {
             return "unknown";
         }
-        return ScenarioValues.word(NodeStates.of(known, view.get()));
+        return Words.of(NodeStates.of(known, view.get()));
     }
 
     /** Returns the result for an unmanaged guest. */
@@ -160,6 +161,6 @@ public final class Play {
 
     private static String word(VmRecord record, VmStates.Condition condition) {
         boolean waits = condition.state() == VmState.OFF && record.desired() == DesiredState.RUNNING;
-        return waits ? "waiting" : ScenarioValues.word(condition.state());
+        return waits ? "waiting" : Words.of(condition.state());
     }
 }

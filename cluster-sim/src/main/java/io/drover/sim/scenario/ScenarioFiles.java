@@ -1,30 +1,28 @@
 package io.drover.sim.scenario;
 
 import io.drover.config.ConfigException;
-import io.drover.config.SizeText;
+import io.drover.config.ConfigFile;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Loads scenario files. */
 public final class ScenarioFiles {
-    private static final long BYTES_MAX = SizeText.parse("1MiB");
 
     private ScenarioFiles() {}
 
     /**
      * Reads the given files, and every {@code *.yaml} in the given directories.
      *
-     * @param problems receives all errors of all files
+     * @param problems receives all errors and warnings of all files
      * @return the scenarios by file, in order; empty if there was any error
      * @throws IOException if a directory cannot be read
      */
@@ -33,7 +31,7 @@ public final class ScenarioFiles {
         boolean isReadable = true;
         for (Path file : all(files)) {
             try {
-                scenarios.put(file, read(file));
+                scenarios.put(file, read(file, warning -> problems.println("warning: " + warning)));
             } catch (ConfigException e) {
                 e.problems().forEach(problems::println);
                 isReadable = false;
@@ -59,18 +57,7 @@ public final class ScenarioFiles {
     }
 
     /** Reads one file. */
-    static Scenario read(Path file) {
-        try {
-            if (Files.size(file) > BYTES_MAX) {
-                throw ConfigException.of(file, "is larger than " + SizeText.format(BYTES_MAX), "a scenario");
-            }
-            return ScenarioReader.read(Files.readString(file), file);
-        } catch (NoSuchFileException e) {
-            throw ConfigException.of(file, "there is no such file", "a scenario");
-        } catch (CharacterCodingException e) {
-            throw ConfigException.of(file, "is not text in UTF-8", "a YAML file in UTF-8");
-        } catch (IOException e) {
-            throw ConfigException.of(file, "cannot be read: " + e, "a readable file");
-        }
+    static Scenario read(Path file, Consumer<String> warnings) {
+        return ScenarioReader.read(ConfigFile.text(file, "a scenario"), file, warnings);
     }
 }

@@ -2,14 +2,15 @@ package io.drover.sim.scenario;
 
 import io.drover.config.ConfigProblems;
 import io.drover.config.Section;
-import io.drover.config.SizeText;
 import io.drover.config.ValueKind;
 import io.drover.config.YamlNode;
 import io.drover.config.YamlReader;
 import io.drover.model.AffinityRule;
 import io.drover.model.ClusterSettings;
+import io.drover.model.FeatureLevel;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.text.SizeText;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.world.GuestFaults;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /** Parses a scenario from YAML. Finds all errors in one pass, each with its line and column. */
 public final class ScenarioReader {
@@ -52,11 +54,16 @@ public final class ScenarioReader {
      * @throws io.drover.config.ConfigException listing every error
      */
     public static Scenario read(String text, Path file) {
+        return read(text, file, warning -> {});
+    }
+
+    static Scenario read(String text, Path file, Consumer<String> warnings) {
         ConfigProblems problems = new ConfigProblems(file);
         YamlNode document = YamlReader.read(text, problems);
         problems.throwIfAny();
         Scenario scenario = new ScenarioReader(document, problems).scenario(file);
         problems.throwIfAny();
+        problems.warnings().forEach(warnings);
         return scenario;
     }
 
@@ -78,7 +85,8 @@ public final class ScenarioReader {
         Expectations expectations = root.section("expect")
                 .map(section -> expectations(section, vm, node))
                 .orElse(Expectations.NONE);
-        ClusterPlan plan = plan(settings);
+        boolean isPlain = knownVms.stream().allMatch(VmId::isPlain);
+        ClusterPlan plan = plan(isPlain ? settings : settings.withFeatureLevel(FeatureLevel.FREE_NAMES));
         root.finish();
         return new Scenario(name, plan, faults, timeline, until, expectations);
     }

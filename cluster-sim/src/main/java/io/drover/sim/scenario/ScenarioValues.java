@@ -1,14 +1,15 @@
 package io.drover.sim.scenario;
 
-import io.drover.config.NearMiss;
-import io.drover.config.SizeText;
 import io.drover.config.ValueKind;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.text.NameMatch;
+import io.drover.model.text.NearMiss;
+import io.drover.model.text.SizeText;
+import io.drover.model.text.Words;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Locale;
-import java.util.Optional;
+import java.util.List;
 import java.util.TreeSet;
 
 /** The kinds of values in scenario files. */
@@ -21,62 +22,32 @@ final class ScenarioValues {
 
     /** Accepts the name of one of the scenario's nodes. */
     static ValueKind<NodeId> node(Collection<NodeId> known) {
-        return new ValueKind<>("one of the nodes " + new TreeSet<>(known), new NodeId("x"), text -> {
-            NodeId node = new NodeId(text);
-            if (!known.contains(node)) {
-                throw new IllegalArgumentException("there is no node '" + text + "'"
-                        + near(text, known.stream().map(NodeId::value).toList()));
-            }
-            return node;
-        });
+        List<String> names = known.stream().map(NodeId::value).sorted().toList();
+        return new ValueKind<>(
+                "one of the nodes " + names,
+                new NodeId("x"),
+                text -> NameMatch.ofNode(text, names).map(NodeId::new).orElseThrow(() -> unknown("node", text, names)));
     }
 
     /** Accepts the name of a VM that the scenario has or adds. */
     static ValueKind<VmId> vm(Collection<VmId> known) {
-        return new ValueKind<>("one of the VMs " + new TreeSet<>(known), new VmId("x"), text -> {
-            VmId vm = new VmId(text);
-            if (!known.contains(vm)) {
-                throw new IllegalArgumentException("there is no VM '" + text + "'"
-                        + near(text, known.stream().map(VmId::value).toList()));
-            }
-            return vm;
-        });
+        List<String> names = known.stream().map(VmId::value).sorted().toList();
+        return new ValueKind<>(
+                "one of the VMs " + names,
+                new VmId("x"),
+                text -> NameMatch.of(text, names).map(VmId::new).orElseThrow(() -> unknown("VM", text, names)));
     }
 
     /** Accepts any valid VM name. */
-    static final ValueKind<VmId> NEW_VM = new ValueKind<>(
-            ValueKind.NAME_TEXT.expected(),
-            new VmId("x"),
-            text -> new VmId(ValueKind.NAME_TEXT.reader().apply(text)));
+    static final ValueKind<VmId> NEW_VM = new ValueKind<>("the name of a VM", new VmId("x"), VmId::new);
 
-    private static String near(String text, Collection<String> known) {
-        Optional<String> nearest = NearMiss.of(text, known);
-        return nearest.map(ValueKind::suggestion).orElse("");
+    private static IllegalArgumentException unknown(String kind, String text, List<String> names) {
+        return new IllegalArgumentException("there is no " + kind + " '" + text + "'" + NearMiss.hint(text, names));
     }
 
-    /** Accepts an enum constant in lower case, with {@code -} or nothing between its words. */
+    /** Accepts an enum constant as one of {@link Words}. */
     static <E extends Enum<E>> ValueKind<E> constant(E standIn, E[] constants) {
-        TreeSet<String> words = new TreeSet<>();
-        for (E constant : constants) {
-            words.add(word(constant));
-        }
-        return new ValueKind<>("one of " + String.join(", ", words), standIn, text -> {
-            String plain = plain(text);
-            for (E constant : constants) {
-                if (plain(constant.name()).equals(plain)) {
-                    return constant;
-                }
-            }
-            throw new IllegalArgumentException("'" + text + "' is unknown" + near(text, words));
-        });
-    }
-
-    private static String plain(String text) {
-        return text.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
-    }
-
-    /** Returns a constant's spelling in scenario files. */
-    static String word(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        String words = String.join(", ", new TreeSet<>(Words.of(constants)));
+        return new ValueKind<>("one of " + words, standIn, text -> Words.constant(text, constants));
     }
 }

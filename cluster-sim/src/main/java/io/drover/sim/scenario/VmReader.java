@@ -1,13 +1,14 @@
 package io.drover.sim.scenario;
 
 import io.drover.config.Section;
-import io.drover.config.SizeText;
 import io.drover.config.ValueKind;
 import io.drover.model.FailbackMode;
 import io.drover.model.NodeId;
 import io.drover.model.Priority;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
+import io.drover.model.text.SizeText;
+import io.drover.model.text.Words;
 import io.drover.sim.shell.ClusterPlan;
 import java.util.List;
 import java.util.Map;
@@ -63,9 +64,9 @@ final class VmReader {
     Map<String, String> changes(Section section) {
         Map<String, String> changes = new TreeMap<>();
         section.optional("priority", ScenarioValues.constant(Priority.MEDIUM, Priority.values()))
-                .ifPresent(value -> changes.put("priority", ScenarioValues.word(value)));
+                .ifPresent(value -> changes.put("priority", Words.of(value)));
         section.optional("failback", ScenarioValues.constant(FailbackMode.POLICY, FailbackMode.values()))
-                .ifPresent(value -> changes.put("failback", ScenarioValues.word(value)));
+                .ifPresent(value -> changes.put("failback", Words.of(value)));
         owners(section, "preferredOwners", changes);
         owners(section, "possibleOwners", changes);
         section.optional("maxRestarts", ScenarioValues.COUNT)

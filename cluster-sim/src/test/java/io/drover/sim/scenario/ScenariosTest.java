@@ -38,13 +38,13 @@ class ScenariosTest {
     @ParameterizedTest
     @MethodSource("scenarios")
     void everyExpectationHolds(Path file) {
-        Result result = Play.play(ScenarioFiles.read(file), 1, 0);
+        Result result = Play.play(ScenarioFiles.read(file, warning -> {}), 1, 0);
         assertThat(result.broken()).as(result.name()).isEmpty();
     }
 
     @Test
     void theSameSeedGivesTheSameRun() throws IOException {
-        Scenario scenario = ScenarioFiles.read(scenarios().get(0));
+        Scenario scenario = ScenarioFiles.read(scenarios().get(0), warning -> {});
         assertThat(Play.play(scenario, 7, 0).fingerprint())
                 .isEqualTo(Play.play(scenario, 7, 0).fingerprint());
     }
@@ -60,7 +60,7 @@ class ScenariosTest {
                 expect:
                   vms: {vm1: {node: [node2]}}
                 """);
-        Result result = Play.play(ScenarioFiles.read(file), 1, 0);
+        Result result = Play.play(ScenarioFiles.read(file, warning -> {}), 1, 0);
         assertThat(result.isGood()).isFalse();
         assertThat(result.broken()).singleElement().asString().contains("vm1", "node1", "node2");
     }
@@ -73,7 +73,20 @@ class ScenariosTest {
                 timelime: []
                 """);
         Assertions.assertThatExceptionOfType(ConfigException.class)
-                .isThrownBy(() -> ScenarioFiles.read(file))
+                .isThrownBy(() -> ScenarioFiles.read(file, warning -> {}))
                 .satisfies(wrong -> assertThat(wrong.problems().toString()).contains("timelime", ":3:1"));
+    }
+
+    @Test
+    void namesAndWordsAreReadAsPeopleTypeThem() {
+        Scenario scenario = ScenarioReader.read("""
+                nodes: {count: 3, memory: 64 G}
+                vms: [{name: SQL Server 01, owner: NODE1, liveMigratable: Yes, State: Running}]
+                timeline: [{at: 0.5 min, Drain: {node: node1.example.com, to: Node3}}]
+                until: 00:02:00
+                expect: {vms: {sql server 01: {node: node3, state: Running, migrations: 1}}}
+                """, Path.of("typed.yaml"));
+
+        assertThat(Play.play(scenario, 1, 0).broken()).isEmpty();
     }
 }

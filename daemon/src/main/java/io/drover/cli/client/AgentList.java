@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -95,7 +96,7 @@ public record AgentList(List<AgentAddress> agents, String origin, ChannelCredent
     /** A file that does not mention credentials is not parsed, so {@code --agents} works despite errors in it. */
     private static Optional<Path> credentialsIn(Path clientFile) {
         try {
-            if (!Pem.read(clientFile).contains("credentials")) {
+            if (!Pem.read(clientFile).toLowerCase(Locale.ROOT).contains("credentials")) {
                 return Optional.empty();
             }
         } catch (IOException e) {

@@ -4,13 +4,13 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
-import java.io.ByteArrayInputStream;
+import io.drover.files.YamlText;
+import io.drover.model.text.NearMiss;
+import io.drover.model.text.Words;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /**
  * A small YAML file with one mapping from known keys to values or lists. It is read token by token, so that it yields
@@ -50,19 +49,17 @@ public final class YamlFile {
             if (Files.size(file) > GREATEST_SIZE) {
                 throw yaml.wrong(1, 1, "the file is longer than 1 MiB");
             }
-            YAMLFactory factory = YAMLFactory.builder()
-                    .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                    .build();
-            // Windows PowerShell writes UTF-16, which its byte order mark reveals.
-            StringWriter text = new StringWriter();
-            new UnicodeReader(new ByteArrayInputStream(Files.readAllBytes(file))).transferTo(text);
-            try (JsonParser parser = factory.createParser(text.toString())) {
+
+            try (JsonParser parser = YAMLFactory.builder().build().createParser(YamlText.read(file))) {
                 yaml.readMapping(parser, keys);
             }
         } catch (JsonProcessingException e) {
             JsonLocation at = e.getLocation();
             throw yaml.wrong(
                     at == null ? 1 : at.getLineNr(), at == null ? 1 : at.getColumnNr(), e.getOriginalMessage());
+        } catch (YamlText.EncodingException e) {
+            throw yaml.wrong(
+                    e.line(), e.column(), e.getMessage() + " (expected: " + YamlText.EncodingException.EXPECTED + ")");
         } catch (IOException e) {
             throw CommandException.of(
                     ExitCode.USAGE,
@@ -107,10 +104,14 @@ public final class YamlFile {
         }
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
             JsonLocation at = parser.currentTokenLocation();
-            String key = parser.currentName();
-            if (!keys.contains(key)) {
-                throw wrong(
-                        parser, "unknown key '" + key + "' (known: " + String.join(", ", new TreeSet<>(keys)) + ")");
+            String written = parser.currentName();
+            String key = Words.find(written, keys)
+                    .orElseThrow(() -> wrong(
+                            parser,
+                            "unknown key '" + written + "'" + NearMiss.hint(written, keys) + " (known: "
+                                    + String.join(", ", new TreeSet<>(keys)) + ")"));
+            if (entries.containsKey(key)) {
+                throw wrong(parser, "Duplicate field '" + key + "' (expected: each key once)");
             }
             parser.nextToken();
             boolean list = parser.currentToken() == JsonToken.START_ARRAY;

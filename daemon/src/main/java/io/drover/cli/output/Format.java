@@ -24,7 +24,7 @@ public enum Format {
         @Override
         public Format convert(String text) {
             for (Format format : values()) {
-                if (format.toString().equals(text)) {
+                if (format.toString().equalsIgnoreCase(text)) {
                     return format;
                 }
             }

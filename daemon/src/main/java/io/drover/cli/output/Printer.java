@@ -6,13 +6,21 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.drover.api.json.ProtoJson;
+import io.drover.model.text.Printable;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Prints data in the requested format. */
 public final class Printer {
+    private static final Pattern BREAK = Pattern.compile("\r?\n");
+    private static final Pattern BREAK_OR_COLOUR = Pattern.compile("\r?\n|\\e\\[(?:0|1|3[123])m");
+
     private final PrintStream out;
     private final Format format;
     private final boolean colours;
@@ -37,9 +45,9 @@ public final class Printer {
     /** Prints one whole answer: the lines for people, or the tree for programs. */
     public void print(Supplier<JsonNode> tree, Supplier<List<String>> lines) {
         switch (format) {
-            case TABLE -> lines.get().forEach(out::println);
-            case JSON -> out.println(ProtoJson.pretty(tree.get()));
-            case YAML -> out.print(yaml(tree.get(), false));
+            case TABLE -> lines.get().forEach(line -> out.println(harmless(line, colours)));
+            case JSON -> printJson(ProtoJson.pretty(tree.get()));
+            case YAML -> printUtf8(yaml(tree.get(), false));
         }
         out.flush();
     }
@@ -47,11 +55,42 @@ public final class Printer {
     /** Prints one item of a stream: JSON as a single line, YAML as a separate document. */
     public void printNext(Supplier<JsonNode> tree, Supplier<List<String>> lines) {
         switch (format) {
-            case TABLE -> lines.get().forEach(out::println);
-            case JSON -> out.println(ProtoJson.compact(tree.get()));
-            case YAML -> out.print(yaml(tree.get(), true));
+            case TABLE -> lines.get().forEach(line -> out.println(harmless(line, colours)));
+            case JSON -> printJson(ProtoJson.compact(tree.get()));
+            case YAML -> printUtf8(yaml(tree.get(), true));
         }
         out.flush();
+    }
+
+    /** Returns the text without control characters, except for its line breaks and, if allowed, our own colours. */
+    public static String harmless(String text, boolean colours) {
+        StringBuilder safe = new StringBuilder(text.length());
+        Matcher kept = (colours ? BREAK_OR_COLOUR : BREAK).matcher(text);
+        int from = 0;
+        while (kept.find()) {
+            safe.append(Printable.line(text.substring(from, kept.start()))).append(kept.group());
+            from = kept.end();
+        }
+        return safe.append(Printable.line(text.substring(from))).toString();
+    }
+
+    /** JSON itself escapes only the control characters below the blank, but terminals obey others too. */
+    private void printJson(String json) {
+        StringBuilder safe = new StringBuilder(json.length());
+        for (int i = 0; i < json.length(); i++) {
+            char each = json.charAt(i);
+            if (each > ' ' && Printable.isControl(each)) {
+                safe.append("\\u").append(HexFormat.of().toHexDigits(each));
+            } else {
+                safe.append(each);
+            }
+        }
+        printUtf8(safe.append(System.lineSeparator()).toString());
+    }
+
+    /** Programs expect UTF-8, whereas the stream has the console's code page on Windows. */
+    private void printUtf8(String text) {
+        out.writeBytes(text.getBytes(StandardCharsets.UTF_8));
     }
 
     private String yaml(JsonNode tree, boolean marked) {

@@ -1,5 +1,6 @@
 package io.drover.cli.output;
 
+import io.drover.model.text.Printable;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,8 +19,12 @@ public final class Table {
      */
     private record Column(String name, boolean right) {}
 
-    /** A cell's text and colour. */
-    public record Cell(String text, Colour colour) {}
+    /** A cell's text and colour. The text is kept to one printable line. */
+    public record Cell(String text, Colour colour) {
+        public Cell {
+            text = Printable.line(text);
+        }
+    }
 
     /** Adds a text column. */
     public Table column(String name) {

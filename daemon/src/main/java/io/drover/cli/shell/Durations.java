@@ -1,18 +1,12 @@
 package io.drover.cli.shell;
 
+import io.drover.model.text.DurationText;
 import java.time.Duration;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Durations as they are written on a command line: {@code 500ms}, {@code 90s}, {@code 5m}, {@code 1h30m}, {@code 2d}. */
+/** Converts options by the grammar of {@link DurationText}. */
 public final class Durations implements ITypeConverter<Duration> {
-    private static final Duration LONGEST = Duration.ofDays(3660);
-
-    private static final Pattern WRITTEN =
-            Pattern.compile("(?:(\\d{1,9})d)?(?:(\\d{1,9})h)?(?:(\\d{1,9})m)?(?:(\\d{1,9})s)?(?:(\\d{1,9})ms)?");
-
     /**
      * Parses a duration.
      *
@@ -20,24 +14,15 @@ public final class Durations implements ITypeConverter<Duration> {
      */
     @Override
     public Duration convert(String text) {
-        Matcher matcher = WRITTEN.matcher(text);
-        if (text.isEmpty() || !matcher.matches()) {
+        try {
+            Duration duration = DurationText.parse(text);
+            if (duration.isZero()) {
+                throw refused(text);
+            }
+            return duration;
+        } catch (IllegalArgumentException e) {
             throw refused(text);
         }
-        Duration duration = Duration.ofDays(part(matcher, 1))
-                .plusHours(part(matcher, 2))
-                .plusMinutes(part(matcher, 3))
-                .plusSeconds(part(matcher, 4))
-                .plusMillis(part(matcher, 5));
-        if (duration.isZero() || duration.compareTo(LONGEST) > 0) {
-            throw refused(text);
-        }
-        return duration;
-    }
-
-    private static long part(Matcher matcher, int group) {
-        String digits = matcher.group(group);
-        return digits == null ? 0 : Long.parseLong(digits);
     }
 
     private static TypeConversionException refused(String text) {

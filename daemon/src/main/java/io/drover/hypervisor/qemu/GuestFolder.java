@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What this host keeps of one guest, readable by its user only:
+ * What this host keeps of one guest, in a folder with its {@linkplain VmId#plain plain name} that only its user can read:
  *
  * <pre>
  * spec.json        what it is made of; while this is there, the guest belongs to this host
@@ -57,7 +57,7 @@ final class GuestFolder {
 
     private GuestFolder(Path root, VmId vm, String socket) {
         this.vm = vm;
-        this.path = root.resolve(vm.value());
+        this.path = root.resolve(vm.plain().value());
         this.socket = socket;
     }
 
@@ -103,7 +103,7 @@ final class GuestFolder {
             return folders.filter(folder ->
                             VM_NAME.matcher(folder.getFileName().toString()).matches())
                     .filter(folder -> Files.exists(folder.resolve(SPEC)))
-                    .map(folder -> new VmId(folder.getFileName().toString()))
+                    .map(folder -> nameIn(root, new VmId(folder.getFileName().toString())))
                     .sorted()
                     .toList();
         } catch (IOException e) {
@@ -112,6 +112,17 @@ final class GuestFolder {
                     "cannot list the guests in '" + root + "': " + e.getMessage(),
                     "check the hypervisor directory",
                     e);
+        }
+    }
+
+    /** An alias leads to the same folder, so the guard can pause a guest whose specification is unreadable. */
+    private static VmId nameIn(Path root, VmId folder) {
+        try {
+            return folder.mayBeAlias()
+                    ? ofAgent(root, folder).spec().map(VmSpec::id).orElse(folder)
+                    : folder;
+        } catch (HypervisorException e) {
+            return folder;
         }
     }
 

@@ -47,6 +47,8 @@ final class Json {
     static String text(JsonNode value) {
         StringWriter text = new StringWriter();
         try (JsonGenerator generator = FACTORY.createGenerator(text)) {
+            // Under the C locale, Java would garble other characters in the arguments of a process.
+            generator.setHighestNonEscapedChar(Byte.MAX_VALUE);
             write(value, generator);
         } catch (IOException e) {
             throw new UncheckedIOException(e); // An in-memory writer cannot fail.

@@ -35,7 +35,7 @@ final class QemuCommandLine {
     static List<String> guest(HypervisorConfig.Qemu config, VmSpec vm, GuestFolder folder, Path serial, boolean held) {
         check(vm);
         List<String> line = base(config, folder.pidFile(), folder.sockets());
-        add(line, "-name", "guest=" + vm.id());
+        add(line, "-name", "guest=" + vm.id().plain());
         add(line, "-machine", MACHINE, "-cpu", PROCESSOR, "-vga", "none", "-rtc", "base=utc");
         add(line, "-m", "size=" + vm.memory() + "B", "-smp", Integer.toString(vm.cpus()));
         add(line, "-chardev", "file,id=serial0,path=" + serial, "-serial", "chardev:serial0");

@@ -191,7 +191,7 @@ final class SharedFolder {
     }
 
     private Path file(NodeId node, VmId vm) {
-        return root.resolve(node.value()).resolve(vm.value() + ENDING);
+        return root.resolve(node.value()).resolve(vm.plain() + ENDING);
     }
 
     private static HypervisorException failure(String act, Path path, IOException cause) {

@@ -3,6 +3,7 @@ package io.drover.node.seat;
 import io.drover.coordination.CommitOutcome;
 import io.drover.engine.coordinator.requests.AwaitedReports;
 import io.drover.engine.coordinator.requests.Intake;
+import io.drover.engine.coordinator.requests.References;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.engine.coordinator.view.ClusterView;
@@ -88,11 +89,12 @@ final class WaitingRequests {
 
     /** Decides a request. Returns the verdict if it has to be stored first; {@link #conclude} then answers it. */
     Optional<Verdict.Accepted> decide(Waiting waiting, ClusterView view, Instant now) {
-        if (now.isBefore(waiting.patientUntil()) && AwaitedReports.isAwaited(view, waiting.request())) {
-            aside.add(waiting);
+        Request request = References.resolve(view, waiting.request());
+        if (now.isBefore(waiting.patientUntil()) && AwaitedReports.isAwaited(view, request)) {
+            aside.add(new Waiting(request, waiting.answer, waiting.patientUntil, waiting.tries));
             return Optional.empty();
         }
-        Verdict verdict = Intake.answer(view, waiting.request());
+        Verdict verdict = Intake.answer(view, request);
         if (verdict instanceof Verdict.Refused refused) {
             waiting.answer().completeExceptionally(new ProblemException(refused.problem()));
         } else if (verdict instanceof Verdict.Planned planned) {

@@ -46,7 +46,7 @@ class AgentListTest {
         write(".drover/client.yaml", "agents: [hv1:0]\n");
         refused("agent address 'hv1:0' is not valid");
         write(".drover/client.yaml", "agent: hv1\n");
-        refused(file + ":1:1: unknown key 'agent' (known: agents, credentials, directory)");
+        refused(file + ":1:1: unknown key 'agent', did you mean 'agents'? (known: agents, credentials, directory)");
         environment.put(AgentList.FILE_VARIABLE, home.resolve("gone.yaml").toString());
         refused("gone.yaml' cannot be read");
     }

@@ -16,13 +16,13 @@ import picocli.CommandLine.TypeConversionException;
 
 class ValuesTest {
     @ParameterizedTest
-    @CsvSource({"90s,PT90S", "5m,PT5M", "1h30m,PT90M", "500ms,PT0.5S", "2d,P2D", "1m30s,PT90S"})
+    @CsvSource({"90s,PT90S", "5m,PT5M", "1h30m,PT90M", "500ms,PT0.5S", "2d,P2D", "1m30s,PT90S", "10min,PT10M"})
     void readsDurations(String text, String iso) {
         assertThat(new Durations().convert(text)).isEqualTo(Duration.parse(iso));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "5", "s", "5x", "-5s", "0s", "1m1h", "1.5h", "5 s", "99999999999s"})
+    @ValueSource(strings = {"", "5", "s", "5x", "-5s", "0s", "1m1h", "99999999999s"})
     void refusesWhatIsNoDuration(String text) {
         assertThatThrownBy(() -> new Durations().convert(text))
                 .isInstanceOf(TypeConversionException.class)
@@ -31,13 +31,21 @@ class ValuesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"64MiB,67108864", "4GiB,4294967296", "1.5GiB,1610612736", "512,512", "1K,1024", "2TB,2199023255552"})
+    @CsvSource({
+        "64MiB,67108864",
+        "4GiB,4294967296",
+        "1.5GiB,1610612736",
+        "512,512",
+        "1K,1024",
+        "2TB,2199023255552",
+        "4gb,4294967296"
+    })
     void readsSizes(String text, long bytes) {
         assertThat(new Sizes().convert(text)).isEqualTo(bytes);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "0", "0MiB", "4XB", "-1MiB", "1.5", "4 giB", "2000TiB", "MiB"})
+    @ValueSource(strings = {"", "0", "0MiB", "4XB", "-1MiB", "1.5", "2000TiB", "MiB"})
     void refusesWhatIsNoSize(String text) {
         assertThatThrownBy(() -> new Sizes().convert(text))
                 .isInstanceOf(TypeConversionException.class)

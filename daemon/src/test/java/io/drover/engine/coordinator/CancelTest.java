@@ -150,7 +150,7 @@ class CancelTest {
         Problem vm = cluster.refused(Requests.cancel("vm9"));
         assertThat(vm.kind()).isEqualTo(ProblemKind.USAGE);
         assertThat(vm.what()).isEqualTo("there is no VM 'vm9'");
-        assertThat(vm.why()).isEqualTo("none of the cluster's 2 VMs has that name");
+        assertThat(vm.why()).isEqualTo("none of the cluster's 2 VMs has that name, did you mean 'vm1'?");
         Problem operation = cluster.refused(Requests.cancel(new OperationId("1-77")));
         assertThat(operation.kind()).isEqualTo(ProblemKind.USAGE);
         assertThat(operation.what()).isEqualTo("there is no operation '1-77'");

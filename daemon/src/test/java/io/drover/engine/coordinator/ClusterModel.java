@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.failover.VoterChoice;
 import io.drover.engine.coordinator.requests.Intake;
+import io.drover.engine.coordinator.requests.References;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.engine.coordinator.round.Proposal;
@@ -314,7 +315,7 @@ final class ClusterModel extends ClusterModelState {
     /** Asks, and stores what is accepted. */
     Verdict ask(Request request) {
         ClusterView view = view();
-        Verdict verdict = Intake.answer(view, request);
+        Verdict verdict = Intake.answer(view, References.resolve(view, request));
         if (verdict instanceof Verdict.Accepted accepted) {
             commit(view, accepted.proposal());
             invariants.hold();

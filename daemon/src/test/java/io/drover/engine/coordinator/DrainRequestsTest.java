@@ -86,7 +86,7 @@ class DrainRequestsTest {
 
         assertThat(problem.kind()).isEqualTo(ProblemKind.USAGE);
         assertThat(problem.what()).isEqualTo("there is no node 'hv9'");
-        assertThat(problem.why()).isEqualTo("the cluster's nodes are [hv1, hv2]");
+        assertThat(problem.why()).isEqualTo("the cluster's nodes are [hv1, hv2], did you mean 'hv1'?");
         assertThat(problem.remedies()).containsExactly("drover node list");
     }
 

@@ -37,7 +37,7 @@ class PowerTest {
         assertThat(ended.message()).isEqualTo("it runs");
         assertThat(ended.steps().get(0).message()).isEqualTo("runs on hv2");
         assertThat(cluster.host("hv2").guest("vm1")).contains(GuestState.RUNNING);
-        assertThat(cluster.told()).contains("vm1 is started as requested on hv2 (best of 2, 64 GiB free)");
+        assertThat(cluster.told()).contains("vm1 is started as requested on hv2 (best of 2, 64 GiB free): maintenance");
     }
 
     @Test
@@ -107,7 +107,7 @@ class PowerTest {
         assertThat(cluster.vm("vm1").stopRequest()).isEmpty();
         cluster.ticks(5);
         assertThat(cluster.host("hv1").guest("vm1")).contains(GuestState.OFF);
-        assertThat(cluster.told()).contains("vm1 is shut down as requested");
+        assertThat(cluster.told()).contains("vm1 is shut down as requested: maintenance");
     }
 
     @Test
@@ -142,7 +142,7 @@ class PowerTest {
         cluster.end(cluster.begin(Requests.start("vm1")));
 
         assertThat(cluster.nodeOf("vm1")).isEqualTo("hv2");
-        assertThat(cluster.told()).contains("vm1 is started as requested on hv2 (where it was last)");
+        assertThat(cluster.told()).contains("vm1 is started as requested on hv2 (where it was last): maintenance");
     }
 
     @Test

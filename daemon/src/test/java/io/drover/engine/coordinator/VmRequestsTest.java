@@ -32,7 +32,7 @@ class VmRequestsTest {
         cluster.ticks(2);
 
         assertThat(cluster.host("hv3").guest("vm3")).contains(GuestState.RUNNING);
-        assertThat(cluster.told()).contains("vm3 is added and given to hv3 (best of 3, 64 GiB free)");
+        assertThat(cluster.told()).contains("vm3 is added and given to hv3 (best of 3, 64 GiB free): maintenance");
     }
 
     @Test
@@ -70,7 +70,7 @@ class VmRequestsTest {
         cluster.ticks(5);
 
         assertThat(cluster.vm("vm3").phase()).isEqualTo(new Phase.Stopped(Optional.empty()));
-        assertThat(cluster.told()).contains("vm3 is added, off");
+        assertThat(cluster.told()).contains("vm3 is added, off: maintenance");
     }
 
     @Test
@@ -128,7 +128,7 @@ class VmRequestsTest {
 
         assertThat(cluster.vm(new VmId("vm1"))).isEmpty();
         assertThat(cluster.host("hv1").guest("vm1")).contains(GuestState.RUNNING);
-        assertThat(cluster.told()).contains("vm1 is removed from the cluster; its guest is left as it is");
+        assertThat(cluster.told()).contains("vm1 is removed from the cluster; its guest is left as it is: maintenance");
     }
 
     @Test

@@ -19,7 +19,7 @@ class JsonTest {
                 "null",
                 "{\"a\":{\"b\":[1,-2,true,false,null,\"x\"]},\"c\":[]}",
                 "{\"ticks\":18446744073709551615,\"least\":-9223372036854775808}",
-                "{\"rate\":0.25,\"name\":\"a\\\"b\\\\c\\n\\u0001ä\"}"
+                "{\"rate\":0.25,\"name\":\"a\\\"b\\\\c\\n\\u0001\\u00E4\"}"
             })
     void readsAndWritesWhatJacksonsMapperDoes(String text) throws IOException {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integration")
 class QemuRestraintTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final VmId VM = new VmId("vm1");
+    private static final VmId VM = new VmId("Büro PC");
     private static final int HZ = 100;
 
     @TempDir

@@ -40,7 +40,7 @@ class SimulatedHypervisorTest extends HypervisorContract {
     @Override
     protected void kill(NodeId node, VmId vm) {
         try {
-            Files.delete(folder.resolve(node.value()).resolve(vm + ".json"));
+            Files.delete(folder.resolve(node.value()).resolve(vm.plain() + ".json"));
         } catch (IOException e) {
             throw new AssertionError(e);
         }

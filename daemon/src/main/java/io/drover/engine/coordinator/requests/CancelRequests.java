@@ -27,7 +27,7 @@ final class CancelRequests {
             return Verdicts.refused(
                     "nothing is cancelled",
                     "VM '" + request.vm() + "' is not being moved, started or stopped",
-                    "drover vm show " + request.vm());
+                    "drover vm show " + request.vm().argument());
         }
         Operation operation = found.get();
         Optional<Verdict> refusal = refusal(operation, request);

@@ -71,7 +71,7 @@ final class MigrateRequests {
     }
 
     private static Verdict begin(Round round, Operation operation, Plan plan) {
-        round.put(operation);
+        round.put(operation, VmRequests.reason(operation, "is moved as requested"));
         if (operation.steps().size() > 1) {
             // A transaction touches only one VM, so the moves begin in the next round.
             return Verdicts.accepted(round, operation, plan);
@@ -172,7 +172,7 @@ final class MigrateRequests {
 
     private static String remedy(ClusterView view, Request.MigrateVm request, VmRecord vm) {
         if (!(vm.phase() instanceof Phase.Placed placed)) {
-            return "drover vm show " + vm.id();
+            return "drover vm show " + vm.id().argument();
         }
         if (kind(request, vm) == MoveKind.LIVE && !vm.spec().liveMigratable()) {
             return "move it with --type restart: it is stopped, and started on the other node";
@@ -182,7 +182,7 @@ final class MigrateRequests {
                 .map(busy -> "drover op watch " + busy.id())
                 .orElse(
                         vm.desired() == DesiredState.OFF
-                                ? "drover vm show " + vm.id()
+                                ? "drover vm show " + vm.id().argument()
                                 : "drover node show " + placed.owner());
     }
 

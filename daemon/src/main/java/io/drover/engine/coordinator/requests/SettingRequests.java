@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.scheduling.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.AffinityRule;
 import io.drover.model.ClusterSettings;
 import io.drover.model.FencingState;
 import io.drover.model.Limits;
@@ -13,9 +14,12 @@ import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
+import io.drover.model.VmId;
+import io.drover.model.text.NearMiss;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Handles changes to the cluster settings.
@@ -25,16 +29,29 @@ import java.util.Optional;
  * wait measured in lease periods, because nodes on the longer lease would keep running for longer than the others wait.
  */
 final class SettingRequests {
+    /** Each compares a name with those of all VMs, on the event loop. */
+    private static final int SUGGESTIONS_MAX = 3;
+
     private SettingRequests() {}
 
     static Verdict configure(ClusterView view, Request.Configure request) {
         String what = "the settings are not changed";
         ClusterSettings next;
         try {
-            next = request.change().apply(view.settings());
+            next = withResolvedRules(view, request.change().apply(view.settings()));
         } catch (IllegalArgumentException e) {
             return new Verdict.Refused(Problem.of(
                     ProblemKind.USAGE, what, String.valueOf(e.getMessage()), "drover config get", "drover rules list"));
+        }
+        List<VmId> named = next.rules().stream()
+                .filter(rule -> isNew(view, rule))
+                .flatMap(rule -> rule.vms().stream())
+                .toList();
+        Optional<Verdict> badName = named.stream()
+                .flatMap(vm -> Verdicts.unlessStorable(view, what, vm).stream())
+                .findFirst();
+        if (badName.isPresent()) {
+            return badName.get();
         }
         Optional<String> excess = excess(
                         "rules", view.settings().rules().size(), next.rules().size(), Limits.RULES)
@@ -64,10 +81,38 @@ final class SettingRequests {
                         Reason.CLUSTER,
                         "settings: " + request.what() + Verdicts.because(request.context()))
                 .by(request.context().actor());
+        List<Reason> reasons =
+                Stream.concat(Stream.of(reason), misspelled(view, named)).toList();
         return new Verdict.Accepted(
-                new Proposal(Optional.empty(), List.of(new Proposal.Put.Settings(next)), List.of(reason)),
+                new Proposal(Optional.empty(), List.of(new Proposal.Put.Settings(next)), reasons),
                 Optional.empty(),
                 Plan.EMPTY);
+    }
+
+    private static boolean isNew(ClusterView view, AffinityRule rule) {
+        return !view.settings().rules().contains(rule);
+    }
+
+    private static ClusterSettings withResolvedRules(ClusterView view, ClusterSettings next) {
+        return next.withRules(next.rules().stream()
+                .map(rule -> isNew(view, rule)
+                        ? new AffinityRule(rule.name(), rule.kind(), References.vms(view, rule.vms()), rule.enforced())
+                        : rule)
+                .toList());
+    }
+
+    /** A rule may name a VM that is added later. One that resembles a clustered VM is more likely a mistake. */
+    private static Stream<Reason> misspelled(ClusterView view, List<VmId> named) {
+        return named.stream()
+                .filter(vm -> !view.vms().containsKey(vm))
+                .limit(SUGGESTIONS_MAX)
+                .flatMap(vm -> Stream.of(NearMiss.hint(vm.value(), References.vmNames(view)))
+                        .filter(hint -> !hint.isEmpty())
+                        .map(hint -> Reason.of(
+                                Severity.WARNING,
+                                Topic.VM,
+                                vm,
+                                "is named by a rule, and is not in the cluster" + hint)));
     }
 
     /** Only growth is refused: settings that an earlier version stored may exceed a limit already. */

@@ -3,6 +3,7 @@ package io.drover.engine.coordinator.requests;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.FeatureLevel;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.Operation;
@@ -11,6 +12,7 @@ import io.drover.model.Problem;
 import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
 import io.drover.model.VmId;
+import io.drover.model.text.NearMiss;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,7 +31,8 @@ final class Verdicts {
         return new Verdict.Refused(Problem.of(
                 ProblemKind.USAGE,
                 "there is no node '" + node + "'",
-                "the cluster's nodes are " + view.nodes().keySet(),
+                "the cluster's nodes are " + view.nodes().keySet()
+                        + NearMiss.hint(node.value(), References.nodeNames(view)),
                 "drover node list"));
     }
 
@@ -42,13 +45,18 @@ final class Verdicts {
         if (view.isUnreadable(vm)) {
             return unreadable("VM '" + vm + "'");
         }
-        return new Verdict.Refused(Problem.of(
-                ProblemKind.USAGE,
-                "there is no VM '" + vm + "'",
-                view.vms().isEmpty()
-                        ? "the cluster has no VMs"
-                        : "none of the cluster's " + view.vms().size() + " VMs has that name",
-                "drover vm list"));
+        return new Verdict.Refused(References.noSuchVm(view, vm.value()));
+    }
+
+    /** Refuses to store a VM's name that an older agent in this cluster could not read. */
+    static Optional<Verdict> unlessStorable(ClusterView view, String what, VmId vm) {
+        return vm.isPlain() || view.settings().featureLevel() >= FeatureLevel.FREE_NAMES
+                ? Optional.empty()
+                : Optional.of(refused(
+                        what,
+                        "older versions of Drover cannot read the name '" + vm + "', and the cluster still admits them",
+                        "once all nodes run this version: drover upgrade commit",
+                        "or use a name of letters, digits, '.', '_' and '-'"));
     }
 
     static Verdict unknownOperation(OperationId operation) {

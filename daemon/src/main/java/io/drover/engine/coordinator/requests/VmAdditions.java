@@ -24,6 +24,7 @@ import io.drover.model.VmRecordBuilder;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Handles requests to add a VM to the cluster. A VM that is already running is owned by its node from the first record.
@@ -38,8 +39,12 @@ final class VmAdditions {
     static Verdict add(ClusterView view, Request.AddVm request) {
         VmId id = request.spec().id();
         String what = "VM '" + id + "' is not added";
-        if (view.vm(id).isPresent()) {
-            return Verdicts.refused(what, "the cluster has a VM of that name", "drover vm show " + id);
+        Optional<Verdict> badName = namesake(view, id)
+                .map(known -> Verdicts.refused(
+                        what, "the cluster has a VM of that name", "drover vm show " + known.argument()))
+                .or(() -> Verdicts.unlessStorable(view, what, id));
+        if (badName.isPresent()) {
+            return badName.get();
         }
         if (view.isUnreadable(id)) {
             return Verdicts.unreadable("VM '" + id + "'");
@@ -61,7 +66,7 @@ final class VmAdditions {
                             what,
                             "it is to be off, and runs on " + runs.node(),
                             "shut it down there first",
-                            "or add it without --state off, and stop it with 'drover vm stop " + id + "'")
+                            "or add it without --state off, and stop it with 'drover vm stop " + id.argument() + "'")
                     : accepted(
                             new Round(view),
                             Starts.ownedBy(first(view, request), runs),
@@ -75,7 +80,7 @@ final class VmAdditions {
                     ProblemKind.USAGE,
                     what,
                     "no reason is given (expected: how you made sure that no host runs it)",
-                    "drover vm add " + id + " --confirmed-off --reason TEXT"));
+                    "drover vm add " + id.argument() + " --confirmed-off --reason TEXT"));
         } else if (found instanceof Whereabouts.RunsUnheld held) {
             return Verdicts.refused(what, found.text(), remedy(view, id, held.node()));
         } else if (found.isUnsure() && !isConfirmed) {
@@ -85,7 +90,27 @@ final class VmAdditions {
                     "try again once that node answers",
                     "if you have made sure that no host runs it: add --confirmed-off --reason TEXT");
         }
+        if (!id.isPlain()
+                && !isConfirmed
+                && !(Whereabouts.of(view, id.plain(), Optional.empty()) instanceof Whereabouts.Off)) {
+            // A node reports such a guest by its alias until it has read the feature level.
+            return Verdicts.refused(
+                    what,
+                    "a node that may run it has not learned of the upgrade yet",
+                    "try again once 'drover status' shows all nodes as up");
+        }
         return addOff(view, request, what, isConfirmed);
+    }
+
+    /** Returns the VM that has this name, or its folder. Plain names may differ in case only, as they always could. */
+    private static Optional<VmId> namesake(ClusterView view, VmId id) {
+        VmId known = id.isPlain() ? id : References.vm(view, id);
+        Stream<VmId> withSameAlias = id.mayBeAlias()
+                ? view.vms().keySet().stream().filter(other -> other.plain().equals(id))
+                : Stream.of(id.plain());
+        return Stream.concat(Stream.of(known), withSameAlias)
+                .filter(view.vms()::containsKey)
+                .findFirst();
     }
 
     /** Without a record, only a person can know whether a paused guest's memory still matches its disks. */
@@ -105,8 +130,7 @@ final class VmAdditions {
         String word = "";
         if (isConfirmed) {
             forgetStranger(round, vm.id());
-            word = "; " + request.context().actor() + " has made sure that no host runs it: "
-                    + request.context().reason();
+            word = "; " + request.context().actor() + " has made sure that no host runs it";
         }
         if (request.desired() == DesiredState.OFF) {
             return accepted(round, vm, Set.of(), request, "is added, off" + word);
@@ -154,8 +178,9 @@ final class VmAdditions {
         round.put(
                 vm,
                 standsOn,
-                Reason.of(Severity.INFO, Topic.VM, vm.id(), text)
+                Reason.of(Severity.INFO, Topic.VM, vm.id(), text + Verdicts.because(request.context()))
                         .by(request.context().actor()));
+        References.ownerWarnings(round.view(), vm.spec()).forEach(warning -> round.put(vm, warning));
         return new Verdict.Accepted(round.together(Optional.empty()), Optional.empty(), Plan.EMPTY);
     }
 }

@@ -48,7 +48,8 @@ final class VmRequests {
                     "VM '" + request.vm() + "' is not removed",
                     busy.map(operation -> "operation " + operation.id() + " is working on it")
                             .orElse("it is on its way to another node"),
-                    "wait for its end, or cancel it with 'drover vm cancel " + request.vm() + "'");
+                    "wait for its end, or cancel it with 'drover vm cancel "
+                            + request.vm().argument() + "'");
         }
         Optional<String> hindrance =
                 unsettled(view, found.get()).flatMap(owner -> hindrance(view, owner, request.vm()));
@@ -57,7 +58,8 @@ final class VmRequests {
                     "VM '" + request.vm() + "' is not removed",
                     hindrance.get(),
                     "try again in a few seconds",
-                    "if it does not start: stop it with 'drover vm stop " + request.vm() + "' first");
+                    "if it does not start: stop it with 'drover vm stop "
+                            + request.vm().argument() + "' first");
         }
         if (request.context().dryRun()) {
             return new Verdict.Planned(Plan.EMPTY);
@@ -72,7 +74,8 @@ final class VmRequests {
                                         Severity.INFO,
                                         Topic.VM,
                                         request.vm(),
-                                        "is removed from the cluster; its guest is left as it is")
+                                        "is removed from the cluster; its guest is left as it is"
+                                                + Verdicts.because(request.context()))
                                 .by(request.context().actor()))),
                 Optional.empty(),
                 Plan.EMPTY);
@@ -131,7 +134,10 @@ final class VmRequests {
         VmRecord vm = known.get();
         String what = "VM '" + vm.id() + "' is not started";
         if (vm.desired() == DesiredState.RUNNING && !vm.failed() && !(vm.phase() instanceof Phase.Stopped)) {
-            return Verdicts.refused(what, "it runs or is being started", "drover vm show " + vm.id());
+            return Verdicts.refused(
+                    what,
+                    "it runs or is being started",
+                    "drover vm show " + vm.id().argument());
         }
         Round round = new Round(view);
         cancelOthers(round, vm);
@@ -163,7 +169,7 @@ final class VmRequests {
         if (request.context().dryRun()) {
             return new Verdict.Planned(Plan.EMPTY);
         }
-        round.put(wanted, standsOn, reason(Topic.VM, operation, "is started as requested" + where));
+        round.put(wanted, standsOn, reason(operation, "is started as requested" + where));
         round.put(operation);
         return Verdicts.accepted(round, operation, Plan.EMPTY);
     }
@@ -192,12 +198,14 @@ final class VmRequests {
             return Verdicts.refused(
                     what,
                     "it is on its way from " + migrating.source() + " to " + migrating.target(),
-                    "wait for its end, or cancel it with 'drover vm cancel " + vm.id() + "'");
+                    "wait for its end, or cancel it with 'drover vm cancel "
+                            + vm.id().argument() + "'");
         }
         Set<NodeId> standsOn = Set.of();
         if (vm.phase() instanceof Phase.Stopped && vm.desired() == DesiredState.OFF) {
             if (!(Whereabouts.of(view, vm.id(), Optional.empty()) instanceof Whereabouts.Runs runs)) {
-                return Verdicts.refused(what, "it is off", "drover vm show " + vm.id());
+                return Verdicts.refused(
+                        what, "it is off", "drover vm show " + vm.id().argument());
             }
             // An operator started it there manually, or a start took effect long after it was requested.
             vm = Starts.ownedBy(vm, runs);
@@ -222,10 +230,7 @@ final class VmRequests {
         round.put(
                 next,
                 standsOn,
-                reason(
-                        Topic.VM,
-                        operation,
-                        request.turnOff() ? "is turned off as requested" : "is shut down as requested"));
+                reason(operation, request.turnOff() ? "is turned off as requested" : "is shut down as requested"));
         round.put(operation);
         return Verdicts.accepted(round, operation, Plan.EMPTY);
     }
@@ -248,8 +253,10 @@ final class VmRequests {
                 .build();
     }
 
-    private static Reason reason(Topic topic, Operation operation, String text) {
-        return Reason.of(Severity.INFO, topic, operation.vm().orElseThrow(), text)
+    /** Returns the event for an operation on one VM, with the operator's reason. */
+    static Reason reason(Operation operation, String text) {
+        String because = operation.reason().isBlank() ? "" : ": " + operation.reason();
+        return Reason.of(Severity.INFO, Topic.VM, operation.vm().orElseThrow(), text + because)
                 .in(operation.id())
                 .by(operation.actor());
     }

@@ -1,4 +1,4 @@
-package io.drover.config;
+package io.drover.model.text;
 
 import java.util.Collection;
 import java.util.Comparator;
@@ -15,9 +15,17 @@ public final class NearMiss {
     /** Returns the nearest known word if it is at most two edits away, ignoring case. */
     public static Optional<String> of(String word, Collection<String> known) {
         return known.stream()
+                .filter(candidate -> Math.abs(candidate.length() - word.length()) <= DISTANCE_MAX)
                 .min(Comparator.<String>comparingInt(candidate -> distance(word, candidate))
                         .thenComparing(Comparator.naturalOrder()))
                 .filter(candidate -> distance(word, candidate) <= Math.min(DISTANCE_MAX, candidate.length() / 2));
+    }
+
+    /** Returns {@code , did you mean 'x'?} for the nearest known word, or nothing if none is near. */
+    public static String hint(String word, Collection<String> known) {
+        return of(word, known)
+                .map(nearest -> ", did you mean '" + nearest + "'?")
+                .orElse("");
     }
 
     /** Levenshtein distance, with a swap of adjacent characters counted as one edit. */

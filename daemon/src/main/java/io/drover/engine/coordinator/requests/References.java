@@ -1,0 +1,170 @@
+package io.drover.engine.coordinator.requests;
+
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.NodeId;
+import io.drover.model.Problem;
+import io.drover.model.ProblemKind;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
+import io.drover.model.VmId;
+import io.drover.model.VmSpec;
+import io.drover.model.VmSpecBuilder;
+import io.drover.model.text.NameMatch;
+import io.drover.model.text.NearMiss;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Gives the names in a request the cluster's spelling; see {@link NameMatch}. A name that fits nothing stays as it is,
+ * to be refused or noted by whoever decides the request.
+ */
+public final class References {
+    private References() {}
+
+    /** Returns the request with its nodes and VMs resolved. Settings and rules are resolved where they are parsed. */
+    public static Request resolve(ClusterView view, Request request) {
+        Request.Context context = request.context();
+        if (request instanceof Request.AddVm add) {
+            return new Request.AddVm(
+                    context, spec(view, add.spec()), node(view, add.node()), add.desired(), add.isConfirmedOff());
+        } else if (request instanceof Request.RemoveVm remove) {
+            return new Request.RemoveVm(context, vm(view, remove.vm()));
+        } else if (request instanceof Request.StartVm start) {
+            return new Request.StartVm(context, vm(view, start.vm()));
+        } else if (request instanceof Request.StopVm stop) {
+            return new Request.StopVm(context, vm(view, stop.vm()), stop.turnOff());
+        } else if (request instanceof Request.MigrateVm move) {
+            return new Request.MigrateVm(
+                    context, vm(view, move.vm()), node(view, move.target()), move.kind(), move.storage());
+        } else if (request instanceof Request.SetVm set) {
+            return new Request.SetVm(context, vm(view, set.vm()), set.values());
+        } else if (request instanceof Request.CancelVm cancel) {
+            return new Request.CancelVm(context, vm(view, cancel.vm()));
+        }
+        return aboutNode(view, request, context);
+    }
+
+    private static Request aboutNode(ClusterView view, Request request, Request.Context context) {
+        if (request instanceof Request.Drain drain) {
+            return new Request.Drain(
+                    context, node(view, drain.node()), node(view, drain.target()), drain.deadline(), drain.force());
+        } else if (request instanceof Request.Resume resume) {
+            return new Request.Resume(context, node(view, resume.node()), resume.failback());
+        } else if (request instanceof Request.Evacuate evacuate) {
+            return new Request.Evacuate(context, node(view, evacuate.node()));
+        } else if (request instanceof Request.Fence fence) {
+            return new Request.Fence(context, node(view, fence.node()));
+        } else if (request instanceof Request.ConfirmDead confirm) {
+            return new Request.ConfirmDead(context, node(view, confirm.node()), confirm.force());
+        } else if (request instanceof Request.ClearQuarantine clear) {
+            return new Request.ClearQuarantine(context, node(view, clear.node()));
+        } else if (request instanceof Request.RemoveNode remove) {
+            return new Request.RemoveNode(context, node(view, remove.node()));
+        } else if (request instanceof Request.AddVoter add) {
+            return new Request.AddVoter(context, node(view, add.node()));
+        } else if (request instanceof Request.RemoveVoter remove) {
+            return new Request.RemoveVoter(context, node(view, remove.node()), remove.force());
+        }
+        return request;
+    }
+
+    /** Returns the clustered VM that a name refers to, or else the name. */
+    public static VmId vm(ClusterView view, VmId typed) {
+        return vms(view, List.of(typed)).get(0);
+    }
+
+    /** Resolves many names in one pass over the cluster's VMs. */
+    static List<VmId> vms(ClusterView view, List<VmId> typed) {
+        if (view.vms().keySet().containsAll(typed)) {
+            return typed;
+        }
+        Map<String, List<String>> byFold = vmNames(view).stream().collect(Collectors.groupingBy(NameMatch::fold));
+        return typed.stream()
+                .map(name -> NameMatch.of(name.value(), byFold.getOrDefault(NameMatch.fold(name.value()), List.of()))
+                        .filter(found -> !view.isUnreadable(name))
+                        .map(VmId::new)
+                        .orElse(name))
+                .toList();
+    }
+
+    private static NodeId node(ClusterView view, NodeId typed) {
+        return view.nodes().containsKey(typed) || view.isUnreadable(typed)
+                ? typed
+                : NameMatch.ofNode(typed.value(), nodeNames(view))
+                        .map(NodeId::new)
+                        .orElse(typed);
+    }
+
+    private static Optional<NodeId> node(ClusterView view, Optional<NodeId> typed) {
+        return typed.map(name -> node(view, name));
+    }
+
+    /** Resolves a list of owners. Two spellings of one node become one entry. */
+    static List<NodeId> owners(ClusterView view, List<NodeId> typed) {
+        return typed.stream().map(name -> node(view, name)).distinct().toList();
+    }
+
+    private static VmSpec spec(ClusterView view, VmSpec spec) {
+        return VmSpecBuilder.builder(spec)
+                .id(guest(view, spec.id()))
+                .preferredOwners(owners(view, spec.preferredOwners()))
+                .possibleOwners(owners(view, spec.possibleOwners()))
+                .build();
+    }
+
+    /** A guest that is put into the cluster keeps its host's spelling. Under another, it would be started twice. */
+    private static VmId guest(ClusterView view, VmId typed) {
+        if (view.vms().containsKey(typed)) {
+            return typed;
+        }
+        Set<String> unclustered = view.nodes().values().stream()
+                .flatMap(node -> Stream.concat(
+                        view.vms().node(node.id()).unplaced().stream(), node.record().strangers().vms().stream()))
+                .filter(guest -> !view.vms().containsKey(guest))
+                .map(VmId::value)
+                .collect(Collectors.toSet());
+        return NameMatch.of(typed.value(), unclustered).map(VmId::new).orElse(typed);
+    }
+
+    /** Warns of owners that are not in the cluster. They are allowed, because a node may join later. */
+    static List<Reason> ownerWarnings(ClusterView view, VmSpec spec) {
+        List<String> texts = new ArrayList<>();
+        Stream.concat(spec.possibleOwners().stream(), spec.preferredOwners().stream())
+                .distinct()
+                .filter(owner -> !view.nodes().containsKey(owner))
+                .forEach(owner -> texts.add("names the owner '" + owner + "', which is not in the cluster"
+                        + NearMiss.hint(owner.value(), nodeNames(view))));
+        if (!texts.isEmpty() && view.nodes().keySet().stream().noneMatch(spec::mayRunOn)) {
+            texts.add("cannot start or fail over until one of its possible owners joins");
+        }
+        return texts.stream()
+                .map(text -> Reason.of(Severity.WARNING, Topic.VM, spec.id(), text))
+                .toList();
+    }
+
+    static List<String> nodeNames(ClusterView view) {
+        return view.nodes().keySet().stream().map(NodeId::value).toList();
+    }
+
+    static List<String> vmNames(ClusterView view) {
+        return view.vms().keySet().stream().map(VmId::value).toList();
+    }
+
+    /** Returns the refusal for a name that refers to no VM, with the nearest name. */
+    public static Problem noSuchVm(ClusterView view, String name) {
+        return Problem.of(
+                ProblemKind.USAGE,
+                "there is no VM '" + name + "'",
+                view.vms().isEmpty()
+                        ? "the cluster has no VMs"
+                        : "none of the cluster's " + view.vms().size() + " VMs has that name"
+                                + NearMiss.hint(name, vmNames(view)),
+                "drover vm list");
+    }
+}

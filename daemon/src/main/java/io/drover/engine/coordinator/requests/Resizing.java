@@ -1,0 +1,71 @@
+package io.drover.engine.coordinator.requests;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.Reports;
+import io.drover.model.GuestState;
+import io.drover.model.Phase;
+import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
+import java.util.Optional;
+
+/**
+ * Decides whether a VM's memory and processors may change. Placement and the target of a migration take the record for
+ * the truth, so it must never differ from a guest that has memory.
+ */
+final class Resizing {
+    private Resizing() {}
+
+    static boolean isResized(VmSpec before, VmSpec after) {
+        return before.memory() != after.memory() || before.cpus() != after.cpus();
+    }
+
+    /** Returns the refusal, or empty if the VM may get this size. */
+    static Optional<Verdict> refusal(ClusterView view, VmRecord vm, VmSpec next) {
+        if (!isResized(vm.spec(), next) || isAlreadyTrue(view, vm, next)) {
+            return Optional.empty();
+        }
+        String what = "VM '" + vm.id() + "' is not changed";
+        String name = vm.id().argument();
+        if (!vm.spec().hypervisorId().isEmpty()) {
+            return Optional.of(Verdicts.refused(
+                    what,
+                    "Hyper-V keeps its memory and processors, and Drover does not change them there",
+                    "change them on its host with Set-VM",
+                    "once it runs with the new memory, have Drover plan with it: drover vm set " + name
+                            + " memory=SIZE"));
+        }
+        boolean hasMemory = view.nodes().values().stream()
+                .flatMap(node -> node.guest(vm.id()).stream())
+                .anyMatch(guest -> guest.state() != GuestState.OFF);
+        boolean isOff = vm.phase() instanceof Phase.Stopped
+                && !hasMemory
+                && new Round(view).operationOn(vm.id()).isEmpty();
+        return isOff
+                ? Optional.empty()
+                : Optional.of(Verdicts.refused(
+                        what,
+                        "memory and processors change only while it is off",
+                        "drover vm stop " + name + " --wait",
+                        "then repeat this, and start it again"));
+    }
+
+    /** Says when an accepted size takes effect, to follow the list of changes. */
+    static String effect(VmRecord vm) {
+        if (!(vm.phase() instanceof Phase.Stopped stopped)) {
+            return "; it runs with that memory already";
+        }
+        // Until a VM has run, nothing tells which kind of hypervisor has it.
+        return "; it gets that size at its next start"
+                + (stopped.lastOwner().isEmpty() ? " (on Hyper-V, only if you also use Set-VM)" : "");
+    }
+
+    /** Whether only the memory changes, to what the guest has: it was changed in the hypervisor. */
+    private static boolean isAlreadyTrue(ClusterView view, VmRecord vm, VmSpec next) {
+        return next.cpus() == vm.spec().cpus()
+                && vm.phase() instanceof Phase.Placed placed
+                && Reports.guest(view, vm.id(), placed.owner())
+                        .filter(guest -> guest.memory() == next.memory())
+                        .isPresent();
+    }
+}
