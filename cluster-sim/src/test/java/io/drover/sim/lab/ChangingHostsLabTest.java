@@ -4,19 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.config.ConfigFile;
+import io.drover.config.ZooKeeperConfig.EmbeddedServer;
 import io.drover.coordination.ensemble.TestPorts;
 import io.drover.coordination.zookeeper.ServerList;
+import io.drover.tls.AccessRole;
+import io.drover.tls.TlsFolder;
+import io.drover.tls.TlsKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -173,6 +180,27 @@ class ChangingHostsLabTest {
                 .allSatisfy(line -> assertThat(line).endsWith("yes"));
         node(2).startAgent();
         assertThat(node(2).agent().onExit().join().exitValue()).isEqualTo(3);
+    }
+
+    @Test
+    void revokedNodeLosesItsLeaseAndItsServerWithinAMinute() throws IOException {
+        grow(3, "15m");
+        EmbeddedServer own =
+                ConfigFile.read(node(3).config()).zookeeper().embedded().orElseThrow();
+        SSLContext agent = TlsKeys.ofNode(new TlsFolder(root.resolve("node1/tls")), InstantSource.system())
+                .context(AccessRole.AGENT);
+        Callable<String> mode = () -> ClosedClusterLabTest.answer(
+                agent.getSocketFactory(), own.address().clientPort());
+        await().atMost(Lab.LIMIT).until(mode, answer -> answer.contains("Mode: "));
+
+        admin("certs", "revoke", "node3", "--force");
+
+        await().atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> {
+                    assertThat(mode.call()).contains("not currently serving");
+                    assertThat(run("status").out()).containsPattern("node3 +Down");
+                });
     }
 
     @Test

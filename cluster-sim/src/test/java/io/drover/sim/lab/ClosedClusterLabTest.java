@@ -156,7 +156,7 @@ class ClosedClusterLabTest {
                 .startsWith("refused");
     }
 
-    private static String answer(SocketFactory sockets, int port) throws IOException {
+    static String answer(SocketFactory sockets, int port) throws IOException {
         try (Socket socket = sockets.createSocket("127.0.0.1", port)) {
             socket.getOutputStream().write("srvr\n".getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -4,18 +4,24 @@ import io.drover.tls.AccessRole;
 import io.drover.tls.NodeTls;
 import io.drover.tls.TlsKeys;
 import java.io.IOException;
+import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.Timer;
 import java.util.TimerTask;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.server.NettyServerCnxnFactory;
 import org.apache.zookeeper.server.ServerCnxn;
 import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.auth.X509AuthenticationProvider;
+import org.apache.zookeeper.server.quorum.LearnerHandler;
+import org.apache.zookeeper.server.quorum.QuorumPeer;
+import org.apache.zookeeper.server.quorum.UnifiedServerSocket.UnifiedSocket;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +45,8 @@ public final class EnsembleTls {
         System.setProperty("zookeeper.authProvider.x509", Clients.class.getName());
         System.setProperty("zookeeper.ssl.authProvider", "x509");
         System.setProperty("zookeeper.ssl.hostnameVerification", "false");
+        // A server would compare its peer's address with the names in the certificate. The role is what counts.
+        System.setProperty("zookeeper.ssl.quorum.hostnameVerification", "false");
         System.setProperty("zookeeper.ssl.quorum.context.supplier.class", Peers.class.getName());
         // Closing a TLS socket waits for its peer, and a dead one would hold up the next election.
         System.setProperty("zookeeper.leader.closeSocketAsync", "true");
@@ -46,7 +54,7 @@ public final class EnsembleTls {
     }
 
     /** Secures the client port before it opens, and from then on follows renewals and revocations. */
-    static void protect(ServerCnxnFactory clients, NodeTls tls) {
+    static void protect(ServerCnxnFactory clients, QuorumPeer server, NodeTls tls) {
         ((NettyServerCnxnFactory) clients).setSecure(!tls.mode().acceptsPlain());
         long pause = TlsKeys.RELOAD_EVERY.toMillis();
         new Timer("drover-certificates", true)
@@ -55,6 +63,7 @@ public final class EnsembleTls {
                             @Override
                             public void run() {
                                 refresh(clients);
+                                peersOf(server).forEach(EnsembleTls::closeIfRevoked);
                             }
                         },
                         pause,
@@ -71,6 +80,33 @@ public final class EnsembleTls {
             if (client.getClientCertificateChain() != null && !isAgent(client)) {
                 client.close(ServerCnxn.DisconnectReason.SASL_AUTH_FAILURE);
             }
+        }
+    }
+
+    private static Stream<Socket> peersOf(QuorumPeer server) {
+        return Stream.concat(
+                Stream.ofNullable(server.leader)
+                        .flatMap(leader -> leader.getLearners().stream())
+                        .map(LearnerHandler::getSocket),
+                Stream.ofNullable(server.follower).flatMap(follower -> Stream.ofNullable(follower.getSocket())));
+    }
+
+    /** A server that is cut off from its leader or its followers stops serving, and its next handshake fails. */
+    private static void closeIfRevoked(Socket peer) {
+        try {
+            Socket socket =
+                    peer instanceof UnifiedSocket unified && unified.isSecureSocket() ? unified.getSslSocket() : peer;
+            if (socket instanceof SSLSocket secure) {
+                try {
+                    keys.orElseThrow()
+                            .requireValid((X509Certificate) secure.getSession().getPeerCertificates()[0]);
+                } catch (CertificateException e) {
+                    LOG.warn("server {} is disconnected: {}", peer.getRemoteSocketAddress(), e.getMessage());
+                    peer.close();
+                }
+            }
+        } catch (IOException e) {
+            LOG.debug("the connection to {} is broken already: {}", peer.getRemoteSocketAddress(), e.toString());
         }
     }
 

@@ -34,7 +34,7 @@ final class StrictPeer extends QuorumPeer {
 
     @Override
     public void setCnxnFactory(ServerCnxnFactory clients) {
-        tls.ifPresent(own -> EnsembleTls.protect(clients, own));
+        tls.ifPresent(own -> EnsembleTls.protect(clients, this, own));
         super.setCnxnFactory(clients);
     }
 
