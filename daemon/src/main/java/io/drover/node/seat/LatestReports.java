@@ -23,6 +23,12 @@ final class LatestReports {
     /** Stores a report and returns whether it needs a round before the next tick. */
     boolean add(NodeReport report, Instant now) {
         NodeView.Heard before = heard.get(report.node());
+        if (before != null
+                && before.report().incarnation() == report.incarnation()
+                && before.report().sequence() > report.sequence()) {
+            // It was overtaken on its way, and would hide a guest that has started since.
+            return false;
+        }
         heard.put(report.node(), before == null ? new NodeView.Heard(report, now) : before.followedBy(report, now));
         return before == null || !saysTheSame(before.report(), report) || missesSomebody(report);
     }
