@@ -28,7 +28,7 @@ final class VmReconciler {
         this.starts = starts;
     }
 
-    /** Until this time, a guest that looks off may still be starting, so its VM is not released. */
+    /** Until this time, a guest that looks off or saved may still be starting, so its VM is not released. */
     void distrustOffUntil(Instant until) {
         offIsSureFrom = until;
     }
@@ -67,7 +67,9 @@ final class VmReconciler {
         }
         followIfLeaving(vm, seen);
         Optional<Duty> duty = duty(vm, seen);
-        if (duty.filter(VmReconciler::saysThatItIsOff).isPresent() && vm.isOff() && core.now.isBefore(offIsSureFrom)) {
+        if (duty.filter(VmReconciler::saysThatItIsOff).isPresent()
+                && (vm.isOff() || vm.is(GuestState.SAVED))
+                && core.now.isBefore(offIsSureFrom)) {
             vm.evaluateAt = offIsSureFrom;
             return;
         }

@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** An incarnation takes over from the one before it, which may have left calls that are still under way. */
 class TakingOverTest {
@@ -53,11 +55,12 @@ class TakingOverTest {
         assertThat(world.guest(VM)).contains(GuestState.OFF);
     }
 
-    /** A start that the process before has asked for may still come through. */
-    @Test
-    void noVmIsSaidToBeOffInTheFirstSeconds() {
+    /** A start or restore that the process before has asked for may still come through. */
+    @ParameterizedTest
+    @EnumSource(names = {"OFF", "SAVED"})
+    void noVmIsSaidToBeOffInTheFirstSeconds(GuestState found) {
         world.runsHere(VM);
-        world.guests.put(VM, GuestState.OFF);
+        world.guests.put(VM, found);
         world.write(world.record(VM).withDesired(DesiredState.OFF));
         world.rejoin(leaseLeft(Duration.ofSeconds(3)));
         world.become(LeaseState.HELD);
