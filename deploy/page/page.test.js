@@ -10,16 +10,18 @@ import axe from "axe-core";
 import { launch, program } from "./browser.js";
 
 const LIMIT_MILLIS = 90_000;
-const MARKUP = '<img src=x onerror="alert(1)"> firmware';
+const MARKUP = '<img src=x onerror="alert(1)">';
 
 const home = mkdtempSync(join(tmpdir(), "drover-page-"));
+// Java ignores HOME. Without a home of its own, the test would end the local cluster of whoever runs it.
+const environment = { ...process.env, DROVER_JAVA_OPTS: `-Duser.home=${home}`, DROVER_AGENTS: undefined, DROVER_CREDENTIALS: undefined };
 const complaints = [];
 let browser, page;
 
 /** Returns what a command prints as JSON. A status exits with 1 while the cluster is degraded. */
 const drover = (...args) =>
   new Promise((resolve, reject) =>
-    execFile(program("drover"), [...args, "-o", "json"], { env: { ...process.env, HOME: home } }, (failure, out, err) =>
+    execFile(program("drover"), [...args, "-o", "json"], { env: environment }, (failure, out, err) =>
       failure && !out ? reject(new Error(`drover ${args.join(" ")}: ${err}`)) : resolve(JSON.parse(out || "null")),
     ),
   );
@@ -85,7 +87,7 @@ async function inspect(name) {
 
 before(async () => {
   const { pages } = await drover("local", "up", "--nodes", "3", "--vms", "6", "--base-port", "0", "--start-timeout", "4m");
-  await drover("config", "set", "lease.duration=20s", "failover.suspectAfter=10s");
+  await drover("config", "set", "lease.duration=10s", "failover.suspectAfter=10s");
   browser = await launch();
   page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
   page.setDefaultTimeout(LIMIT_MILLIS);
@@ -101,27 +103,29 @@ after(async () => {
 });
 
 test("it shows what the status says", async () => {
+  await shows(".contact", "Live from node3");
+  await shows("[aria-labelledby=votes]", "3 of 3 voters answer");
   await shows("#verdict", "All is well: 6 VMs running, 3 hosts in service.");
   await eventually(assertShowsStatus);
   await inspect("hosts");
 });
 
 test("a drain is planned, confirmed by keyboard and watched to its end", async () => {
-  await drover("config", "set", "migrationBandwidth=128KiB");
+  await drover("config", "set", "migrationBandwidth=4MiB");
   await button("Drain node1").press("Enter");
   await shows("dialog tbody", "vm1");
   assert.deepEqual(
     (await drover("op", "list")).filter((operation) => operation.kind === "Drain"),
     [],
   );
-  await page.getByLabel("Reason").fill(MARKUP);
+  await page.getByLabel("Reason").fill("new firmware");
   await inspect("drain");
   await page.getByLabel("Reason").press("Enter");
 
   await shows(".vm.arriving", "from node1");
   if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, "moving-1280.png") });
   await shows(".operation", /Drain node1\s+completed\s+2 of 2 done/);
-  await shows("[data-node=node1]", MARKUP);
+  await shows("[data-node=node1]", "new firmware");
   await eventually(assertShowsStatus);
   await drover("config", "set", "migrationBandwidth=");
   await open("Operations");
@@ -130,7 +134,7 @@ test("a drain is planned, confirmed by keyboard and watched to its end", async (
 });
 
 test("a refusal is shown instead of a button that works", async () => {
-  await open("Rules and settings");
+  await open("Settings");
   await button("Change lease.duration").click();
   await page.getByLabel("New value").fill("soon");
   await shows("dialog .refusal", "soon");
@@ -145,8 +149,10 @@ test("rules are added, and the cluster is disarmed and armed", async () => {
   await confirm("Add");
   await shows("tbody", /apart\s*separate\s*vm2, vm3\s*holds/);
   await button("Disarm the cluster").click();
+  await page.getByLabel("Reason").fill(MARKUP);
   await confirm("Disarm");
-  await shows("#problems", "The cluster is disarmed until");
+  await shows("#problems", MARKUP);
+  await shows("[aria-labelledby=automatic] .badge", "disarmed");
   await inspect("settings");
   await page.locator("#problems").getByRole("button").click();
   await confirm("Arm");
@@ -156,7 +162,7 @@ test("rules are added, and the cluster is disarmed and armed", async () => {
 test("VMs are sorted, filtered, explained, stopped and started", async () => {
   const names = () => page.locator("tbody td:first-child").allTextContents();
   await open("VMs");
-  await open("VM");
+  await page.locator("th a").first().click();
   await eventually(async () => assert.deepEqual(await names(), ["vm6", "vm5", "vm4", "vm3", "vm2", "vm1"]));
   await inspect("vms");
   await page.getByLabel("Filter VMs").pressSequentially("VM1 run");

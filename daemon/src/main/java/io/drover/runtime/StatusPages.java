@@ -10,6 +10,7 @@ import io.drover.config.AgentConfig;
 import io.drover.config.OwnName;
 import io.drover.coordination.codec.Enums;
 import io.drover.metrics.DroverMetrics;
+import io.drover.model.NodeId;
 import io.drover.model.Problem;
 import io.drover.model.ProblemException;
 import io.drover.proto.v1.GetStatusRequest;
@@ -38,18 +39,21 @@ final class StatusPages implements Pages {
     private static final long ANSWER_SECONDS = 6;
 
     private final ClusterServiceServer service;
+    private final NodeId self;
     private final Supplier<Channel> agent;
     private final DroverMetrics metrics;
     private final EventLoop loop;
     private final Supplier<Optional<String>> notReady;
 
     private StatusPages(
+            NodeId self,
             ClusterServiceServer service,
             Supplier<Channel> agent,
             DroverMetrics metrics,
             EventLoop loop,
             Supplier<Optional<String>> notReady) {
         this.service = service;
+        this.self = self;
         this.agent = agent;
         this.metrics = metrics;
         this.loop = loop;
@@ -67,7 +71,12 @@ final class StatusPages implements Pages {
             EventLoop loop,
             AgentNode node) {
         StatusPages pages = new StatusPages(
-                service, () -> channels.to(config.localGrpc().toString()), metrics, loop, node::notReady);
+                config.node(),
+                service,
+                () -> channels.to(config.localGrpc().toString()),
+                metrics,
+                loop,
+                node::notReady);
         // Only the coordinator has the data for cluster-wide gauges, so only it exports them.
         metrics.statusFrom(() -> access.coordinates()
                 ? call(service::getStatus, GetStatusRequest.getDefaultInstance())
@@ -87,7 +96,9 @@ final class StatusPages implements Pages {
 
     @Override
     public GetStatusResponse status() {
-        return call(service::getStatus, GetStatusRequest.getDefaultInstance());
+        return call(service::getStatus, GetStatusRequest.getDefaultInstance()).toBuilder()
+                .setAnsweredBy(self.value())
+                .build();
     }
 
     @Override

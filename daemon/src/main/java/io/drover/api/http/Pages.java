@@ -12,7 +12,7 @@ public interface Pages {
     /** Returns all metrics in the Prometheus text format. */
     String metrics();
 
-    /** Returns the cluster's whole status. Must finish within a few seconds. */
+    /** Returns the cluster's whole status, as answered by this agent even if it asked another. Must finish within a few seconds. */
     GetStatusResponse status();
 
     /** Returns a channel to this agent's own gRPC port, on which it may speak for others. */

@@ -29,7 +29,13 @@ export function size(bytes) {
 export const duration = (seconds) =>
   seconds === undefined ? "" : seconds < 1 ? `${Math.round(seconds * 1000)} ms` : `${seconds.toFixed(1)} s`;
 
-const CLOCK = new Intl.DateTimeFormat(undefined, { weekday: "short", hour: "2-digit", minute: "2-digit", second: "2-digit" });
+const CLOCK = new Intl.DateTimeFormat(undefined, {
+  weekday: "short",
+  hour: "2-digit",
+  minute: "2-digit",
+  second: "2-digit",
+  hourCycle: "h23",
+});
 
 export const time = (at) => (at ? html`<time datetime=${at} title=${at}>${CLOCK.format(new Date(at))}</time>` : nothing);
 

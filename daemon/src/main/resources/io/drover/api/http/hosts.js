@@ -45,13 +45,13 @@ function card(snapshot, node) {
       <div class="title">
         <h3>${node.name}</h3> <span class="muted">${roles.filter(Boolean).join(", ")}</span> ${badge(node.state)}
       </div>
-      ${node.message ? html`<p>${sentence(node.message)}</p>` : nothing}
+      ${node.message ? html`<p>${node.message.startsWith("is ") ? `It ${node.message}` : sentence(node.message)}</p>` : nothing}
       ${node.state === "Paused" && node.actor ? html`<p class="muted">Paused by ${node.actor}${node.reason && ": " + node.reason}</p>` : nothing}
       ${
         isReporting
           ? html`<div class="gauges">
         ${gauge("Memory", used / node.memoryTotal, `${size(used)} of ${size(node.memoryTotal)}`)}
-        ${gauge("Processor", node.cpuLoad, `${Math.round(node.cpuLoad * 100)} %`)}
+        ${gauge("CPU", node.cpuLoad, `${Math.round(node.cpuLoad * 100)} %`)}
       </div>`
           : nothing
       }

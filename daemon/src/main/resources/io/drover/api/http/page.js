@@ -11,7 +11,7 @@ import { timeline } from "./timeline.js";
 import { settings } from "./settings.js";
 
 const VIEWS = { hosts, vms, vm, operations, timeline, settings };
-const TABS = { hosts: "Hosts", vms: "VMs", operations: "Operations", timeline: "Timeline", settings: "Rules and settings" };
+const TABS = { hosts: "Hosts", vms: "VMs", operations: "Operations", timeline: "Timeline", settings: "Settings" };
 
 function place() {
   const [name, query] = location.hash.slice(1).split("?");

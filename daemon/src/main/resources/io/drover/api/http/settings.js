@@ -22,7 +22,7 @@ const settingRow = (setting) => [
 ];
 
 export function settings(snapshot) {
-  const isArmed = snapshot.status.settings.failover?.armed !== false;
+  const isArmed = !snapshot.status.settings.failover?.disarmed;
   return html`
     <section class="card" aria-labelledby="automatic">
       <div class="title">

@@ -21,7 +21,7 @@ export const eventTable = (events) =>
           .map((event) => [
             time(event.at),
             badge(event.severity),
-            event.topic === "vm" ? vmLink(event.subject) : event.subject,
+            ["vm", "migration"].includes(event.topic) ? vmLink(event.subject) : event.subject,
             event.text + (event.actor && ` (by ${event.actor})`),
           ]),
       );
