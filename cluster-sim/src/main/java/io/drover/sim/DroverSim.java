@@ -6,6 +6,8 @@ import io.drover.sim.lab.LabCommand;
 import io.drover.sim.lab.ObserveCommand;
 import io.drover.sim.lab.VerifyCommand;
 import io.drover.sim.scenario.RunCommand;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -32,7 +34,9 @@ public final class DroverSim {
 
     /** Runs the command and exits with 0 on success, 1 on failure or 2 on a usage error. */
     public static void main(String[] arguments) {
-        System.exit(commandLine().execute(arguments));
+        // Results quote the names in a scenario, which the C locale would turn into question marks.
+        PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
+        System.exit(commandLine().setOut(out).execute(arguments));
     }
 
     /** Returns the picocli command line. */

@@ -36,7 +36,7 @@ public final class ConfigFile {
     }
 
     /** Reads the file like {@link #read(Path)}, and passes on a warning for each value that has two meanings. */
-    public static AgentConfig readWarning(Path file, Consumer<String> warnings) {
+    public static AgentConfig readWithWarnings(Path file, Consumer<String> warnings) {
         return read(file, ConfigFile::nameOfThisMachine, warnings);
     }
 

@@ -58,7 +58,7 @@ public final class AgentProcess {
 
     private static int run(Path configFile, boolean asWitness) {
         try {
-            AgentConfig config = ConfigFile.readWarning(configFile, AgentProcess::warn);
+            AgentConfig config = ConfigFile.readWithWarnings(configFile, AgentProcess::warn);
             if (config.isWitness() != asWitness) {
                 throw ConfigException.of(
                         configFile,
@@ -167,7 +167,7 @@ public final class AgentProcess {
      */
     public static Services.LocalAgent describe(Path configFile) {
         try {
-            AgentConfig config = ConfigFile.readWarning(configFile, AgentProcess::warn);
+            AgentConfig config = ConfigFile.readWithWarnings(configFile, AgentProcess::warn);
             return new Services.LocalAgent(
                     config.localGrpc().toString(),
                     config.tls().map(TlsConfig::folder),

@@ -38,7 +38,8 @@ class SavedFormsTest {
     private final List<String> warnings = new ArrayList<>();
 
     private AgentConfig read(String text, Charset charset) throws IOException {
-        return ConfigFile.readWarning(Files.write(folder.resolve("a.yaml"), text.getBytes(charset)), warnings::add);
+        return ConfigFile.readWithWarnings(
+                Files.write(folder.resolve("a.yaml"), text.getBytes(charset)), warnings::add);
     }
 
     private AgentConfig read(String text) throws IOException {
