@@ -42,7 +42,7 @@ class ClusteredFileTest {
                 "guests of the cluster, 1\n",
                 "guests of the cluster, 1\nweb\n",
                 "guests of the cluster, 2\nweb\nend\n",
-                "guests of the cluster, 1\nnot a name!\nend\n",
+                "guests of the cluster, 1\nnot/a/name\nend\n",
                 "\u0000\u0000\u0000\u0000"
             })
     void aListThatIsNotWholeIsNone(String text) throws IOException {
