@@ -3,6 +3,7 @@ package io.drover.runtime;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import ch.qos.logback.classic.util.LevelToSyslogSeverity;
 import ch.qos.logback.core.LayoutBase;
 import io.drover.model.text.Printable;
 import java.time.ZoneId;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.slf4j.event.KeyValuePair;
 
 /**
@@ -22,6 +24,13 @@ final class LogLine extends LayoutBase<ILoggingEvent> {
                     "uuuu-MM-dd'T'HH:mm:ss.SSSxxx", Locale.ROOT)
             .withZone(ZoneId.systemDefault());
     private static final Pattern BARE = Pattern.compile("[^\\s\"=\\p{Cntrl}]+");
+
+    private final boolean isForJournal;
+
+    /** For the journal, each line begins with its syslog priority, such as {@code <4>}, which journald takes off. */
+    LogLine(boolean isForJournal) {
+        this.isForJournal = isForJournal;
+    }
 
     @Override
     public String doLayout(ILoggingEvent event) {
@@ -36,7 +45,11 @@ final class LogLine extends LayoutBase<ILoggingEvent> {
         if (thrown != null) {
             ThrowableProxyUtil.asString(thrown).lines().forEach(part -> line.append(traceLine(part)));
         }
-        return line.toString();
+        if (!isForJournal) {
+            return line.toString();
+        }
+        String priority = "<" + LevelToSyslogSeverity.convert(event) + ">";
+        return line.toString().lines().map(each -> priority + each + "\n").collect(Collectors.joining());
     }
 
     /** Indents what would look like a line of the log: an exception's message may quote foreign text. */

@@ -26,7 +26,7 @@ import java.util.Optional;
  *
  * <p>{@code DROVER_LOG=json} writes each line as JSON. {@code DROVER_LOG_LEVEL} (error, warn, info, debug, trace;
  * default info) sets the level of Drover's own messages. {@code DROVER_LOG_FILE} names a file that replaces standard
- * error, and whose size the agent limits.
+ * error, and whose size the agent limits. {@code DROVER_LOG=journal} gives each line its priority for journald.
  */
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_HIGH_PRIORITY)
 public final class LogSetup extends ContextAwareBase implements Configurator {
@@ -108,7 +108,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
             json.start();
             return json;
         }
-        LogLine line = new LogLine();
+        LogLine line = new LogLine("journal".equals(environment.get("DROVER_LOG"))
+                && LogFile.namedIn(environment).isEmpty());
         line.setContext(logging);
         line.start();
         LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();

@@ -171,6 +171,8 @@ public final class Supervisor implements AutoCloseable {
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
             builder.environment().remove(LogFile.VARIABLE);
+            // Its output goes to a file, where the journal's priorities would be noise.
+            builder.environment().remove("DROVER_LOG", "journal");
             Process process = builder.start();
             remember(process.toHandle());
             watch(process.toHandle());

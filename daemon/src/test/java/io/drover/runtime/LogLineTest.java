@@ -19,7 +19,7 @@ class LogLineTest {
                 new IllegalStateException(forged),
                 null);
 
-        String text = new LogLine().doLayout(event);
+        String text = new LogLine(false).doLayout(event);
 
         assertThat(text).doesNotContain("\u001b", "\u2028");
         assertThat(text.lines()).filteredOn(line -> line.matches("\\d{4}-.*")).hasSize(1);

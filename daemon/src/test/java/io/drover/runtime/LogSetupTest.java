@@ -83,6 +83,15 @@ class LogSetupTest {
     }
 
     @Test
+    void forTheJournalEveryLineHasItsPriority() {
+        configure(Map.of("DROVER_LOG", "journal"));
+
+        String text = encoded(() -> logging.getLogger("x").warn("it failed", new IllegalStateException("because")));
+
+        assertThat(text.lines()).hasSizeGreaterThan(2).allMatch(line -> line.startsWith("<4>"));
+    }
+
+    @Test
     void jsonIsOneObjectForEachLineWithItsKeyValues() throws IOException {
         configure(Map.of("DROVER_LOG", "json"));
 
