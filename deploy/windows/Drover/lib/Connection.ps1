@@ -1,0 +1,165 @@
+# The session's way to its cluster.
+
+$script:connection = $null
+
+function Connect-DroverCluster {
+    <#
+    .SYNOPSIS
+    Chooses the cluster that the other commands of this session talk to.
+
+    .DESCRIPTION
+    Without it, they ask the agent of this host at 127.0.0.1:7480, with the file in DROVER_CREDENTIALS if that is set.
+    Other hosts reach an agent only if "http" in its configuration lets them.
+
+    .PARAMETER Agent
+    Agents as NAME, NAME:PORT or a URL. The port is that of HTTP, by default 7480. If one fails, the next is asked.
+
+    .PARAMETER CredentialFile
+    For a closed cluster: the file that "drover certs issue" has written. Default: DROVER_CREDENTIALS.
+
+    .PARAMETER Certificate
+    Instead of that file, a certificate with its key, such as one from Cert:\CurrentUser\My.
+
+    .PARAMETER AuthorityFile
+    With -Certificate: the cluster's ca.pem.
+
+    .PARAMETER TimeoutSec
+    How long an agent may take, and how long a command waits for the election of a coordinator.
+
+    .EXAMPLE
+    Connect-DroverCluster hv1, hv2, hv3 -CredentialFile ~\night-shift.pem
+    #>
+    [CmdletBinding(DefaultParameterSetName = 'File')]
+    [OutputType('Drover.Cluster')]
+    param(
+        [Parameter(Position = 0)] [ValidateNotNullOrEmpty()] [string[]] $Agent = '127.0.0.1',
+        [Parameter(ParameterSetName = 'File')] [string] $CredentialFile = $env:DROVER_CREDENTIALS,
+        [Parameter(ParameterSetName = 'Store', Mandatory)]
+        [System.Security.Cryptography.X509Certificates.X509Certificate2] $Certificate,
+        [Parameter(ParameterSetName = 'Store', Mandatory)] [string] $AuthorityFile,
+        [ValidateRange(1, 3600)] [int] $TimeoutSec = 30
+    )
+
+    # If this fails, later commands must not go on with the former cluster.
+    $script:connection = @{ Agents = @() }
+    if ($null -eq $Certificate -and $CredentialFile) {
+        $Certificate = Read-ClientCertificate -Path $CredentialFile
+        $AuthorityFile = $CredentialFile
+    }
+    $trust = if ($AuthorityFile) { Read-AgentTrust -Path $AuthorityFile }
+    $scheme = if ($AuthorityFile) { 'https' } else { 'http' }
+    $urls = foreach ($name in $Agent) {
+        if ($name -match '^https?://') {
+            $name.TrimEnd('/')
+        } elseif ($name -match ':\d+$') {
+            "${scheme}://$name"
+        } else {
+            "${scheme}://${name}:7480"
+        }
+    }
+    $script:connection = @{ Agents = @($urls); Certificate = $Certificate; Trust = $trust; TimeoutSec = $TimeoutSec }
+    Get-DroverCluster
+}
+
+# Makes one request, and returns its status and text. Throws if there is no answer.
+function Send-Request {
+    param([string] $Url, [byte[]] $Body, [string] $Key)
+
+    # Invoke-RestMethod cannot trust an authority that the system does not know.
+    $request = [System.Net.WebRequest]::CreateHttp($Url)
+    $request.Method = 'POST'
+    $request.ContentType = 'application/json'
+    $request.Timeout = $script:connection.TimeoutSec * 1000
+    $request.ReadWriteTimeout = $request.Timeout
+    $request.AllowAutoRedirect = $false
+    $request.Proxy = $null
+    $request.Headers.Add('Idempotency-Key', $Key)
+    if ($null -ne $script:connection.Certificate) {
+        $null = $request.ClientCertificates.Add($script:connection.Certificate)
+        $request.ServerCertificateValidationCallback = $script:connection.Trust
+    }
+    try {
+        $stream = $request.GetRequestStream()
+        $stream.Write($Body, 0, $Body.Length)
+        $stream.Dispose()
+        $response = $request.GetResponse()
+    } catch [System.Net.WebException] {
+        $response = $_.Exception.Response
+        if ($null -eq $response) {
+            throw
+        }
+    }
+    try {
+        $reader = [System.IO.StreamReader]::new($response.GetResponseStream(), [System.Text.Encoding]::UTF8)
+        @{ Status = [int] $response.StatusCode; Text = $reader.ReadToEnd() }
+    } finally {
+        $response.Dispose()
+    }
+}
+
+function New-Failure {
+    param([string] $Message, [string] $Kind)
+
+    $exception = [InvalidOperationException]::new(($Message -replace '[\p{Cc}-[\n]]', ' '))
+    [System.Management.Automation.ErrorRecord]::new($exception, "Drover$Kind", 'InvalidOperation', $null)
+}
+
+function ConvertTo-Failure {
+    param([hashtable] $Answer)
+
+    if ($Answer.Text -notmatch '^\s*\{') {
+        return (New-Failure -Message "HTTP status $($Answer.Status): $($Answer.Text)" -Kind 'Failed')
+    }
+    $problem = ConvertFrom-Json -InputObject $Answer.Text
+    $lines = @("$($problem.what): $($problem.why)")
+    foreach ($remedy in $problem.remedies) {
+        $lines += "To do: $remedy"
+    }
+    New-Failure -Message ($lines -join "`n") -Kind $problem.kind
+}
+
+# Calls a method of the API on the first agent that can answer. All attempts have one key, so they take effect once.
+function Invoke-Method {
+    param([string] $Method, [hashtable] $Request)
+
+    if ($null -eq $script:connection) {
+        try {
+            $null = Connect-DroverCluster -ErrorAction Stop
+        } catch {
+            $script:connection = $null
+            throw
+        }
+    }
+    $body = [System.Text.Encoding]::UTF8.GetBytes((ConvertTo-Json -InputObject $Request -Depth 5 -Compress))
+    $key = [guid]::NewGuid().ToString()
+    $watch = [System.Diagnostics.Stopwatch]::StartNew()
+    while ($true) {
+        $busy = $null
+        $silent = @()
+        foreach ($agent in $script:connection.Agents) {
+            Write-Verbose -Message "$Method at $agent"
+            try {
+                $answer = Send-Request -Url "$agent/api/v1/$Method" -Body $body -Key $key
+            } catch {
+                $silent += "${agent}: $($_.Exception.GetBaseException().Message)"
+                continue
+            }
+            if ($answer.Status -eq 200) {
+                $script:connection.Agents = @($agent) + @($script:connection.Agents -ne $agent)
+                return (ConvertFrom-Json -InputObject $answer.Text)
+            }
+            if ($answer.Status -ne 503) {
+                throw (ConvertTo-Failure -Answer $answer)
+            }
+            $busy = $answer
+        }
+        if ($null -eq $busy) {
+            $remedy = 'To do: name the agents with Connect-DroverCluster, and for a closed cluster its -CredentialFile.'
+            throw (New-Failure -Message ((@('No agent answers.') + $silent + $remedy) -join "`n") -Kind 'Unreachable')
+        }
+        if ($watch.Elapsed.TotalSeconds -gt $script:connection.TimeoutSec) {
+            throw (ConvertTo-Failure -Answer $busy)
+        }
+        Start-Sleep -Milliseconds 500
+    }
+}

@@ -1,0 +1,203 @@
+# The commands that only read.
+
+# Gives a message of the API the names, times and type that PowerShell expects, and disarms terminal codes.
+function ConvertTo-DroverObject {
+    param([object] $Message, [string] $Type)
+
+    $fields = [ordered] @{ PSTypeName = "Drover.$Type" }
+    foreach ($property in $Message.PSObject.Properties) {
+        $value = $property.Value
+        if ($property.Name -cmatch '^(at|since|deadline)$|(At|Until)$') {
+            $value = ([datetime] $value).ToLocalTime()
+        } elseif ($value -is [string]) {
+            $value = $value -replace '\p{Cc}', ' '
+        }
+        $fields[$property.Name.Substring(0, 1).ToUpperInvariant() + $property.Name.Substring(1)] = $value
+    }
+    [pscustomobject] $fields
+}
+
+# Returns the items of one list, from all pages of an answer.
+function Get-Listed {
+    param([string] $Method, [string] $List)
+
+    $request = @{ pageSize = 2000 }
+    do {
+        $page = Invoke-Method -Method $Method -Request $request
+        if ($page.health -eq 'NoCoordinator' -and -not $request.pageToken) {
+            Write-Warning -Message 'The cluster has no coordinator, so this may be out of date.'
+        }
+        $page.$List
+        $request.pageToken = $page.nextPageToken
+    } while ($request.pageToken)
+}
+
+# Returns the items that match any pattern. As with Get-VM, a plain name that matches nothing is an error.
+function Select-Named {
+    param([object[]] $Item, [string[]] $Pattern, [string] $Type, [System.Management.Automation.PSCmdlet] $Caller)
+
+    foreach ($each in $Pattern) {
+        $found = @($Item | Where-Object { $_.name -eq $each -or $_.name -like $each })
+        if ($found.Count -eq 0 -and -not [WildcardPattern]::ContainsWildcardCharacters($each)) {
+            $Caller.WriteError((New-Failure -Message "There is no '$each'. Get-Drover$Type lists all." -Kind 'Usage'))
+        }
+        foreach ($one in $found) {
+            ConvertTo-DroverObject -Message $one -Type $Type
+        }
+    }
+}
+
+function Get-DroverCluster {
+    <#
+    .SYNOPSIS
+    Shows the cluster's health, coordinator, quorum and problems.
+
+    .EXAMPLE
+    (Get-DroverCluster).Health -eq 'Healthy'
+    #>
+    [CmdletBinding()]
+    [OutputType('Drover.Cluster')]
+    param()
+
+    try {
+        $status = Invoke-Method -Method 'GetStatus' -Request @{ pageSize = 1 }
+    } catch {
+        $PSCmdlet.ThrowTerminatingError($_)
+    }
+    [pscustomobject] @{
+        PSTypeName  = 'Drover.Cluster'
+        Name        = $status.cluster
+        Health      = $status.health
+        Coordinator = $status.coordinator
+        Quorum      = $status.quorum.text
+        Problems    = @($status.problems -replace '\p{Cc}', ' ')
+    }
+}
+
+function Get-DroverNode {
+    <#
+    .SYNOPSIS
+    Lists nodes.
+
+    .PARAMETER Name
+    Names, with or without wildcards. Default: all.
+
+    .EXAMPLE
+    Get-DroverNode | Where-Object State -ne Up
+    #>
+    [CmdletBinding()]
+    [OutputType('Drover.Node')]
+    param([Parameter(Position = 0, ValueFromPipeline)] [SupportsWildcards()] [string[]] $Name = '*')
+
+    begin {
+        try {
+            $nodes = @(Get-Listed -Method 'GetStatus' -List 'nodes')
+        } catch {
+            $PSCmdlet.ThrowTerminatingError($_)
+        }
+    }
+    process {
+        Select-Named -Item $nodes -Pattern $Name -Type 'Node' -Caller $PSCmdlet
+    }
+}
+
+function Get-DroverVM {
+    <#
+    .SYNOPSIS
+    Lists clustered VMs.
+
+    .PARAMETER Name
+    Names, with or without wildcards. Default: all.
+
+    .PARAMETER Node
+    Only the VMs on this node: a name, or nodes from the pipeline.
+
+    .EXAMPLE
+    Get-DroverNode hv1 | Get-DroverVM sql*
+    #>
+    [CmdletBinding()]
+    [OutputType('Drover.VM')]
+    param(
+        [Parameter(Position = 0)] [SupportsWildcards()] [string[]] $Name = '*',
+        [Parameter(ValueFromPipeline)] [ValidateNotNullOrEmpty()] [object] $Node
+    )
+
+    begin {
+        try {
+            $all = @(Get-Listed -Method 'GetStatus' -List 'vms')
+        } catch {
+            $PSCmdlet.ThrowTerminatingError($_)
+        }
+        $vms = @(Select-Named -Item $all -Pattern $Name -Type 'VM' -Caller $PSCmdlet)
+    }
+    process {
+        $owner = if ($Node -is [string]) { $Node } else { $Node.Name }
+        $vms | Where-Object { $null -eq $Node -or $owner -contains $_.Node }
+    }
+}
+
+function Get-DroverOperation {
+    <#
+    .SYNOPSIS
+    Lists drains, moves, starts and stops, the newest first.
+
+    .PARAMETER Id
+    Only these operations.
+
+    .PARAMETER Wait
+    Waits for their end. It is an error if one does not complete.
+
+    .EXAMPLE
+    Get-DroverOperation | Where-Object State -eq Running | Get-DroverOperation -Wait
+    #>
+    [CmdletBinding(DefaultParameterSetName = 'All')]
+    [OutputType('Drover.Operation')]
+    param(
+        [Parameter(ParameterSetName = 'Id', Mandatory, Position = 0, ValueFromPipelineByPropertyName)] [string[]] $Id,
+        [Parameter(ParameterSetName = 'Id')] [switch] $Wait
+    )
+
+    process {
+        try {
+            if (-not $Id) {
+                foreach ($operation in (Get-Listed -Method 'ListOperations' -List 'operations')) {
+                    ConvertTo-DroverObject -Message $operation -Type 'Operation'
+                }
+            }
+            foreach ($each in $Id) {
+                $answer = Invoke-Method -Method 'GetOperation' -Request @{ id = $each }
+                Write-Operation -Operation $answer.operation -Wait $Wait
+            }
+        } catch {
+            $PSCmdlet.WriteError($_)
+        }
+    }
+}
+
+function Get-DroverEvent {
+    <#
+    .SYNOPSIS
+    Lists the latest events of all nodes, the oldest first.
+
+    .PARAMETER Newest
+    How many events.
+
+    .EXAMPLE
+    Get-DroverEvent -Newest 1000 | Where-Object Severity -ne Info
+    #>
+    [CmdletBinding()]
+    [OutputType('Drover.Event')]
+    param([Parameter(Position = 0)] [ValidateRange(1, 10000)] [int] $Newest = 100)
+
+    try {
+        $answer = Invoke-Method -Method 'ListEvents' -Request @{ limit = $Newest }
+    } catch {
+        $PSCmdlet.ThrowTerminatingError($_)
+    }
+    if ($answer.silentNodes) {
+        Write-Warning -Message "The events of these nodes are missing: $($answer.silentNodes -join ', ')"
+    }
+    foreach ($each in $answer.events) {
+        ConvertTo-DroverObject -Message $each -Type 'Event'
+    }
+}
