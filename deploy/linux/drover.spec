@@ -30,4 +30,5 @@ cp -a %{staged}/. %{buildroot}
 /usr/lib/systemd/system/*
 /usr/share/bash-completion/completions/drover
 /usr/share/doc/drover
+/usr/share/drover
 /usr/share/man/man1/*

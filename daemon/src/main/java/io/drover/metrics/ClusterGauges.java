@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -56,6 +57,11 @@ final class ClusterGauges {
             for (ClusterHealth health : Labels.known(ClusterHealth.class)) {
                 boolean is = picture.get().getHealth() == health;
                 callback.call(is ? 1 : 0, Labels.of(health, "cluster_health_"));
+            }
+        });
+        gauge("drover_voters_spare", "Voters that may still fail; negative without a quorum.", List.of(), callback -> {
+            if (picture.get().hasQuorum()) {
+                callback.call(picture.get().getQuorum().getSpare());
             }
         });
         gauge("drover_vms", "VMs by state.", List.of("state"), callback -> {
@@ -98,12 +104,23 @@ final class ClusterGauges {
                 }
             }
         });
-        gauge("drover_drain_remaining", "VMs that a drain still has to move off.", List.of("node"), callback -> {
-            for (NodeStatus node : picture.get().getNodesList()) {
-                boolean draining = node.getDrainStatus() == DrainStatus.DRAIN_STATUS_IN_PROGRESS;
-                callback.call(draining ? node.getVmsCount() : 0, node.getName());
-            }
-        });
+        nodeGauge(
+                "drover_drain_remaining",
+                "VMs that a drain still has to move off.",
+                node -> node.getDrainStatus() == DrainStatus.DRAIN_STATUS_IN_PROGRESS ? node.getVmsCount() : 0);
+        nodeGauge("drover_node_vms", "VMs that the node owns.", NodeStatus::getVmsCount);
+        nodeGauge("drover_node_memory_available_bytes", "Memory that the node can still give to VMs.", node ->
+                (double) node.getMemoryAvailable());
+    }
+
+    private void nodeGauge(String name, String help, ToDoubleFunction<NodeStatus> value) {
+        gauge(
+                name,
+                help,
+                List.of("node"),
+                callback -> picture.get()
+                        .getNodesList()
+                        .forEach(node -> callback.call(value.applyAsDouble(node), node.getName())));
     }
 
     private void registerProbes() {

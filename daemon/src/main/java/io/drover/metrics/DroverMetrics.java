@@ -58,6 +58,7 @@ public final class DroverMetrics {
     private final LabelledCounter migrations;
     private final LabelledCounter refusals;
     private final LabelledCounter commits;
+    private final LabelledCounter notifications;
 
     private volatile boolean coordinator;
     private volatile long epoch;
@@ -90,7 +91,14 @@ public final class DroverMetrics {
                 "Writes to the coordination service, by outcome.",
                 "outcome",
                 List.of("committed", "conflict", "stale_epoch", "too_large", "unknown"));
+        notifications = new LabelledCounter(
+                registry,
+                "drover_notifications",
+                "Attempts of this node to send a notification: sent or failed.",
+                "result",
+                List.of("sent", "failed"));
         registerOwnGauges();
+        ProblemGauges.register(registry, () -> scraped);
         Info build = Info.builder()
                 .name("drover_build_info")
                 .help("The agent's version.")
@@ -169,6 +177,11 @@ public final class DroverMetrics {
      */
     public void refused(Enum<?> reason) {
         refusals.increment(Labels.of(reason, "reject_reason_"));
+    }
+
+    /** Counts an attempt to send a notification. */
+    public void notified(boolean isDelivered) {
+        notifications.increment(isDelivered ? "sent" : "failed");
     }
 
     /** Records the duration of an engine decision. */

@@ -20,6 +20,7 @@ import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.OperationKind;
 import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.OperationState;
+import io.drover.proto.v1.QuorumStatus;
 import io.drover.proto.v1.RejectReason;
 import io.drover.proto.v1.VmState;
 import io.drover.proto.v1.VmStatus;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class DroverMetricsTest {
@@ -125,6 +127,24 @@ class DroverMetricsTest {
                         "drover_fencing_request_seconds_count{device=\"redfish https://b\",request=\"off\",result=\"taken\"} 1",
                         "drover_takeover_seconds_sum{part=\"proof\"} 3.1",
                         "drover_takeover_seconds_count{part=\"start\"} 0");
+    }
+
+    @Test
+    void problemsAreCountedByKindAndTheFirstOnesNamed() {
+        GetStatusResponse.Builder status = picture().toBuilder();
+        IntStream.range(0, 30).forEach(i -> status.addProblems("VM vm " + i + " is failed: no disk"));
+        metrics.statusFrom(status::build);
+
+        assertThat(lines())
+                .contains(
+                        "drover_problems{kind=\"vm_down\"} 30.0",
+                        "drover_problems{kind=\"node_down\"} 0.0",
+                        "drover_problem{kind=\"vm_down\",subject=\"vm 0\"} 1.0",
+                        "drover_problem{kind=\"node_unhealthy\",subject=\"node2\"} 1.0",
+                        "drover_voters_spare 1.0",
+                        "drover_node_vms{node=\"node1\"} 2.0")
+                .filteredOn(line -> line.startsWith("drover_problem{"))
+                .hasSize(21);
     }
 
     @Test
@@ -294,6 +314,8 @@ class DroverMetricsTest {
                 .setHealth(ClusterHealth.CLUSTER_HEALTH_DEGRADED)
                 .setQuorate(true)
                 .setEpoch(9)
+                .setQuorum(QuorumStatus.newBuilder().setSpare(1))
+                .addProblems("node node2 is up: probe raid warning: slow")
                 .addNodes(NodeStatus.newBuilder()
                         .setName("node1")
                         .setState(NodeState.NODE_STATE_PAUSED)

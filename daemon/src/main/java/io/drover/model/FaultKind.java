@@ -1,0 +1,62 @@
+package io.drover.model;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The kinds of problem that a status lists. Coordinators of every version send problems as sentences, so a kind is
+ * known by how its sentence begins. The first kind that fits counts.
+ */
+public enum FaultKind {
+    NO_COORDINATOR(true, "()(?:there is no coordinator|the coordination service does not answer)"),
+    NO_QUORUM(true, "()there (?:is no quorum|are no voters)"),
+    QUORUM_AT_RISK(false, "()\\d+ of \\d+ voters answer"),
+    QUORUM_FORCED(false, "()the quorum is "),
+    DISARMED(false, "()the cluster is disarmed"),
+    FENCING_ON_HOLD(true, "()fencing is on hold"),
+    CLOCK_SKEW(false, "the clock of node (\\S+) is "),
+    NODE_TOO_OLD(false, "node (\\S+) is too old"),
+
+    /** Isolated or down: one follows the other, and they are one fault. */
+    NODE_DOWN(true, "node (\\S+) is (?:isolated|down)"),
+    NODE_QUARANTINED(false, "node (\\S+) is quarantined"),
+    DRAIN_FAILED(false, "node (\\S+) is .*drain failed"),
+    NODE_UNHEALTHY(false, "node (\\S+) is "),
+    RULE_BROKEN(false, "rule (.+?) does not hold"),
+
+    /** Failed, or off although it should run. */
+    VM_DOWN(true, "VM (.+?) is (?:failed|off):"),
+    VM_UNMONITORED(false, "VM (.+?) is unmonitored:"),
+    UNREADABLE_RECORD(false, "(.+?) is left alone, because "),
+
+    /** What a newer coordinator says. Figures may change while the fault lasts, so the subject ends before them. */
+    OTHER(false, "([^:\\d]{0,80})");
+
+    private final boolean isCritical;
+
+    @SuppressWarnings("ImmutableEnumChecker") // a pattern is immutable
+    private final Pattern beginning;
+
+    FaultKind(boolean isCritical, String beginning) {
+        this.isCritical = isCritical;
+        this.beginning = Pattern.compile(beginning);
+    }
+
+    /** Whether VMs are down, or would not be restarted. */
+    public boolean isCritical() {
+        return isCritical;
+    }
+
+    /** The name in metrics and notifications, such as {@code node_down}. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns what the sentence is about, if it is of this kind. */
+    Optional<String> subjectOf(String sentence) {
+        Matcher matcher = beginning.matcher(sentence);
+        return matcher.lookingAt() ? Optional.of(matcher.group(1).strip()) : Optional.empty();
+    }
+}
