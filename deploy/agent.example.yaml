@@ -133,6 +133,49 @@ builtInProbes: true
   # Checks free host memory. This entry replaces the built-in probe. Defaults: 5% and 2%
 ##  - {name: memory, type: memory, warningBelow: 4%, criticalBelow: 1%}
 
+# Whom to tell when "drover status" lists a problem, and when it is over. Give this section to at least three nodes, the
+# witness included: of those that share a target's name, one sends. "drover notify test FILE" tries it. Default: nobody
+##notifications:
+  # How long a problem must last, or be gone, before it is told: 1s to 1h. Default: 15s
+##  after: 15s
+
+  # At most eight. Failed messages are tried again after 2 seconds, then less often, down to every 5 minutes.
+  # Files with secrets have one line, and only their owner may have permissions (0600).
+  #
+  # name      unique; required
+  # type      webhook or email; required
+  # severity  warning (default) for all problems, or critical for lost nodes, VMs, quorum and fencing
+  # caFile    PEM certificates that vouch for the server; default: the authorities that Java knows
+##  targets:
+    # Posts JSON: title, text, cluster, sender, at, and the lists begun and over of {kind, subject, severity, text}.
+##    - name: chat
+##      type: webhook
+      # Required, unless urlFile names a file that holds a secret URL.
+##      url: https://chat.example/hooks/drover
+      # Sent as "Authorization: Bearer". Default: none
+##      tokenFile: chat.token
+
+##    - name: on-call
+##      type: email
+##      severity: critical
+      # server, from and to are required.
+##      server: mail.example:587
+##      from: drover@example.org
+##      to: [ops@example.org]
+      # starttls, tls (as on port 465) or none. Default: starttls
+##      encryption: starttls
+      # Default: no login
+##      user: drover
+##      passwordFile: mail.password
+
+  # Sends this node's events to a syslog server: UDP, RFC 5424, facility daemon. What a person asked for has the message
+  # ID "audit". Under systemd, the journal has the events anyway. Default: none
+##  syslog: logs.example:514
+
+  # Writes this node's events to the Application log, with the source Drover. The event ID is 100 for information, 200
+  # for a warning and 300 for an error, plus 1 if a person asked for it. Default: false
+##  windowsEventLog: false
+
 # A timer outside the operating system that resets this host if its guard hangs. For setup and the allowed timeout,
 # see docs/install.md. Default: none
 # watchdog:

@@ -124,6 +124,7 @@ if ($isInDomain) {
     Set-Migration
 }
 Protect-DataFolder -Sid $accountSid
+Register-EventSource
 Install-AgentService -JavaMajor $javaMajor
 if ($OtherHosts.Count -gt 0 -and $isInDomain) {
     Test-Delegation -FullName $fullName

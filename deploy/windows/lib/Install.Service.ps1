@@ -63,6 +63,16 @@ function Install-AgentService {
     Set-ServiceAccount -Name $definition.Name
 }
 
+# Without a registered source, Event Viewer wraps each of the agent's events in a complaint.
+function Register-EventSource {
+    [CmdletBinding(SupportsShouldProcess)]
+    param()
+
+    if (-not [System.Diagnostics.EventLog]::SourceExists('Drover') -and $PSCmdlet.ShouldProcess('event source Drover', 'register')) {
+        [System.Diagnostics.EventLog]::CreateEventSource('Drover', 'Application')
+    }
+}
+
 # Restarts the service after any failure, like the systemd unit.
 function Set-Recovery {
     [CmdletBinding(SupportsShouldProcess)]

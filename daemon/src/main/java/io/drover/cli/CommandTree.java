@@ -43,6 +43,7 @@ final class CommandTree {
         commands.put("arm", ArmCommand::new);
         commands.put("disarm", DisarmCommand::new);
         commands.put("events", EventsCommand::new);
+        commands.put("notify", NotifyCommand::new);
         commands.put("backup", BackupCommand::new);
         commands.put("restore", RestoreCommand::new);
         commands.put("upgrade", UpgradeCommand::new);

@@ -3,6 +3,7 @@ package io.drover.cli;
 import io.drover.tls.TlsFolder;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -47,6 +48,12 @@ public interface Services {
      * @throws IllegalArgumentException if the file is invalid; the message says why
      */
     LocalAgent readAgent(Path config);
+
+    /** What became of the test message to one target or log. */
+    record TestMessage(String target, Optional<String> failure) {}
+
+    /** Sends a test message to each target and log of a valid configuration file, and waits for them. */
+    List<TestMessage> testNotifications(Path config);
 
     /**
      * Writes the boot image for a small demo guest and returns its path.

@@ -22,6 +22,7 @@ import java.util.Set;
  * @param fencing which devices can power off which node
  * @param watchdog the timer that resets the host when its guard hangs, if any
  * @param tls empty if the node is open to everybody who can reach it
+ * @param notifications empty if this agent tells nobody
  */
 public record AgentConfig(
         String cluster,
@@ -37,7 +38,8 @@ public record AgentConfig(
         List<ProbeConfig> probes,
         FencingConfig fencing,
         Optional<WatchdogConfig> watchdog,
-        Optional<TlsConfig> tls) {
+        Optional<TlsConfig> tls,
+        Optional<NotificationConfig> notifications) {
     /** Wildcard listen addresses, which others cannot connect to. */
     public static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::", "0:0:0:0:0:0:0:0");
 

@@ -68,6 +68,8 @@ final class AgentReader {
         checkSpelling(node, host.fencing);
         List<ProbeConfig> probes = new ProbeReader(root, folder, host.hypervisor, isWitness).read(dataDirectory);
         Optional<TlsConfig> tls = root.section("tls").map(section -> tls(section, dataDirectory));
+        Optional<NotificationConfig> notifications =
+                root.section("notifications").map(section -> new NotificationReader(folder).read(section));
         root.finish();
         return new AgentConfig(
                 cluster,
@@ -83,7 +85,8 @@ final class AgentReader {
                 probes,
                 host.fencing,
                 host.watchdog,
-                tls);
+                tls,
+                notifications);
     }
 
     /** The settings that concern the VMs on this host and on others. */

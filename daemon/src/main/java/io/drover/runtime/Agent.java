@@ -23,6 +23,7 @@ import io.drover.metrics.DroverMetrics;
 import io.drover.model.Problem;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
+import io.drover.model.Reason;
 import io.drover.node.ExitListener;
 import io.drover.node.Folder;
 import io.drover.node.LeaseParts;
@@ -46,6 +47,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -87,7 +89,9 @@ final class Agent implements AutoCloseable {
         DataDirectory data = closing.add("data directory", DataDirectory.open(written));
         AgentConfig config = data.named(written);
         EventJournal journal = closing.add("events", journal(config, clock));
-        Reasons reasons = new Reasons(journal::append);
+        Consumer<Reason> events = journal::append;
+        boolean notifies = config.notifications().isPresent();
+        Reasons reasons = new Reasons(notifies ? events.andThen(Notifications.copier(config, clock, closing)) : events);
         Folder folder = data.folder(written);
         data.otherName(written).ifPresent(reasons::tell);
         DroverMetrics metrics = new DroverMetrics(Version.text());
@@ -173,6 +177,9 @@ final class Agent implements AutoCloseable {
         coordination.start();
         closing.add("node", node);
         node.start();
+        if (notifies) {
+            new Notifications(config, service, channels, metrics, reasons, clock).start(coordination, closing);
+        }
     }
 
     private static EventJournal journal(AgentConfig config, InstantSource clock) {

@@ -173,7 +173,8 @@ final class DataDirectory implements AutoCloseable {
                 config.probes(),
                 config.fencing(),
                 config.watchdog(),
-                config.tls());
+                config.tls(),
+                config.notifications());
     }
 
     /** Returns the node's configured name if it differs from the folder's. */

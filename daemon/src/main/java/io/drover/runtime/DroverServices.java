@@ -1,9 +1,12 @@
 package io.drover.runtime;
 
 import io.drover.cli.Services;
+import io.drover.config.ConfigFile;
 import io.drover.hypervisor.qemu.GuestImage;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
 
 /** Connects the CLI to the packages that do the work, which it must not depend on. */
 public final class DroverServices implements Services {
@@ -40,6 +43,12 @@ public final class DroverServices implements Services {
     @Override
     public LocalAgent readAgent(Path config) {
         return AgentProcess.describe(config);
+    }
+
+    @Override
+    public List<TestMessage> testNotifications(Path config) {
+        return Notifications.test(
+                ConfigFile.read(config), InstantSource.system().instant());
     }
 
     @Override

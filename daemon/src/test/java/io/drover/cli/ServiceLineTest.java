@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.ToIntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +67,11 @@ class ServiceLineTest {
             @Override
             public LocalAgent readAgent(Path config) {
                 return fail("nobody was to be asked");
+            }
+
+            @Override
+            public List<TestMessage> testNotifications(Path config) {
+                throw new UnsupportedOperationException();
             }
 
             @Override

@@ -54,6 +54,7 @@ class ConfigFileTest {
                                 probe("disk", new Check.Disk(path("/var/lib/drover"), 0.10, 0.05))),
                         new FencingConfig(Duration.ofSeconds(30), new TreeMap<>()),
                         Optional.empty(),
+                        Optional.empty(),
                         Optional.empty()));
     }
 
@@ -144,6 +145,7 @@ class ConfigFileTest {
                                         new NodeId("n2"), List.of(controller(), outlet()),
                                         new NodeId("n3"), List.of(pinnedController())))),
                         Optional.of(new WatchdogConfig(path("/dev/watchdog1"), Duration.ofSeconds(2))),
+                        Optional.empty(),
                         Optional.empty()));
     }
 

@@ -18,6 +18,7 @@ class ConfigReferenceTest {
     private static final String OUTLINE = """
         tls: {}
         watchdog: {}
+        notifications: {targets: [{type: webhook}, {type: email}]}
         zookeeper: {embedded: {servers: {1: {}}}}
         probes: [{type: command, failures: 1}, {type: disk}, {type: memory}]
         fencing: {nodes: {NODE: [{type: redfish}, {type: fenceagent, options: {NAME: x}}]}}

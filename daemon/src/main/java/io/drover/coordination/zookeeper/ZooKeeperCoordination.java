@@ -40,6 +40,7 @@ public final class ZooKeeperCoordination implements Coordination {
     private final ZooKeeperElection election;
     private final ZooKeeperMembership membership;
     private final EnsembleStore ensemble;
+    private final PathLayout layout;
     private boolean closed;
 
     /**
@@ -69,7 +70,7 @@ public final class ZooKeeperCoordination implements Coordination {
             throw new IllegalArgumentException(
                     "ZooKeeper session timeout: " + sessionTimeout + " (expected: PT1S to PT10M)");
         }
-        PathLayout layout = PathLayout.of(cluster);
+        layout = PathLayout.of(cluster);
         Access access = new Access();
         thread = new AdapterThread("drover-coordination");
         ClientSettings settings = new ClientSettings(tls);
@@ -94,6 +95,11 @@ public final class ZooKeeperCoordination implements Coordination {
 
     public EnsembleStore ensemble() {
         return ensemble;
+    }
+
+    /** Returns the board of a notification target, whose name must be valid in a path. */
+    public ZooKeeperNoticeBoard noticeBoard(String target) {
+        return new ZooKeeperNoticeBoard(curator, layout, target);
     }
 
     @Override

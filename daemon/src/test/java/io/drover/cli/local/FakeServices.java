@@ -63,6 +63,11 @@ public final class FakeServices implements Services {
     }
 
     @Override
+    public List<TestMessage> testNotifications(Path config) {
+        return List.of();
+    }
+
+    @Override
     public Path prepareGuest(Path directory, String name) throws IOException {
         return Files.writeString(directory.resolve("boot.img"), name);
     }

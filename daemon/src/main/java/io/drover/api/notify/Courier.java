@@ -1,0 +1,33 @@
+package io.drover.api.notify;
+
+import io.drover.config.NotificationConfig.Email;
+import io.drover.config.NotificationConfig.Target;
+import io.drover.config.NotificationConfig.Webhook;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/** Carries notifications to one target. For one thread at a time. */
+public interface Courier {
+    /** How long a server may take for each step. */
+    Duration PATIENCE = Duration.ofSeconds(15);
+
+    /**
+     * Makes one attempt, and blocks until the server has accepted the notification.
+     *
+     * @throws IOException with a reason for people that holds no secret
+     */
+    void deliver(Notification notification) throws IOException;
+
+    /** Reads files that hold one secret. They are read for each attempt, so a new secret needs no restart. */
+    interface Secrets {
+        String read(Path file) throws IOException;
+    }
+
+    /** Touches neither files nor the network yet. */
+    static Courier to(Target target, Secrets secrets) {
+        return target.route() instanceof Webhook webhook
+                ? new WebhookCourier(webhook, new ServerTrust(target.caFile()), secrets)
+                : new MailCourier((Email) target.route(), new ServerTrust(target.caFile()), secrets);
+    }
+}

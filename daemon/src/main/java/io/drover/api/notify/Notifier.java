@@ -1,0 +1,153 @@
+package io.drover.api.notify;
+
+import io.drover.api.notify.FaultTracker.News;
+import io.drover.config.NotificationConfig.Target;
+import io.drover.model.BackOff;
+import io.drover.model.Fault;
+import io.drover.model.FaultKind;
+import io.drover.model.NodeId;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Tells one target about the cluster's faults, once for all agents that have this target. Of those, the first by name
+ * sends, whoever coordinates. Without the coordination service, the first that still answers sends. In doubt a message
+ * goes out twice rather than not at all. Blocks; for a thread of its own.
+ */
+public final class Notifier {
+    private static final BackOff RETRY = new BackOff(Duration.ofSeconds(2), Duration.ofMinutes(5));
+
+    /**
+     * An agent that starts during an outage leaves it to the others for this long, because they have probably told it.
+     * Not for ever, because all of them may have just started.
+     */
+    private static final Duration NEWCOMER = Duration.ofMinutes(5);
+
+    /** The agent around a notifier. */
+    public interface Surroundings {
+        String cluster();
+
+        NodeId self();
+
+        /** The host:port at which other agents reach this one. */
+        String address();
+
+        Instant now();
+
+        /** Returns the cluster's problems as the status words them; empty if there is no answer. */
+        Optional<List<String>> problems();
+
+        /** Whether the agent at this host:port answers. */
+        boolean answers(String address);
+
+        void attempted(boolean isDelivered);
+
+        void tell(Reason reason);
+    }
+
+    private final Target target;
+    private final Courier courier;
+    private final ToldFaults told;
+    private final Surroundings agent;
+    private final FaultTracker tracker;
+    private final String entry;
+    private Instant newcomerUntil;
+    private boolean isFirst;
+    private int failures;
+    private Instant notBefore = Instant.MIN;
+
+    /** Creates a notifier that ignores changes that last less than {@code after}. */
+    public Notifier(Target target, Duration after, Courier courier, ToldFaults told, Surroundings agent) {
+        this.target = target;
+        this.courier = courier;
+        this.told = told;
+        this.agent = agent;
+        this.tracker = new FaultTracker(after);
+        this.newcomerUntil = agent.now().plus(NEWCOMER);
+        // The comma sorts before all characters of a name.
+        this.entry = agent.self() + "," + agent.address();
+    }
+
+    /** Looks at the cluster once, and sends what is due. */
+    public void look() {
+        if (!told.refresh(entry)) {
+            lookWithoutBoard();
+            return;
+        }
+        boolean wasFirst = isFirst;
+        isFirst = told.agents().indexOf(entry) == 0;
+        newcomerUntil = Instant.MIN;
+        if (!isFirst || !wasFirst) {
+            // The wait that follows gives the former sender time to store what it has told.
+            tracker.clear();
+        }
+        if (isFirst) {
+            send(news(agent.problems().orElseGet(() -> List.of("there is no coordinator that answers"))));
+        }
+    }
+
+    private void lookWithoutBoard() {
+        if (told.agents().isEmpty()) {
+            // The cluster is only being set up.
+            return;
+        }
+        News news = news(List.of("the coordination service does not answer " + agent.self()
+                + ": the cluster has lost its quorum, or this node is cut off"));
+        boolean isNewcomer = agent.now().isBefore(newcomerUntil);
+        boolean isLeftToAnother = !news.isEmpty()
+                && told.agents().stream()
+                        .filter(other -> !other.startsWith(agent.self() + ","))
+                        .filter(other -> isNewcomer || other.compareTo(entry) < 0)
+                        .anyMatch(other -> agent.answers(other.substring(other.indexOf(',') + 1)));
+        if (isLeftToAnother) {
+            tracker.clear();
+        } else {
+            send(news);
+        }
+    }
+
+    private News news(List<String> problems) {
+        List<Fault> faults = problems.stream().map(Fault::of).toList();
+        boolean isComplete = faults.stream()
+                .noneMatch(fault ->
+                        fault.kind() == FaultKind.NO_COORDINATOR || fault.text().matches("and \\d+ more problems"));
+        List<Fault> wanted = faults.stream()
+                .filter(fault -> fault.kind().isCritical() || !target.isCriticalOnly())
+                .toList();
+        return tracker.look(agent.now(), wanted, isComplete, told.faults());
+    }
+
+    private void send(News news) {
+        if (news.isEmpty() || agent.now().isBefore(notBefore)) {
+            return;
+        }
+        Notification notification =
+                new Notification(agent.cluster(), agent.self(), agent.now(), news.begun(), news.over());
+        try {
+            courier.deliver(notification);
+        } catch (IOException e) {
+            agent.attempted(false);
+            notBefore = agent.now().plus(RETRY.after(++failures));
+            if (failures == 1) {
+                tell(Severity.WARNING, "is not notified: " + e.getMessage() + "; the attempts go on");
+            }
+            return;
+        }
+        failures = 0;
+        tracker.told(news);
+        told.add(news);
+        told.refresh(entry);
+        agent.attempted(true);
+        tell(Severity.INFO, "is notified: " + notification.title());
+    }
+
+    private void tell(Severity severity, String text) {
+        agent.tell(Reason.of(severity, Topic.OPERATION, "notifications", target.name() + " " + text));
+    }
+}

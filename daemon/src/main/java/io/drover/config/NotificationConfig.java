@@ -1,0 +1,80 @@
+package io.drover.config;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Whom an agent tells about faults and events.
+ *
+ * @param after how long a fault must last, or be gone, before it is told
+ * @param targets who is told about faults; their names are unique
+ * @param syslog the server that gets this node's events by UDP
+ * @param windowsEventLog whether this node's events go to the Application log
+ */
+public record NotificationConfig(
+        Duration after, List<Target> targets, Optional<HostPort> syslog, boolean windowsEventLog) {
+    public NotificationConfig {
+        targets = List.copyOf(targets);
+    }
+
+    /**
+     * A receiver of notifications.
+     *
+     * @param name agents with a target of the same name share the work
+     * @param caFile the authorities that vouch for the server; empty for those of the Java runtime
+     */
+    public record Target(String name, boolean isCriticalOnly, Optional<Path> caFile, Route route) {}
+
+    /** The way to a target. */
+    public sealed interface Route {}
+
+    /** An HTTP POST, to exactly one of {@code url} and the URL in {@code urlFile}. */
+    public record Webhook(Optional<URI> url, Optional<Path> urlFile, Optional<Path> tokenFile) implements Route {
+        /**
+         * Parses an address.
+         *
+         * @throws IllegalArgumentException without the text, which may be a secret
+         */
+        public static URI parse(String text) {
+            try {
+                URI url = new URI(text.strip());
+                if (String.valueOf(url.getScheme()).matches("(?i)https?")
+                        && url.getHost() != null
+                        && url.getUserInfo() == null) {
+                    return url;
+                }
+            } catch (URISyntaxException e) {
+                // Its message quotes the text.
+            }
+            throw new IllegalArgumentException("is not an http or https URL with a host and without a user");
+        }
+    }
+
+    /** An e-mail by SMTP. The user and the password file come together or not at all. */
+    public record Email(
+            HostPort server,
+            Encryption encryption,
+            Optional<String> user,
+            Optional<Path> passwordFile,
+            String from,
+            List<String> to)
+            implements Route {
+        public Email {
+            to = List.copyOf(to);
+        }
+    }
+
+    /** How a connection to a mail server is protected. */
+    public enum Encryption {
+        /** A server that does not offer it gets nothing. */
+        STARTTLS,
+
+        /** From the first byte, as on port 465. */
+        TLS,
+        NONE
+    }
+}

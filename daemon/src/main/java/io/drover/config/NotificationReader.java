@@ -1,0 +1,108 @@
+package io.drover.config;
+
+import io.drover.config.NotificationConfig.Email;
+import io.drover.config.NotificationConfig.Encryption;
+import io.drover.config.NotificationConfig.Route;
+import io.drover.config.NotificationConfig.Target;
+import io.drover.config.NotificationConfig.Webhook;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads the section {@code notifications}. */
+final class NotificationReader {
+    private static final Duration DEFAULT_AFTER = Duration.ofSeconds(15);
+    private static final int TARGETS_MAX = 8;
+    private static final ValueKind<Duration> AFTER = ValueKind.duration(Duration.ofSeconds(1), Duration.ofHours(1));
+    private static final Set<String> KEYS_OF_TYPES =
+            Set.of("url", "urlFile", "tokenFile", "server", "encryption", "user", "passwordFile", "from", "to");
+    private static final ValueKind<URI> URL =
+            new ValueKind<>("an http or https URL", URI.create("https://x"), Webhook::parse);
+    private static final ValueKind<HostPort> SERVER = new ValueKind<>("host:port", new HostPort("x", 1), text -> {
+        HostPort server = HostPortText.parse(text);
+        if (server.port() == 0) {
+            throw new IllegalArgumentException("'" + text + "' has port 0");
+        }
+        return server;
+    });
+    private static final ValueKind<String> ADDRESS = new ValueKind<>("an address such as ops@example.org", "", text -> {
+        if (!text.matches("[\\w.!#$%&'*+/=?^`{|}~-]+@[A-Za-z0-9.-]+")) {
+            throw new IllegalArgumentException("'" + text + "' is not one plain e-mail address");
+        }
+        return text;
+    });
+
+    private final ValueKind<Path> file;
+
+    NotificationReader(Path folder) {
+        this.file = ValueKind.path(folder);
+    }
+
+    NotificationConfig read(Section section) {
+        Set<String> names = new HashSet<>();
+        List<Target> targets = section.sections("targets").stream()
+                .flatMap(target -> target(target, names).stream())
+                .toList();
+        if (targets.size() > TARGETS_MAX) {
+            section.reject("targets", targets.size() + " targets", "at most " + TARGETS_MAX);
+        }
+        NotificationConfig config = new NotificationConfig(
+                section.optional("after", AFTER, DEFAULT_AFTER),
+                targets,
+                section.optional("syslog", SERVER),
+                section.optional("windowsEventLog", ValueKind.TRUTH, false));
+        section.finish();
+        return config;
+    }
+
+    private Optional<Target> target(Section section, Set<String> names) {
+        // The name is also that of a file.
+        String name = section.required("name", ValueKind.NAME_TEXT).toLowerCase(Locale.ROOT);
+        if (section.has("name") && !names.add(name)) {
+            section.reject("name", "'" + name + "' appears twice", "each name once");
+        }
+        boolean isCriticalOnly = section.optional("severity", ValueKind.oneOf("warning", "critical"), "warning")
+                .equals("critical");
+        Optional<Path> caFile = section.optional("caFile", file);
+        Optional<Route> route = section.choice("type", ValueKind.oneOf("webhook", "email"), KEYS_OF_TYPES)
+                .map(type -> type.equals("webhook") ? webhook(section) : email(section));
+        section.finish();
+        return route.map(way -> new Target(name, isCriticalOnly, caFile, way));
+    }
+
+    private Route webhook(Section section) {
+        if (section.has("url") == section.has("urlFile")) {
+            String what = section.has("url") ? "cannot be combined with urlFile" : "missing, and so is urlFile";
+            section.reject("url", what, "either url or urlFile");
+        }
+        return new Webhook(
+                section.optional("url", URL), section.optional("urlFile", file), section.optional("tokenFile", file));
+    }
+
+    private Route email(Section section) {
+        Encryption encryption = Encryption.valueOf(
+                section.optional("encryption", ValueKind.oneOf("starttls", "tls", "none"), "starttls")
+                        .toUpperCase(Locale.ROOT));
+        if (section.has("user") != section.has("passwordFile")) {
+            section.reject(section.has("user") ? "passwordFile" : "user", "missing", "both user and passwordFile");
+        } else if (section.has("user") && encryption == Encryption.NONE) {
+            section.reject("encryption", "would send the password in the clear", "starttls or tls");
+        }
+        List<String> to = section.oneOrMore("to", ADDRESS);
+        if (to.isEmpty()) {
+            section.reject("to", "names nobody", "one address or a list of them");
+        }
+        return new Email(
+                section.required("server", SERVER),
+                encryption,
+                section.optional("user", ValueKind.TEXT),
+                section.optional("passwordFile", file),
+                section.required("from", ADDRESS),
+                to);
+    }
+}

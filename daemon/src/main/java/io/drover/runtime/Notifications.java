@@ -1,0 +1,169 @@
+package io.drover.runtime;
+
+import io.drover.api.ClusterServiceServer;
+import io.drover.api.notify.Courier;
+import io.drover.api.notify.EventCopier;
+import io.drover.api.notify.Notification;
+import io.drover.api.notify.Notifier;
+import io.drover.api.notify.SystemLog;
+import io.drover.api.notify.ToldFaults;
+import io.drover.cli.Services;
+import io.drover.config.AgentConfig;
+import io.drover.config.NotificationConfig;
+import io.drover.config.NotificationConfig.Target;
+import io.drover.coordination.zookeeper.ZooKeeperCoordination;
+import io.drover.fencing.FencingException;
+import io.drover.fencing.PasswordFile;
+import io.drover.metrics.DroverMetrics;
+import io.drover.model.NodeId;
+import io.drover.model.ProblemException;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.TimeOrder;
+import io.drover.model.Topic;
+import io.drover.proto.v1.ClusterServiceGrpc;
+import io.drover.proto.v1.GetStatusRequest;
+import io.drover.proto.v1.ListEventsRequest;
+import io.drover.transport.Channels;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Connects notifiers to this agent. An agent without the section {@code notifications} never loads it. */
+record Notifications(
+        AgentConfig config,
+        ClusterServiceServer service,
+        Channels channels,
+        DroverMetrics metrics,
+        Reasons reasons,
+        InstantSource clock)
+        implements Notifier.Surroundings {
+    private static final Duration LOOK_EVERY_MAX = Duration.ofSeconds(5);
+    private static final long PEER_SECONDS = 10;
+
+    /** Returns what copies an event to the configured system logs. */
+    static Consumer<Reason> copier(AgentConfig config, InstantSource clock, Closing closing) {
+        List<EventCopier> copiers = new ArrayList<>();
+        SystemLog.of(config.notifications().orElseThrow(), config.node())
+                .forEach((name, log) -> copiers.add(closing.add(name, new EventCopier(name, log, clock))));
+        return reason -> copiers.forEach(copier -> copier.accept(reason));
+    }
+
+    /** Gives each target a thread, so that a slow one delays no other. */
+    void start(ZooKeeperCoordination coordination, Closing closing) {
+        NotificationConfig settings = config.notifications().orElseThrow();
+        for (Target target : settings.targets()) {
+            ToldFaults told = new ToldFaults(
+                    coordination.noticeBoard(target.name()),
+                    config.dataDirectory().resolve("notified." + target.name()));
+            Notifier notifier =
+                    new Notifier(target, settings.after(), Courier.to(target, Notifications::secret), told, this);
+            String name = "drover-notify-" + target.name();
+            closing.add(name, new EventLoop(name, clock, Thread.NORM_PRIORITY))
+                    .every(TimeOrder.shorter(settings.after().dividedBy(3), LOOK_EVERY_MAX), notifier::look);
+        }
+    }
+
+    /** Sends a test message to each target and system log. */
+    static List<Services.TestMessage> test(AgentConfig config, Instant now) {
+        List<Services.TestMessage> results = new ArrayList<>();
+        config.notifications().ifPresent(settings -> {
+            Notification notification = new Notification(config.cluster(), config.node(), now, List.of(), List.of());
+            for (Target target : settings.targets()) {
+                Courier courier = Courier.to(target, Notifications::secret);
+                results.add(attempt(target.name(), () -> courier.deliver(notification)));
+            }
+            Reason event = Reason.of(Severity.INFO, Topic.OPERATION, "notifications", "this is a test");
+            SystemLog.of(settings, config.node())
+                    .forEach((name, log) -> results.add(attempt(name, () -> log.write(now, event))));
+        });
+        return results;
+    }
+
+    private interface Delivery {
+        void run() throws IOException;
+    }
+
+    private static Services.TestMessage attempt(String target, Delivery delivery) {
+        try {
+            delivery.run();
+            return new Services.TestMessage(target, Optional.empty());
+        } catch (IOException e) {
+            return new Services.TestMessage(target, Optional.of(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private static String secret(Path file) throws IOException {
+        try {
+            return new PasswordFile(file).read().reveal();
+        } catch (FencingException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public String cluster() {
+        return config.cluster();
+    }
+
+    @Override
+    public NodeId self() {
+        return config.node();
+    }
+
+    @Override
+    public String address() {
+        return config.advertisedGrpc().toString();
+    }
+
+    @Override
+    public Instant now() {
+        return clock.instant();
+    }
+
+    @Override
+    public Optional<List<String>> problems() {
+        // Every page lists the problems, and the VMs are not needed.
+        GetStatusRequest request = GetStatusRequest.newBuilder().setPageSize(1).build();
+        try {
+            return Optional.of(StatusPages.call(service::getStatus, request).getProblemsList());
+        } catch (ProblemException | CompletionException | RejectedExecutionException e) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public boolean answers(String address) {
+        try {
+            var unused = ClusterServiceGrpc.newBlockingStub(channels.to(address))
+                    .withDeadlineAfter(PEER_SECONDS, TimeUnit.SECONDS)
+                    .listEvents(ListEventsRequest.newBuilder()
+                            .setLocalOnly(true)
+                            .setLimit(1)
+                            .build());
+            return true;
+        } catch (StatusRuntimeException | IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public void attempted(boolean isDelivered) {
+        metrics.notified(isDelivered);
+    }
+
+    @Override
+    public void tell(Reason reason) {
+        reasons.tell(reason);
+    }
+}

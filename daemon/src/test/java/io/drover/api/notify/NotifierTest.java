@@ -1,0 +1,279 @@
+package io.drover.api.notify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.config.NotificationConfig.Target;
+import io.drover.config.NotificationConfig.Webhook;
+import io.drover.coordination.NoticeBoard;
+import io.drover.model.NodeId;
+import io.drover.model.Reason;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Three agents with one target, second by second. */
+class NotifierTest {
+    private static final String DOWN = "node hv9 is down: is proved down";
+    private static final String DISARMED = "the cluster is disarmed: all is off";
+
+    private final Map<String, Notifier> agents = new TreeMap<>();
+    private final SortedSet<String> enrolled = new TreeSet<>();
+    private final Set<String> withoutBoard = new HashSet<>();
+    private final List<String> received = new ArrayList<>();
+    private final List<Long> attempts = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
+    private List<String> problems = List.of();
+    private String board = "";
+    private Instant now = Instant.EPOCH;
+    private boolean isTargetUp = true;
+    private boolean isCriticalOnly;
+
+    @TempDir
+    private Path folder;
+
+    @BeforeEach
+    void startAll() {
+        List.of("hv1", "hv2", "hv3").forEach(this::start);
+        pass(2);
+    }
+
+    @Test
+    void faultIsToldOnceAndSoIsItsEnd() {
+        last(60, "node hv9 is isolated: no report for 3 s", DISARMED);
+        last(60, DOWN, DISARMED);
+        last(60, DISARMED);
+
+        assertThat(received).containsExactly("hv1 +node_down/hv9 +disarmed/", "hv1 -node_down/hv9");
+    }
+
+    @Test
+    void briefFaultsAndBriefRecoveriesAreNotTold() {
+        last(9, DOWN);
+        last(9);
+        assertThat(received).isEmpty();
+
+        last(11, DOWN);
+        last(9);
+        last(60, DOWN);
+        assertThat(received).containsExactly("hv1 +node_down/hv9");
+    }
+
+    @Test
+    void nextSenderKnowsWhatWasTold() {
+        last(30, DISARMED);
+        kill("hv1");
+        last(60, DISARMED, "node hv1 is down");
+        start("hv1");
+        last(60, DISARMED);
+
+        assertThat(received).containsExactly("hv1 +disarmed/", "hv2 +node_down/hv1", "hv1 -node_down/hv1");
+    }
+
+    @Test
+    void whatADeadSenderCouldNotDeliverIsSentByTheNext() {
+        isTargetUp = false;
+        last(30, DOWN);
+        kill("hv1");
+        isTargetUp = true;
+        pass(60);
+
+        assertThat(received).containsExactly("hv2 +node_down/hv9");
+    }
+
+    @Test
+    void attemptsSlowDownAndAFaultThatPassedMeanwhileIsStillTold() {
+        isTargetUp = false;
+        last(30, DOWN);
+        last(1200);
+        isTargetUp = true;
+        pass(400);
+
+        assertThat(IntStream.range(1, 11).mapToObj(i -> attempts.get(i) - attempts.get(i - 1)))
+                .containsExactly(2L, 4L, 8L, 16L, 32L, 64L, 128L, 256L, 300L, 300L);
+        assertThat(received).containsExactly("hv1 +node_down/hv9", "hv1 -node_down/hv9");
+        assertThat(events)
+                .filteredOn(event -> event.contains("is not notified: busy"))
+                .hasSize(1);
+    }
+
+    @Test
+    void lostQuorumIsToldByTheFirstSurvivorWhoeverRestarts() {
+        last(30, DISARMED);
+        withoutBoard.addAll(agents.keySet());
+        kill("hv1");
+        pass(60);
+        start("hv2");
+        start("hv1");
+        pass(60);
+        assertThat(received).containsExactly("hv1 +disarmed/", "hv2 +no_coordinator/");
+
+        withoutBoard.clear();
+        pass(60);
+        assertThat(received).containsExactly("hv1 +disarmed/", "hv2 +no_coordinator/", "hv1 -no_coordinator/");
+    }
+
+    @Test
+    void outageIsToldWhenAllHaveJustStartedButNotInANewCluster() {
+        withoutBoard.addAll(List.of("hv0", "hv1", "hv2", "hv3"));
+        withoutBoard.forEach(this::start);
+        pass(600);
+
+        assertThat(received).containsExactly("hv1 +no_coordinator/");
+    }
+
+    @Test
+    void agentThatOnlyLacksTheBoardLeavesItToTheSender() {
+        withoutBoard.add("hv3");
+        pass(60);
+
+        assertThat(received).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"there is no coordinator: this is what is stored", "and 7 more problems"})
+    void nothingIsOverWhileTheListIsIncomplete(String problem) {
+        last(30, DOWN);
+        last(60, problem);
+
+        assertThat(received).hasSize(2).noneMatch(message -> message.contains("-node_down"));
+    }
+
+    @Test
+    void floodOfOneKindIsCutAndHidesNoOtherKind() {
+        last(
+                30,
+                IntStream.range(0, 90)
+                        .mapToObj(i -> "VM vm" + i + " is failed: no")
+                        .toArray(String[]::new));
+        last(30, Stream.concat(problems.stream(), Stream.of(DOWN)).toArray(String[]::new));
+
+        assertThat(received).hasSize(2).endsWith("hv1 +node_down/hv9");
+        assertThat(board).hasLineCount(FaultTracker.OF_A_KIND_MAX + 1);
+    }
+
+    @Test
+    void criticalTargetHearsNoWarnings() {
+        isCriticalOnly = true;
+        startAll();
+        last(30, DISARMED, DOWN);
+
+        assertThat(received).containsExactly("hv1 +node_down/hv9");
+    }
+
+    private void last(int seconds, String... present) {
+        problems = List.of(present);
+        pass(seconds);
+    }
+
+    private void pass(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            now = now.plusSeconds(1);
+            agents.values().forEach(Notifier::look);
+        }
+    }
+
+    private void kill(String node) {
+        agents.remove(node);
+        enrolled.removeIf(entry -> entry.startsWith(node));
+    }
+
+    private void start(String node) {
+        Webhook route = new Webhook(Optional.empty(), Optional.empty(), Optional.empty());
+        Target target = new Target("chat", isCriticalOnly, Optional.empty(), route);
+        FakeAgent agent = new FakeAgent(node);
+        ToldFaults told = new ToldFaults(agent, folder.resolve(node));
+        agents.put(node, new Notifier(target, Duration.ofSeconds(10), this::deliver, told, agent));
+    }
+
+    private void deliver(Notification notification) throws IOException {
+        attempts.add(now.getEpochSecond());
+        if (!isTargetUp) {
+            throw new IOException("busy");
+        }
+        received.add(notification.sender()
+                + Stream.concat(
+                                notification.begun().stream().map(fault -> " +" + fault.key()),
+                                notification.over().stream().map(fault -> " -" + fault.key()))
+                        .collect(Collectors.joining()));
+    }
+
+    private final class FakeAgent implements Notifier.Surroundings, NoticeBoard {
+        private final String node;
+
+        FakeAgent(String node) {
+            this.node = node;
+        }
+
+        @Override
+        public List<String> enrol(String agent) throws IOException {
+            if (withoutBoard.contains(node)) {
+                throw new IOException("no quorum");
+            }
+            enrolled.add(agent);
+            return List.copyOf(enrolled);
+        }
+
+        @Override
+        public String update(UnaryOperator<String> change) {
+            board = change.apply(board);
+            return board;
+        }
+
+        @Override
+        public String cluster() {
+            return "prod";
+        }
+
+        @Override
+        public NodeId self() {
+            return new NodeId(node);
+        }
+
+        @Override
+        public String address() {
+            return node + ":1";
+        }
+
+        @Override
+        public Instant now() {
+            return now;
+        }
+
+        @Override
+        public Optional<List<String>> problems() {
+            return Optional.of(problems);
+        }
+
+        @Override
+        public boolean answers(String address) {
+            return agents.containsKey(address.replace(":1", ""));
+        }
+
+        @Override
+        public void attempted(boolean isDelivered) {}
+
+        @Override
+        public void tell(Reason reason) {
+            events.add(reason.text());
+        }
+    }
+}
