@@ -180,17 +180,42 @@ function Get-DroverEvent {
     Lists the latest events of all nodes, the oldest first.
 
     .PARAMETER Newest
-    How many events.
+    How many events, counted after the filters.
+
+    .PARAMETER VM
+    Only events about this VM.
+
+    .PARAMETER Node
+    Only events about this node.
+
+    .PARAMETER After
+    Only events from this time on.
+
+    .PARAMETER Severity
+    Only events of this severity or a worse one.
 
     .EXAMPLE
-    Get-DroverEvent -Newest 1000 | Where-Object Severity -ne Info
+    Get-DroverEvent -Node hv1 -Severity Warning -After (Get-Date).AddHours(-8)
     #>
     [CmdletBinding()]
     [OutputType('Drover.Event')]
-    param([Parameter(Position = 0)] [ValidateRange(1, 10000)] [int] $Newest = 100)
+    param(
+        [Parameter(Position = 0)] [ValidateRange(1, 10000)] [int] $Newest = 100,
+        [string] $VM,
+        [string] $Node,
+        [datetime] $After,
+        [ValidateSet('Info', 'Warning', 'Error')] [string] $Severity
+    )
 
+    $request = @{ limit = $Newest; vm = $VM; node = $Node }
+    if ($After) {
+        $request.since = $After.ToUniversalTime().ToString('o')
+    }
+    if ($Severity) {
+        $request.leastSeverity = @{ Info = 'Info'; Warning = 'Warning'; Error = 'Error' }[$Severity]
+    }
     try {
-        $answer = Invoke-Method -Method 'ListEvents' -Request @{ limit = $Newest }
+        $answer = Invoke-Method -Method 'ListEvents' -Request $request
     } catch {
         $PSCmdlet.ThrowTerminatingError($_)
     }

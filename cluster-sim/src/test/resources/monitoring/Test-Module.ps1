@@ -70,4 +70,7 @@ Assert-Like 'operations' (Get-DroverOperation | Out-String -Width 200) '*Start*v
 $events = Get-DroverEvent -Newest 50
 Assert-Like 'events' ($events | Out-String -Width 200) '*Time*Severity*operator*'
 Assert-Like 'times' $events[0].At.Kind 'Local'
+Assert-Like 'events of a VM' (Get-DroverEvent 1 -VM vm1 -After (Get-Date).AddHours(-1)).Subject 'vm1'
+Assert-Like 'future events' @(Get-DroverEvent -After (Get-Date).AddHours(1)).Count '0'
+Assert-Like 'severity' @(Get-DroverEvent -Severity warning | Where-Object Severity -eq Info).Count '0'
 'all passed'
