@@ -78,6 +78,7 @@ public final class ReportCodec {
                 .setQueuesStarts(report.queuesStarts())
                 .setReadsStepPages(report.featureLevel() >= FeatureLevel.STEP_PAGES)
                 .setFeatureLevel(report.featureLevel())
+                .setKeepsSavedGuests(report.keepsSavedGuests())
                 .setVoters(PolicyCodec.toProto(report.voters()));
         message.addAllClosedFor(report.closedFor());
         if (!report.clockAhead().isZero()) {
@@ -159,7 +160,8 @@ public final class ReportCodec {
                 message.getRemembersOtherRecords(),
                 message.getQueuesStarts(),
                 Math.max(FeatureLevel.FIRST, message.getFeatureLevel()),
-                message.hasVoters() ? PolicyCodec.fromProto(message.getVoters()) : VoterSet.NONE);
+                message.hasVoters() ? PolicyCodec.fromProto(message.getVoters()) : VoterSet.NONE,
+                message.getKeepsSavedGuests());
     }
 
     private static GuestReport fromProto(io.drover.proto.v1.GuestReport message) {

@@ -5,6 +5,7 @@ import io.drover.coordination.codec.OperationCodec;
 import io.drover.coordination.codec.SettingsCodec;
 import io.drover.coordination.codec.Times;
 import io.drover.coordination.codec.VmCodec;
+import io.drover.engine.coordinator.status.Arrivals;
 import io.drover.engine.coordinator.status.Explanation;
 import io.drover.engine.coordinator.status.QuorumView;
 import io.drover.engine.coordinator.status.RuleStates;
@@ -18,6 +19,7 @@ import io.drover.model.FailoverPolicy;
 import io.drover.model.FencingState;
 import io.drover.model.GuestReport;
 import io.drover.model.HealthLevel;
+import io.drover.model.LeaseState;
 import io.drover.model.LiveNode;
 import io.drover.model.MoveProgress;
 import io.drover.model.NodeId;
@@ -58,7 +60,7 @@ public final class StatusResponses {
     /**
      * Builds the full status.
      *
-     * @param since when a node or VM entered its current state, by kind and name
+     * @param since when a node or VM entered its current state, by kind and name; empty if this coordinator did not see it
      */
     public static GetStatusResponse.Builder of(ClusterView view, Function<String, Optional<java.time.Instant>> since) {
         GetStatusResponse.Builder answer = GetStatusResponse.newBuilder()
@@ -78,9 +80,14 @@ public final class StatusResponses {
             nodeProblem(status).ifPresent(problems::add);
         });
         VmStates states = new VmStates(view);
+        Arrivals arrivals = new Arrivals(view);
         view.vms().values().forEach(vm -> {
             VmStatus.Builder status = vm(vm, states.of(vm), view);
-            since.apply("vm/" + vm.id()).ifPresent(at -> status.setSince(Times.toProto(at)));
+            since.apply("vm/" + vm.id())
+                    .or(() -> status.getState() == io.drover.proto.v1.VmState.VM_STATE_RUNNING
+                            ? arrivals.runningSince(vm)
+                            : Optional.empty())
+                    .ifPresent(at -> status.setSince(Times.toProto(at)));
             answer.addVms(status);
             vmProblem(vm, status).ifPresent(problems::add);
         });
@@ -193,7 +200,6 @@ public final class StatusResponses {
                 .setState(Enums.NODE_STATE.toProto(state))
                 .setDrainStatus(Enums.DRAIN_STATUS.toProto(node.record().drainStatus()))
                 .setIncarnation(node.record().incarnation())
-                .setHealth(Enums.HEALTH_LEVEL.toProto(node.health()))
                 .setMessage(message(node, state, view))
                 .setReason(node.record().reason())
                 .setActor(node.record().actor())
@@ -219,6 +225,12 @@ public final class StatusResponses {
                 .filter(until -> until.isAfter(view.now()))
                 .ifPresent(until -> status.setQuarantinedUntil(Times.toProto(until)));
         node.report().ifPresent(report -> fillReport(status, report));
+        if (state != NodeState.DOWN && NodeStates.isHeard(node, view.now())) {
+            status.setHealth(Enums.HEALTH_LEVEL.toProto(node.health()));
+        } else if (state == NodeState.DOWN && node.report().isPresent()) {
+            // Its last report is from when it lived.
+            status.setLease(Enums.LEASE_STATE.toProto(LeaseState.NONE)).clearProbes();
+        }
         node.live().ifPresent(live -> fillLive(status, live));
         return status;
     }

@@ -15,6 +15,7 @@ import io.drover.proto.v1.RemoveRuleResponse;
 import io.drover.proto.v1.RuleStatus;
 import io.drover.proto.v1.VmStatus;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -94,7 +95,21 @@ final class RulesCommand {
                             .build()),
                     AddRuleResponse::getEffectsList);
             warnOfStrangers(client);
+            warnOfBrokenRules(client);
             return code;
+        }
+
+        /** Tells of rules for these VMs that the cluster cannot make hold. */
+        private void warnOfBrokenRules(ClusterClient client) {
+            client.read(stub -> stub.getConfig(GetConfigRequest.getDefaultInstance())).getRulesList().stream()
+                    .filter(each ->
+                            each.getRule().getEnforced() && !each.getWhy().isEmpty())
+                    .filter(each -> !Collections.disjoint(each.getRule().getVmsList(), vms))
+                    .forEach(each -> program()
+                            .note("rule " + each.getRule().getName() + " does not hold: " + each.getWhere()
+                                    + "\n  why:   " + each.getWhy()
+                                    + "\n  to do: if it is not to wait for a change: drover rules remove "
+                                    + each.getRule().getName()));
         }
 
         private void warnOfStrangers(ClusterClient client) {

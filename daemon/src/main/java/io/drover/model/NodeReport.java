@@ -34,6 +34,7 @@ import java.util.Optional;
  *     assigned VMs at once
  * @param featureLevel the highest {@link FeatureLevel} that the agent knows
  * @param voters the voters it asks for its lease; {@link VoterSet#NONE} if it knows none or does not report them
+ * @param keepsSavedGuests whether saved guests cannot leave its host, so that a quick migration restarts them
  */
 @RecordBuilder
 public record NodeReport(
@@ -62,7 +63,8 @@ public record NodeReport(
         boolean remembersOtherRecords,
         boolean queuesStarts,
         int featureLevel,
-        VoterSet voters) {
+        VoterSet voters,
+        boolean keepsSavedGuests) {
 
     public NodeReport {
         guests = List.copyOf(guests);

@@ -67,6 +67,11 @@ public record Operation(
                 .requestId("");
     }
 
+    /** Whether it evens out memory use: a migration of no single VM, whose steps each have their own target. */
+    public boolean isBalance() {
+        return kind == OperationKind.MIGRATE && vm.isEmpty();
+    }
+
     public Optional<OperationStep> step(VmId vm) {
         return steps.stream().filter(step -> step.vm().equals(vm)).findFirst();
     }

@@ -9,6 +9,18 @@ import java.time.Instant;
  * @param generation the VM's generation at the time, shared by all failures during one stay on a node; 0 if unknown
  */
 public record VmFailure(Instant at, NodeId node, String reason, long generation) {
+    private static final String NODE_LOST = "its node was lost";
+
+    /** Creates the entry of a failover. */
+    public static VmFailure failover(Instant at, NodeId lost, long generation) {
+        return new VmFailure(at, lost, NODE_LOST, generation);
+    }
+
+    /** Whether the node failed and not the VM, so that no limit of the VM counts it. */
+    public boolean isFailover() {
+        return reason.equals(NODE_LOST);
+    }
+
     /** Creates a failure with an unknown generation. */
     public VmFailure(Instant at, NodeId node, String reason) {
         this(at, node, reason, 0);

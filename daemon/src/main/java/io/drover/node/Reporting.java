@@ -202,7 +202,8 @@ final class Reporting {
                 lease.desk().remembersOtherRecords(),
                 true,
                 FeatureLevel.NEWEST,
-                lease.keeper().voters());
+                lease.keeper().voters(),
+                !ports.moves().hasRegistrations());
     }
 
     /** An older coordinator would drop the whole report because of one guest whose name it cannot read. */

@@ -27,18 +27,25 @@ final class StateWatch {
     private final Map<String, Seen> seen = new ConcurrentHashMap<>();
     private VmStateChanges changes = new VmStateChanges();
 
+    /** Whether the next view may still show states that began under an earlier coordinator. */
+    private boolean isInheriting = true;
+
     StateWatch(Reasons reasons) {
         this.reasons = reasons;
     }
 
     /** Compares a view with the previous one. */
     void look(ClusterView view) {
+        Optional<Instant> now = isInheriting && view.epoch() > 1 ? Optional.empty() : Optional.of(view.now());
+        isInheriting &= NodeStates.isSettling(view);
         for (NodeView node : view.nodes().values()) {
             NodeState state = NodeStates.of(node, view);
-            note("node/" + node.id(), state.name(), view.now())
+            // A proof is news whenever it comes; a first report is not.
+            boolean isProvedNow = state == NodeState.DOWN && seen.containsKey("node/" + node.id());
+            note("node/" + node.id(), state.name(), isProvedNow ? Optional.of(view.now()) : now)
                     .ifPresent(before -> reasons.tell(changed(node, state, before, view)));
             HealthLevel health = node.health();
-            note("health/" + node.id(), health.name(), view.now())
+            note("health/" + node.id(), health.name(), now)
                     .ifPresent(before -> reasons.tell(changed(node, health, before)));
         }
         VmStates states = new VmStates(view);
@@ -47,23 +54,24 @@ final class StateWatch {
             if (vm == null) {
                 seen.remove("vm/" + id);
             } else {
-                note("vm/" + id, states.state(vm).name(), view.now());
+                note("vm/" + id, states.state(vm).name(), now);
             }
         }
     }
 
-    /** Returns when the subject entered its current state. */
+    /** Returns when the subject entered its current state; empty if this coordinator found it so. */
     Optional<Instant> since(String key) {
-        return Optional.ofNullable(seen.get(key)).map(Seen::since);
+        return Optional.ofNullable(seen.get(key)).flatMap(Seen::since);
     }
 
     /** Forgets everything, so that the next coordinator's first view does not count as a change. */
     void clear() {
         seen.clear();
+        isInheriting = true;
         changes = new VmStateChanges();
     }
 
-    private Optional<String> note(String key, String state, Instant now) {
+    private Optional<String> note(String key, String state, Optional<Instant> now) {
         Seen before = seen.get(key);
         if (before != null && before.state().equals(state)) {
             return Optional.empty();
@@ -105,5 +113,5 @@ final class StateWatch {
         return constant.charAt(0) + constant.substring(1).toLowerCase(java.util.Locale.ROOT);
     }
 
-    private record Seen(String state, Instant since) {}
+    private record Seen(String state, Optional<Instant> since) {}
 }

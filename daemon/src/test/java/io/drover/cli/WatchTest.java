@@ -53,7 +53,7 @@ class WatchTest {
         Run.Result result = run().drover("op", "watch", "op-7");
         assertThat(result.exit()).isZero();
         assertThat(result.err()).isEqualTo("""
-                        12:00:00  sql1: done (live node1 -> node2), blackout 38 ms, took 1.2 s
+                        12:00:00  sql1: done (live node1 -> node2)
                         12:00:00  web1: running (live node1 -> node2)
                         12:00:00  web2: waiting: waiting for a slot on node2
                         12:00:00  drain of node1: Completed, node1 is empty

@@ -38,6 +38,7 @@ public final class UsualReport {
                 false,
                 true,
                 FeatureLevel.NEWEST,
-                VoterSet.NONE));
+                VoterSet.NONE,
+                false));
     }
 }

@@ -3,7 +3,6 @@ package io.drover.cli.output;
 import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.OperationState;
 import io.drover.proto.v1.OperationStep;
-import io.drover.proto.v1.StepState;
 import io.drover.proto.v1.WatchOperationResponse;
 import java.io.PrintStream;
 import java.time.InstantSource;
@@ -61,10 +60,7 @@ public final class LineDisplay implements ProgressDisplay {
         if (step.getAttempts() > 1) {
             text.append(", try ").append(step.getAttempts());
         }
-        if (step.getState() == StepState.STEP_STATE_DONE && step.hasBlackout()) {
-            text.append(", blackout ").append(Quantities.duration(step.getBlackout()));
-            text.append(", took ").append(Quantities.duration(step.getDuration()));
-        }
+        // The figures are left to the final table, because the source corrects them after the move has ended.
         String message = OperationView.withRemedy(step.getMessage(), step.getRemedy());
         return message.isEmpty() ? text.toString() : text + ": " + message;
     }

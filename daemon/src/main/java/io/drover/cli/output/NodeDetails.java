@@ -29,7 +29,8 @@ public final class NodeDetails {
         String operation = node.getDrainOperation().isEmpty() ? "" : " (" + node.getDrainOperation() + ")";
         details.line("drain", drain.text().isEmpty() ? "" : drain.colour().paint(drain.text(), colours) + operation);
         Table.Cell health = StateLabels.health(node.getHealth());
-        details.line("health", health.colour().paint(health.text(), colours));
+        details.line(
+                "health", health.text().isEmpty() ? "unknown" : health.colour().paint(health.text(), colours));
         details.line("message", node.getMessage());
         details.line("heard", node.hasHeardAgo() ? Quantities.age(node.getHeardAgo()) + " ago" : "never");
         Table.Cell lease = StateLabels.lease(node.getLease());

@@ -56,7 +56,7 @@ final class ActionResults {
         }
         if (!action.what().isEmpty()) {
             Severity severity = action.isByLease() ? Severity.WARNING : Severity.INFO;
-            core.tell(severity, Topic.VM, vm.id, action.what() + " on " + core.self);
+            core.tell(severity, Topic.VM, vm.id, action.outcome(core.now) + " on " + core.self);
         }
     }
 

@@ -63,7 +63,8 @@ final class Actions {
 
     /** Returns whether the write records another failure. */
     static boolean isCounted(SeenVm seen, Duty.Store store) {
-        return store.next().failures().size() > seen.record().failures().size();
+        // A full list does not grow.
+        return !store.next().failures().equals(seen.record().failures());
     }
 
     private void act(TrackedVm vm, Duty duty) {
@@ -74,7 +75,11 @@ final class Actions {
         } else if (duty instanceof Duty.Resume) {
             call(vm, PendingAction.Kind.RESUME, "is resumed", Duration.ZERO);
         } else if (duty instanceof Duty.Stop stop) {
-            call(vm, PendingAction.Kind.STOP, stop.grace().isZero() ? "is turned off" : "is shut down", stop.grace());
+            call(
+                    vm,
+                    PendingAction.Kind.STOP,
+                    stop.grace().isZero() ? "is turned off" : PendingAction.SHUT_DOWN,
+                    stop.grace());
         } else if (duty instanceof Duty.Save) {
             call(vm, PendingAction.Kind.SAVE, "is saved", SAVING);
         } else {

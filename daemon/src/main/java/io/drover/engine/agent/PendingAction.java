@@ -23,6 +23,9 @@ record PendingAction(
         Optional<Duty.Store> store,
         Optional<Recovery.Write> recovery) {
 
+    /** Describes a stop that asks the guest first. */
+    static final String SHUT_DOWN = "is shut down";
+
     enum Kind {
         START,
         RESTORE,
@@ -61,6 +64,12 @@ record PendingAction(
     static PendingAction recovery(long id, SeenVm seen, Recovery.Write write, Instant givenUpAt) {
         return new PendingAction(
                 id, Kind.RECOVERY_WRITE, "", givenUpAt, Optional.of(seen), Optional.empty(), Optional.of(write));
+    }
+
+    /** Describes what the call did, now that it has succeeded. A hypervisor turns off a guest that uses up its time. */
+    String outcome(Instant now) {
+        boolean isLate = !now.isBefore(givenUpAt.minus(NodeCore.CALL_PATIENCE));
+        return what.equals(SHUT_DOWN) && isLate ? "did not shut down in time and is turned off" : what;
     }
 
     /** Returns whether this call is part of a recovery. */

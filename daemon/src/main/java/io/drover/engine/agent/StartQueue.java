@@ -67,8 +67,8 @@ final class StartQueue {
             return true;
         }
         VmRecord record = seen.record();
-        boolean hasFailed =
-                record.failures().stream().anyMatch(failure -> !failure.at().isBefore(since));
+        boolean hasFailed = record.failures().stream()
+                .anyMatch(failure -> !failure.isFailover() && !failure.at().isBefore(since));
         return hasFailed || !(isAssignedHere(vm) || (core.isPlacedHere(seen) && Duties.isToRun(record)));
     }
 

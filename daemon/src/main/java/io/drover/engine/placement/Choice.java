@@ -55,10 +55,14 @@ public sealed interface Choice {
      *
      * @param why the reason with the host's own figures
      * @param reason the reason without figures, identical for all hosts that refuse on the same grounds
+     * @param remedy what removes the reason; empty if the host is closed or barred, since placement does not know why
      */
-    record Refusal(NodeId node, String why, String reason) {
-        Refusal(NodeId node, String why) {
-            this(node, why, why);
+    record Refusal(NodeId node, String why, String reason, String remedy) {
+        /** The remedy for a lack of room. */
+        public static final String MAKE_ROOM = "free memory on another node, or add a node";
+
+        Refusal(NodeId node, String why, String remedy) {
+            this(node, why, why, remedy);
         }
     }
 }

@@ -6,6 +6,7 @@ import io.drover.engine.placement.Choice.Refusal;
 import io.drover.model.ByteCount;
 import io.drover.model.Limits;
 import io.drover.model.NodeId;
+import io.drover.model.Summaries;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Chooses hosts for VMs.
@@ -75,38 +77,48 @@ public final class Placement {
     }
 
     private static Optional<Refusal> refusal(Party party, Host host, Affinity affinity, Set<NodeId> barred) {
-        return hindrance(party, host, affinity, barred)
-                .map(why -> new Refusal(host.id(), why))
-                .or(() -> lackOfMemory(party, host));
+        return hindrance(party, host, affinity, barred).or(() -> lackOfMemory(party, host));
     }
 
-    private static Optional<String> hindrance(Party party, Host host, Affinity affinity, Set<NodeId> barred) {
+    private static Optional<Refusal> hindrance(Party party, Host host, Affinity affinity, Set<NodeId> barred) {
         if (host.closed().isPresent()) {
-            return host.closed();
+            return refused(host, host.closed().get(), "");
         }
         if (barred.contains(host.id())) {
-            return Optional.of("refused it, or has it already");
+            return refused(host, "refused it, or has it already", "");
         }
         for (VmSpec vm : party.movers()) {
             if (host.vms().contains(vm.id())) {
                 continue;
             }
-            Optional<String> objection = unsuitable(vm, host).or(() -> tooNear(vm, party, host, affinity));
+            Optional<Refusal> objection = unsuitable(vm, host).or(() -> tooNear(vm, party, host, affinity));
             if (objection.isPresent()) {
-                return party.movers().size() == 1 ? objection : objection.map(text -> "for " + vm.id() + ": " + text);
+                return party.movers().size() == 1
+                        ? objection
+                        : refused(
+                                host,
+                                "for " + vm.id() + ": " + objection.get().why(),
+                                objection.get().remedy());
             }
         }
         int newcomers = newcomers(party, host);
         return newcomers > 0 && host.guests() + newcomers > Limits.VMS_PER_NODE
-                ? Optional.of("would have more than " + Limits.VMS_PER_NODE + " VMs, the limit of a node")
+                ? refused(
+                        host, "would have more than " + Limits.VMS_PER_NODE + " VMs, the limit of a node", "add a node")
                 : Optional.empty();
+    }
+
+    private static Optional<Refusal> refused(Host host, String why, String remedy) {
+        return Optional.of(new Refusal(host.id(), why, remedy));
     }
 
     private static Optional<Refusal> lackOfMemory(Party party, Host host) {
         long needed = memoryNeeded(party, host);
         if (needed == 0 && host.memoryFree() < 0) {
-            return Optional.of(new Refusal(
-                    host.id(), "has promised " + ByteCount.text(-host.memoryFree()) + " of memory more than it has"));
+            return refused(
+                    host,
+                    "has promised " + ByteCount.text(-host.memoryFree()) + " of memory more than it has",
+                    Refusal.MAKE_ROOM);
         }
         if (host.memoryFree() < needed) {
             String whom = party.movers().size() == 1 ? "" : " for " + party.names() + ", which belong together";
@@ -114,35 +126,54 @@ public final class Placement {
             return Optional.of(new Refusal(
                     host.id(),
                     "has " + ByteCount.text(Math.max(0, host.memoryFree())) + " of" + need,
-                    "has too little" + need));
+                    "has too little" + need,
+                    Refusal.MAKE_ROOM));
         }
         return Optional.empty();
     }
 
-    private static Optional<String> unsuitable(VmSpec vm, Host host) {
+    private static Optional<Refusal> unsuitable(VmSpec vm, Host host) {
         if (!vm.mayRunOn(host.id())) {
-            return Optional.of("is not among its possible owners");
+            // A long list would not fit into the records of a large drain.
+            String owners = vm.possibleOwners().size() > Summaries.NAMES_LISTED
+                    ? "..."
+                    : vm.possibleOwners().stream().map(NodeId::value).collect(Collectors.joining(","));
+            return refused(
+                    host,
+                    "is not among its possible owners",
+                    "let it run on " + host.id() + ": drover vm set " + vm.id().argument() + " possibleOwners=" + owners
+                            + "," + host.id());
         }
         for (String network : vm.networks()) {
             if (!host.networks().contains(network)) {
-                return Optional.of("has no virtual switch '" + network + "'");
+                return refused(host, "has no virtual switch '" + network + "'", "create that switch on " + host.id());
             }
         }
         return Optional.empty();
     }
 
-    private static Optional<String> tooNear(VmSpec vm, Party party, Host host, Affinity affinity) {
+    private static Optional<Refusal> tooNear(VmSpec vm, Party party, Host host, Affinity affinity) {
         for (Map.Entry<VmId, String> other : affinity.apartFrom(vm.id()).entrySet()) {
             VmId name = other.getKey();
             if (host.vms().contains(name) || host.leaving().contains(name)) {
-                return Optional.of("has " + name + ", from which rule '" + other.getValue() + "' keeps it apart");
+                return refused(
+                        host,
+                        "has " + name + ", from which rule '" + other.getValue() + "' keeps it apart",
+                        withoutRule(other.getValue()));
             }
             if (party.movers().stream().anyMatch(mover -> mover.id().equals(name))) {
-                return Optional.of("would have " + name + " too, from which rule '" + other.getValue()
-                        + "' keeps it apart, while another keeps them together");
+                return refused(
+                        host,
+                        "would have " + name + " too, from which rule '" + other.getValue()
+                                + "' keeps it apart, while another keeps them together",
+                        withoutRule(other.getValue()));
             }
         }
         return Optional.empty();
+    }
+
+    private static String withoutRule(String rule) {
+        return "do without the rule: drover rules remove " + rule;
     }
 
     /** Sorts better hosts first. */

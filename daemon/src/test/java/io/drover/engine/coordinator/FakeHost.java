@@ -35,6 +35,7 @@ final class FakeHost {
     private long highestEpoch;
     private boolean remembersOtherRecords;
     private boolean queuesStarts;
+    private boolean keepsSavedGuests;
     private int featureLevel = FeatureLevel.NEWEST;
     private boolean leaving;
     private boolean isCut;
@@ -275,6 +276,10 @@ final class FakeHost {
     }
 
     /** Its slots for starting are all taken, for ever: it claims nothing. */
+    void keepsSavedGuests() {
+        keepsSavedGuests = true;
+    }
+
     void slow() {
         agent.slow();
     }
@@ -320,7 +325,8 @@ final class FakeHost {
                 remembersOtherRecords,
                 queuesStarts,
                 featureLevel,
-                lease.voters());
+                lease.voters(),
+                keepsSavedGuests);
     }
 
     /** Runs the agent for one round. */

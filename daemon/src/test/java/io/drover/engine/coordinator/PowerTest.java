@@ -58,7 +58,7 @@ class PowerTest {
         assertThat(problem.why())
                 .isEqualTo("no node can take it: hv1: has 64 GiB of memory free, 80 GiB needed; "
                         + "hv2: has 64 GiB of memory free, 80 GiB needed");
-        assertThat(problem.remedies()).containsExactly("free memory on a node");
+        assertThat(problem.remedies()).containsExactly("free memory on another node, or add a node");
         assertThat(cluster.vm("vm1").desired()).isEqualTo(DesiredState.OFF);
     }
 

@@ -117,7 +117,8 @@ class VmRequestsTest {
         Problem problem = cluster().refused(Requests.addTo(Specs.of("vm3", 100), "hv1"));
 
         assertThat(problem.why()).isEqualTo("no node can take it: hv1: has 60 GiB of memory free, 100 GiB needed");
-        assertThat(problem.remedies()).containsExactly("free memory on a node, or add it with --state off");
+        assertThat(problem.remedies())
+                .containsExactly("free memory on another node, or add a node", "or add it with --state off");
     }
 
     @Test

@@ -157,7 +157,8 @@ class PlacementTest {
                 .isEqualTo(new Choice.Nowhere(List.of(new Choice.Refusal(
                         new NodeId("a"),
                         "has 3 GiB of memory free, 4 GiB needed",
-                        "has too little memory free, 4 GiB needed"))));
+                        "has too little memory free, 4 GiB needed",
+                        Choice.Refusal.MAKE_ROOM))));
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.drover.model.Priority;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
+import io.drover.model.VmFailure;
 import io.drover.model.VmRecord;
 import java.util.Comparator;
 import java.util.Optional;
@@ -99,6 +100,9 @@ public final class Failover {
 
     private static void give(Round round, VmRecord vm, NodeId lastOwner, Set<NodeId> standsOn, String why) {
         VmRecord free = vm.phase() instanceof Phase.Migrating ? vm.lostOnItsWay(lastOwner) : vm.stopped(lastOwner);
+        if (vm.desired() == DesiredState.RUNNING && !(vm.phase() instanceof Phase.Assigned)) {
+            free = free.withFailure(VmFailure.failover(round.view().now(), lastOwner, free.generation()));
+        }
         boolean isManual = vm.spec().priority() == Priority.NO_AUTO_START;
         String what = vm.desired() == DesiredState.OFF
                 ? "is off"

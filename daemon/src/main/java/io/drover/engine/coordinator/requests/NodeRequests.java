@@ -96,8 +96,7 @@ final class NodeRequests {
         if (state == NodeState.ISOLATED || state == NodeState.DOWN) {
             return Optional.of(Verdicts.refused(
                     what,
-                    state == NodeState.DOWN ? "it is down" : "it is out of contact, so its VMs cannot be moved live",
-                    "drover node show " + request.node()));
+                    state == NodeState.DOWN ? "it is down" : "it is out of contact, so its VMs cannot be moved live", Remedies.toOpen(node, view).orElseThrow(), "drover node show " + request.node()));
         }
         Optional<Operation> running = drainOf(view, request.node());
         if (running.isPresent()) {
@@ -113,8 +112,8 @@ final class NodeRequests {
             return Optional.of(Verdicts.refused(
                     what,
                     "it is the last node that is up: nothing could take its VMs",
-                    "resume or repair another node first",
-                    "stop its VMs with 'drover vm stop'"));
+                    view.nodes().values().stream().filter(other -> !other.id().equals(node.id())).flatMap(other -> Remedies.toOpen(other, view).stream()).findFirst().orElse("add a node"),
+"to switch the whole cluster off, do not drain: stop the VMs with 'drover vm stop'"));
         }
         return Optional.empty();
     }

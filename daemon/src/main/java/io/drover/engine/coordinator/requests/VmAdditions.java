@@ -3,6 +3,7 @@ package io.drover.engine.coordinator.requests;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.Destinations;
 import io.drover.engine.coordinator.scheduling.Plan;
+import io.drover.engine.coordinator.scheduling.Remedies;
 import io.drover.engine.coordinator.scheduling.Starts;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
@@ -140,7 +141,8 @@ final class VmAdditions {
             return Verdicts.refused(
                     what,
                     "no node can take it: " + nowhere.text(),
-                    "free memory on a node, or add it with --state off");
+                    Remedies.of(view, vm.spec(), nowhere),
+                    "or add it with --state off");
         }
         Choice.Chosen chosen = (Choice.Chosen) choice;
         return accepted(

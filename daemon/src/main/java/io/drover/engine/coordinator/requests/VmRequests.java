@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.Destinations;
 import io.drover.engine.coordinator.scheduling.Plan;
+import io.drover.engine.coordinator.scheduling.Remedies;
 import io.drover.engine.coordinator.scheduling.RuleRepair;
 import io.drover.engine.coordinator.scheduling.Starts;
 import io.drover.engine.coordinator.view.ClusterView;
@@ -160,8 +161,9 @@ final class VmRequests {
                 wanted = wanted.assignedTo(chosen.target());
                 where = " on " + chosen.target() + " (" + chosen.why() + ")";
             } else if (!RuleRepair.makesRoom(view, wanted)) {
+                Choice.Nowhere nowhere = (Choice.Nowhere) choice;
                 return Verdicts.refused(
-                        what, "no node can take it: " + ((Choice.Nowhere) choice).text(), "free memory on a node");
+                        what, "no node can take it: " + nowhere.text(), Remedies.of(view, vm.spec(), nowhere));
             }
         }
         Operation operation = operation(view, OperationKind.START, vm, request.context(), Optional.empty())

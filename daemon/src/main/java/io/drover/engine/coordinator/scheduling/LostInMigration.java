@@ -51,7 +51,8 @@ public final class LostInMigration {
                 .filter(last -> last.outcome() == MigrationResult.Outcome.LOST && !last.retryable())
                 .filter(last -> vm.phase().node().equals(Optional.of(last.source())))
                 .flatMap(last -> vm.failures().stream()
-                        .filter(failure -> failure.node().equals(last.source()))
+                        .filter(failure ->
+                                !failure.isFailover() && failure.node().equals(last.source()))
                         .filter(failure ->
                                 Duration.between(failure.at(), view.now()).compareTo(REMEMBERED) < 0)
                         .findAny())
@@ -71,7 +72,7 @@ public final class LostInMigration {
                 StepState.FAILED,
                 round.view().now(),
                 text,
-                "drover vm migrate " + vm.id() + ", after checking both hosts",
+                "drover vm migrate " + vm.id().argument() + ", after checking both hosts",
                 Optional.empty());
     }
 }

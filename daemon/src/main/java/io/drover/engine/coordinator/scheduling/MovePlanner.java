@@ -45,26 +45,24 @@ public final class MovePlanner {
     record Target(NodeId node, String why) implements Decision {}
 
     /** The VM has to wait. */
-    record Blocked(Obstacle obstacle, String reason) implements Decision {
+    record Blocked(Obstacle obstacle, String reason, String remedy) implements Decision {
         /** Records the reason in the step, for status output. */
         OperationStep applyTo(OperationStep step) {
-            return step.waitingFor(obstacle.prefix + ": " + reason, obstacle.remedy);
+            return step.waitingFor(obstacle.prefix + ": " + reason, remedy);
         }
     }
 
     /** What keeps a VM from moving. */
     enum Obstacle {
-        GROUP("waiting for its group", "drain with --force, or stop that VM"),
-        CAPACITY("waiting for capacity", "free memory on another node, or add a node"),
-        SLOT("waiting for a slot", "wait for other moves to end, or cancel one"),
-        VETO("waiting: the plan is not sound", CheckedPlan.DISAGREEMENT);
+GROUP("waiting for its group"),
+CAPACITY("waiting for capacity"),
+SLOT("waiting for a slot"),
+VETO("waiting: the plan is not sound");
 
-        private final String prefix;
-        private final String remedy;
+private final String prefix;
 
-        Obstacle(String prefix, String remedy) {
-            this.prefix = prefix;
-            this.remedy = remedy;
+Obstacle(String prefix) {
+this.prefix = prefix;
         }
     }
 
@@ -90,10 +88,11 @@ public final class MovePlanner {
             if (decision instanceof Target target) {
                 hosts.replaceAll(host -> host.id().equals(target.node()) ? host.with(vm.spec()) : host);
                 hosts.replaceAll(host -> host.id().equals(source) ? host.leftBy(vm.spec()) : host);
-                moves.add(new Plan.Move(
-                        vm.id(), step.kind(), source, target.node(), vm.spec().memory(), target.why()));
+                boolean restarts = step.kind() == MoveKind.QUICK && !RestartSteps.isSaved(round, step);
+String why = target.why() + (restarts ? "; it restarts, because a saved guest cannot leave " + source : "");
+moves.add(new Plan.Move( vm.id(), step.kind(), source, target.node(), vm.spec().memory(), why));
             } else if (decision instanceof Blocked waits) {
-                blocked.add(new Plan.Blocked(vm.id(), waits.reason(), waits.obstacle().remedy));
+                blocked.add(new Plan.Blocked(vm.id(), waits.reason(), waits.remedy()));
             }
         }
         return CheckedPlan.of(round, moves, blocked);
@@ -109,7 +108,7 @@ public final class MovePlanner {
 
     private static Optional<Decision> heldByGroup(Round round, Operation operation, VmRecord vm, NodeId source) {
         return Operations.leaves(operation)
-                ? Destinations.tied(round, vm, source, operation.force()).map(why -> new Blocked(Obstacle.GROUP, why))
+                ? Destinations.tied(round, vm, source, operation.force()).map(why -> new Blocked(Obstacle.GROUP, why, "drain with --force, or stop that VM"))
                 : Optional.empty();
     }
 
@@ -118,9 +117,11 @@ public final class MovePlanner {
         VmRecord vm = round.vm(step.vm()).orElseThrow();
         Choice choice = Destinations.toMove(
                 round, hosts, vm, source, Destinations.refusedBy(round, operation, step), wanted(operation));
-        return choice instanceof Choice.Chosen chosen
-                ? new Target(chosen.target(), chosen.why())
-                : new Blocked(Obstacle.CAPACITY, ((Choice.Nowhere) choice).text());
+        if (choice instanceof Choice.Nowhere nowhere) {
+return new Blocked(Obstacle.CAPACITY, nowhere.text(), Remedies.of(round.view(), vm.spec(), nowhere));
+}
+Choice.Chosen chosen = (Choice.Chosen) choice;
+return new Target(chosen.target(), chosen.why());
     }
 
     /** A live migration needs a slot in the cluster, one on its source and one on its target. */
@@ -149,12 +150,12 @@ public final class MovePlanner {
             return noSlot(settings.migrationsPerNode(), "on " + best.node());
         }
         return CheckedPlan.veto(round, hosts, vm, source, target.node())
-                .<Decision>map(why -> new Blocked(Obstacle.VETO, why))
+                .<Decision>map(why -> new Blocked(Obstacle.VETO, why, CheckedPlan.DISAGREEMENT))
                 .orElse(target);
     }
 
     private static Blocked noSlot(int slots, String where) {
-        return new Blocked(Obstacle.SLOT, slots + " of " + slots + " " + where + " are in use");
+        return new Blocked(Obstacle.SLOT, slots + " of " + slots + " " + where + " are in use", "wait for other moves to end, or cancel one");
     }
 
     /** Returns the only node that the operation may move VMs to, or empty for any. */

@@ -31,7 +31,7 @@ final class PowerSteps {
                     StepState.FAILED,
                     now,
                     FailureHistory.lastFailure(vm),
-                    "drover vm show " + vm.id(),
+                    "drover vm show " + vm.id().argument(),
                     Optional.empty());
         }
         if (vm.stopRequest().isPresent()) {
@@ -41,7 +41,7 @@ final class PowerSteps {
             return step.ended(StepState.DONE, now, "runs on " + placed.owner(), "", Optional.empty());
         }
         if (vm.phase() instanceof Phase.Stopped && Starts.answer(round, vm) instanceof Starts.Answer.Waits waits) {
-            return step.waitingFor(waits.why(), "drover vm show " + vm.id());
+            return step.waitingFor(waits.why(), "drover vm show " + vm.id().argument());
         }
         return step.waitingFor("starting", "");
     }
@@ -59,6 +59,8 @@ final class PowerSteps {
         if (found.get().phase() instanceof Phase.Stopped) {
             return step.ended(StepState.DONE, now, "it is off", "", Optional.empty());
         }
-        return step.waitingFor("waiting for the guest to shut down", "drover vm stop " + step.vm() + " --off");
+        return step.waitingFor(
+                "waiting for the guest to shut down",
+                "drover vm stop " + step.vm().argument() + " --off");
     }
 }

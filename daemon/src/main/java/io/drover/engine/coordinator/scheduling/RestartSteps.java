@@ -2,10 +2,12 @@ package io.drover.engine.coordinator.scheduling;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.FailureHistory;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.DesiredState;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
+import io.drover.model.NodeReport;
 import io.drover.model.Operation;
 import io.drover.model.OperationStep;
 import io.drover.model.Phase;
@@ -35,8 +37,8 @@ final class RestartSteps {
             return waitOrShutDown(round, operation, step, vm, owner, (MovePlanner.Blocked) decision);
         }
         String how = operation.force() ? ", as forced" : ", as requested";
-        boolean isSaved = step.kind() == MoveKind.QUICK;
-        StopRequest.Way way = isSaved ? StopRequest.Way.SAVE : StopRequest.Way.SHUT_DOWN;
+        boolean isSaved = isSaved(round, step);
+        StopRequest.Way way = step.kind() == MoveKind.QUICK ? StopRequest.Way.SAVE : StopRequest.Way.SHUT_DOWN;
         round.put(
                 vm.withStopRequest(new StopRequest(operation.id(), way))
                         .withDrainedFrom(MoveSteps.home(round, operation, vm, owner)),
@@ -52,6 +54,16 @@ final class RestartSteps {
                         .in(operation.id()));
         round.keepMemory(vm.id(), chosen.node());
         return step.begun(chosen.node(), round.view().now());
+    }
+
+    /** Returns whether a move keeps the guest's memory. A quick one does not on every hypervisor. */
+    static boolean isSaved(Round round, OperationStep step) {
+        return step.kind() == MoveKind.QUICK
+                && step.source()
+                        .flatMap(round.view()::node)
+                        .flatMap(NodeView::report)
+                        .filter(NodeReport::keepsSavedGuests)
+                        .isEmpty();
     }
 
     /** A blocked VM waits. If no node has room and its host is shutting down, it is shut down too. */
@@ -107,7 +119,7 @@ final class RestartSteps {
                     StepState.FAILED,
                     now,
                     FailureHistory.lastFailure(vm),
-                    "drover vm show " + vm.id(),
+                    "drover vm show " + vm.id().argument(),
                     Optional.empty());
         }
         if (vm.phase() instanceof Phase.Stopped && vm.desired() == DesiredState.OFF) {
@@ -120,14 +132,19 @@ final class RestartSteps {
             return ended(round, operation, step, vm);
         }
         return isOverdue(round, step, vm)
-                ? step.ended(StepState.FAILED, now, hindrance(round, vm), "drover vm show " + vm.id(), Optional.empty())
+                ? step.ended(
+                        StepState.FAILED,
+                        now,
+                        hindrance(round, vm),
+                        "drover vm show " + vm.id().argument(),
+                        Optional.empty())
                 : step;
     }
 
     private static OperationStep ended(Round round, Operation operation, OperationStep step, VmRecord vm) {
         Instant now = round.view().now();
         if (!step.source().equals(vm.phase().node())) {
-            String how = step.kind() == MoveKind.QUICK ? "saved and restored" : "stopped and started again";
+            String how = isSaved(round, step) ? "saved and restored" : "stopped and started again";
             return step.ended(StepState.DONE, now, how, "", Optional.empty());
         }
         if (operation.cancelRequested()) {
@@ -135,7 +152,8 @@ final class RestartSteps {
         }
         // The request was not stored, the save failed, or an operator restarted the VM here.
         String what = step.kind() == MoveKind.QUICK ? "it was not saved" : "it was not stopped";
-        return MoveSteps.again(round, operation, step, what, "drover vm show " + vm.id(), true);
+        return MoveSteps.again(
+                round, operation, step, what, "drover vm show " + vm.id().argument(), true);
     }
 
     /** Returns whether the move has taken too long. Applies only while the VM's node is in contact. */

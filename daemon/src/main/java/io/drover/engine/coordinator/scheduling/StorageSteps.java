@@ -33,11 +33,13 @@ final class StorageSteps {
                     StepState.CANCELLED,
                     now,
                     "it is on " + owner + " by now; its files stay where they are",
-                    "drover vm show " + vm.id(),
+                    "drover vm show " + vm.id().argument(),
                     Optional.empty());
         }
         if (!Reports.isRunningOn(round.view(), vm.id(), owner)) {
-            return step.waitingFor("waiting for " + owner + " to report it running", "drover vm show " + vm.id());
+            return step.waitingFor(
+                    "waiting for " + owner + " to report it running",
+                    "drover vm show " + vm.id().argument());
         }
         OperationStep begun = step.begun(owner, now);
         StorageMove move = new StorageMove(operation.id(), begun.attempts(), step.storage());

@@ -6,10 +6,15 @@ import io.drover.engine.placement.Affinity;
 import io.drover.engine.placement.Host;
 import io.drover.engine.placement.Party;
 import io.drover.engine.placement.Placement;
+import io.drover.model.AffinityRule;
+import io.drover.model.ByteCount;
 import io.drover.model.DesiredState;
+import io.drover.model.MigrationResult;
 import io.drover.model.NodeId;
 import io.drover.model.Phase;
+import io.drover.model.Summaries;
 import io.drover.model.VmFailure;
+import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmState;
 import java.time.temporal.ChronoUnit;
@@ -45,10 +50,15 @@ public record Explanation(List<String> sentences, List<Candidate> candidates) {
         String name = vm.id().value();
         sentences.add(name + " is " + words(condition.state()) + place(vm)
                 + (condition.message().isEmpty() ? "" : ": " + condition.message()));
+        new Arrivals(view).of(vm).ifPresent(arrival -> sentences.add(arrival.why()));
+        sentences.addAll(wishes(vm, view));
         sentences.add("it should be " + (vm.desired() == DesiredState.RUNNING ? "running" : "off")
                 + "; its record has generation " + vm.generation() + ", and says " + phase(vm.phase()));
         vm.drainedFrom().ifPresent(node -> sentences.add("a drain took it from " + node + ", and it may return there"));
+        // A move that succeeded, or began on another node, is no reason for the VM to be where it is now.
         vm.lastMigration()
+                .filter(last -> last.outcome() != MigrationResult.Outcome.SUCCEEDED)
+                .filter(last -> vm.phase().node().equals(Optional.of(last.source())))
                 .ifPresent(last -> sentences.add("its last move, " + last.source() + " to " + last.target() + ", "
                         + last.outcome().name().toLowerCase(Locale.ROOT)
                         + (last.reason().isEmpty() ? "" : ": " + last.reason())));
@@ -69,6 +79,28 @@ public record Explanation(List<String> sentences, List<Candidate> candidates) {
                 .ifPresent(operation -> sentences.add("operation " + operation.id() + " is working on it: "
                         + operation.step(vm.id()).orElseThrow().message()));
         return new Explanation(sentences, candidates(vm, view));
+    }
+
+    /** Returns what binds the VM to nodes and to other VMs. */
+    private static List<String> wishes(VmRecord vm, ClusterView view) {
+        List<String> wishes = new ArrayList<>();
+        if (!vm.spec().possibleOwners().isEmpty()) {
+            wishes.add("it may run only on " + Summaries.names(vm.spec().possibleOwners()));
+        }
+        if (!vm.spec().preferredOwners().isEmpty()) {
+            wishes.add("it prefers " + Summaries.names(vm.spec().preferredOwners()));
+        }
+        for (AffinityRule rule : view.settings().rules()) {
+            if (rule.vms().contains(vm.id())) {
+                List<VmId> others = rule.vms().stream()
+                        .filter(other -> !other.equals(vm.id()))
+                        .toList();
+                wishes.add("rule '" + rule.name() + "' keeps it "
+                        + (rule.kind() == AffinityRule.Kind.TOGETHER ? "with " : "apart from ")
+                        + Summaries.names(others) + (rule.enforced() ? "" : " where possible"));
+            }
+        }
+        return wishes;
     }
 
     private static String words(VmState state) {
@@ -111,6 +143,6 @@ public record Explanation(List<String> sentences, List<Candidate> candidates) {
 
     private static String speaksFor(VmRecord vm, Host host) {
         int rank = vm.spec().preferredOwners().indexOf(host.id());
-        return (host.memoryFree() >> 20) + " MiB free" + (rank < 0 ? "" : ", preferred owner number " + (rank + 1));
+        return ByteCount.text(host.memoryFree()) + " free" + (rank < 0 ? "" : ", preferred owner number " + (rank + 1));
     }
 }

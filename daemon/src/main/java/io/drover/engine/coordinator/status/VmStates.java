@@ -213,8 +213,9 @@ public final class VmStates {
                 : new Found(
                         VmState.RUNNING,
                         () -> "it is to be off and runs on " + node
-                                + ", where somebody may have started it by hand: 'drover vm stop " + vm.id()
-                                + "' ends it, 'drover vm start " + vm.id() + "' keeps it");
+                                + ", where somebody may have started it by hand: 'drover vm stop "
+                                + vm.id().argument()
+                                + "' ends it, 'drover vm start " + vm.id().argument() + "' keeps it");
     }
 
     private String waitsFor(VmRecord vm) {

@@ -28,6 +28,7 @@ public final class FailureHistory {
         Duration window = view.settings().failover().restartWindow();
         Instant now = view.now();
         return vm.failures().stream()
+                .filter(failure -> !failure.isFailover())
                 .filter(failure -> Duration.between(failure.at(), now).compareTo(window) < 0)
                 .toList();
     }
@@ -75,8 +76,10 @@ public final class FailureHistory {
 
     /** Returns the reason the cluster gave up on the VM. */
     public static String lastFailure(VmRecord vm) {
-        return vm.failures().isEmpty()
-                ? "it failed"
-                : vm.failures().get(vm.failures().size() - 1).reason();
+        return vm.failures().stream()
+                .filter(failure -> !failure.isFailover())
+                .reduce((earlier, later) -> later)
+                .map(VmFailure::reason)
+                .orElse("it failed");
     }
 }
