@@ -1,11 +1,15 @@
 package io.drover.api;
 
 import io.drover.api.ClusterAccess.Submitted;
+import io.drover.engine.coordinator.requests.Request;
 import io.drover.model.Problem;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.AddVmResponse;
+import io.drover.proto.v1.ArmRequest;
+import io.drover.proto.v1.BalanceRequest;
+import io.drover.proto.v1.BalanceResponse;
 import io.drover.proto.v1.CancelOperationRequest;
 import io.drover.proto.v1.CancelOperationResponse;
 import io.drover.proto.v1.CancelVmRequest;
@@ -103,8 +107,9 @@ public final class ClusterServiceServer extends ClusterAdministration {
                 out,
                 () -> RequestCodec.resume(request),
                 submitted -> {
-                    ResumeNodeResponse.Builder answer =
-                            ResumeNodeResponse.newBuilder().setPlan(RequestCodec.toProto(submitted.plan()));
+                    ResumeNodeResponse.Builder answer = ResumeNodeResponse.newBuilder()
+                            .setPlan(RequestCodec.toProto(submitted.plan()))
+                            .addAllNotes(submitted.plan().notes());
                     submitted.operation().ifPresent(answer::setOperation);
                     return answer.build();
                 },
@@ -123,6 +128,24 @@ public final class ClusterServiceServer extends ClusterAdministration {
                     return answer.build();
                 },
                 (stub, to) -> stub.evacuateNode(request, to));
+    }
+
+    @Override
+    public void balance(BalanceRequest request, StreamObserver<BalanceResponse> out) {
+        // Like a request to arm, it has nothing but a context.
+        ArmRequest bare =
+                ArmRequest.newBuilder().setContext(request.getContext()).build();
+        decide(
+                out,
+                () -> new Request.Balance(RequestCodec.arm(bare).context()),
+                submitted -> {
+                    BalanceResponse.Builder answer = BalanceResponse.newBuilder()
+                            .setPlan(RequestCodec.toProto(submitted.plan()))
+                            .addAllNotes(submitted.plan().notes());
+                    submitted.operation().ifPresent(answer::setOperation);
+                    return answer.build();
+                },
+                (stub, to) -> stub.balance(request, to));
     }
 
     @Override

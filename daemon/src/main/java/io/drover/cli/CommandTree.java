@@ -34,6 +34,7 @@ final class CommandTree {
         commands.put("cluster", ClusterCommand::new);
         commands.put("node", NodeCommand::new);
         commands.put("vm", VmCommand::new);
+        commands.put("balance", BalanceCommand::new);
         commands.put("op", OpCommand::new);
         commands.put("quorum", QuorumCommand::new);
         commands.put("rules", RulesCommand::new);

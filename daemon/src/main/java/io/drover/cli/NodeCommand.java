@@ -124,7 +124,12 @@ final class NodeCommand {
     }
 
     /** {@code drover node resume}. */
-    @Command(name = "resume", description = "Takes a node back into service.")
+    @Command(
+            name = "resume",
+            description = {
+                "Takes a node back into service.",
+                "--failback immediate also works later, to bring back the VMs that stayed away."
+            })
     static final class Resume extends WriteCommand.OfNode {
         @Option(
                 names = "--failback",

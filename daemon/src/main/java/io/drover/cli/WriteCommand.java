@@ -73,7 +73,7 @@ abstract class WriteCommand extends BaseCommand.Client {
         }
         T answer = write(client, call, false, within);
         if (!program().asks()) {
-            PlanView.lines(title, plan(answer), program().colours()).forEach(program()::note);
+            foreseen(title, answer).forEach(program()::note);
         }
         return follow(client, answer, wait);
     }
@@ -82,6 +82,8 @@ abstract class WriteCommand extends BaseCommand.Client {
     private List<String> foreseen(String title, Message answer) {
         boolean colours = program().colours();
         List<String> lines = new ArrayList<>(PlanView.lines(title, plan(answer), colours));
+        Optional.ofNullable(answer.getDescriptorForType().findFieldByName("notes"))
+                .ifPresent(notes -> ((List<?>) answer.getField(notes)).forEach(note -> lines.add(note.toString())));
         report(answer).ifPresent(said -> lines.addAll(ReportView.lines(said, colours)));
         return lines;
     }

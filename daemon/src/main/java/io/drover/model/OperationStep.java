@@ -64,6 +64,11 @@ public record OperationStep(
         return OperationStepBuilder.builder(this).storage(storage).build();
     }
 
+    /** Returns a copy whose target is chosen in advance. */
+    public OperationStep to(NodeId target) {
+        return OperationStepBuilder.builder(this).target(target).build();
+    }
+
     /** Returns a waiting copy with the given reason. */
     public OperationStep waitingFor(String message, String remedy) {
         return OperationStepBuilder.builder(this)

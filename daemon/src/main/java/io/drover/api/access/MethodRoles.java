@@ -39,6 +39,7 @@ public final class MethodRoles {
                 ClusterServiceGrpc.getDrainNodeMethod(),
                 ClusterServiceGrpc.getResumeNodeMethod(),
                 ClusterServiceGrpc.getEvacuateNodeMethod(),
+                ClusterServiceGrpc.getBalanceMethod(),
                 ClusterServiceGrpc.getClearQuarantineMethod(),
                 ClusterServiceGrpc.getStartVmMethod(),
                 ClusterServiceGrpc.getStopVmMethod(),

@@ -168,8 +168,9 @@ class AuthorizationTest {
                 "Join GetStatus GetQuorum GetConfig ExplainVm ListOperations GetOperation WatchOperation ListEvents"
                         + " WatchEvents");
         List<String> operator = new ArrayList<>(viewer);
-        operator.addAll(words(
-                "DrainNode ResumeNode EvacuateNode ClearQuarantine StartVm StopVm MigrateVm CancelVm CancelOperation"));
+        operator.addAll(
+                words(
+                        "DrainNode ResumeNode EvacuateNode Balance ClearQuarantine StartVm StopVm MigrateVm CancelVm CancelOperation"));
         List<String> administrator = new ArrayList<>(all);
         administrator.removeAll(
                 words("Report Renew Revoke Announce Migrate CheckMigration CheckReception CheckGuest ExchangeLedger"));

@@ -62,6 +62,25 @@ class ResumeTest {
     }
 
     @Test
+    void answerSaysWhatStaysAwayAndItsRemedyWorksAfterwards() {
+        ClusterModel cluster = drained();
+
+        Verdict.Accepted first = (Verdict.Accepted) cluster.ask(Requests.resume("hv1", FailbackMode.POLICY));
+
+        assertThat(first.plan().notes())
+                .containsExactly("not returning: vm2, because by default only VMs that prefer hv1 return;"
+                        + " to bring back what the drain took: drover node resume hv1 --failback immediate");
+        cluster.end(first.operation().orElseThrow());
+        assertThat(cluster.refused(Requests.resume("hv1", FailbackMode.POLICY)).remedies())
+                .isEqualTo(first.plan().notes());
+        cluster.end(cluster.begin(Requests.resume("hv1", FailbackMode.IMMEDIATE)));
+        assertThat(cluster.nodeOf("vm2")).isEqualTo("hv1");
+        assertThat(cluster.refused(Requests.resume("hv1", FailbackMode.IMMEDIATE))
+                        .why())
+                .isEqualTo("it is not paused");
+    }
+
+    @Test
     void noneReturnsNothing() {
         ClusterModel cluster = drained();
 

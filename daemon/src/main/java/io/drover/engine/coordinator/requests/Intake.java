@@ -24,6 +24,8 @@ public final class Intake {
             return NodeRequests.resume(view, resume);
         } else if (request instanceof Request.Evacuate evacuate) {
             return NodeRequests.evacuate(view, evacuate);
+        } else if (request instanceof Request.Balance balance) {
+            return BalanceRequests.balance(view, balance);
         } else if (request instanceof Request.AddVm add) {
             return VmAdditions.add(view, add);
         } else if (request instanceof Request.RemoveVm remove) {

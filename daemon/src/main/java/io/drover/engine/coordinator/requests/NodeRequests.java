@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.Evacuations;
 import io.drover.engine.coordinator.scheduling.MovePlanner;
 import io.drover.engine.coordinator.scheduling.Plan;
+import io.drover.engine.coordinator.scheduling.Remedies;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
@@ -17,14 +18,23 @@ import io.drover.model.NodeState;
 import io.drover.model.Operation;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationStep;
+import io.drover.model.Phase;
 import io.drover.model.Problem;
 import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
+import io.drover.model.Summaries;
 import io.drover.model.Topic;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Handles node requests: drain, resume and evacuate. */
 final class NodeRequests {
@@ -96,7 +106,9 @@ final class NodeRequests {
         if (state == NodeState.ISOLATED || state == NodeState.DOWN) {
             return Optional.of(Verdicts.refused(
                     what,
-                    state == NodeState.DOWN ? "it is down" : "it is out of contact, so its VMs cannot be moved live", Remedies.toOpen(node, view).orElseThrow(), "drover node show " + request.node()));
+                    state == NodeState.DOWN ? "it is down" : "it is out of contact, so its VMs cannot be moved live",
+                    Remedies.toOpen(node, view).orElseThrow(),
+                    "drover node show " + request.node()));
         }
         Optional<Operation> running = drainOf(view, request.node());
         if (running.isPresent()) {
@@ -112,8 +124,12 @@ final class NodeRequests {
             return Optional.of(Verdicts.refused(
                     what,
                     "it is the last node that is up: nothing could take its VMs",
-                    view.nodes().values().stream().filter(other -> !other.id().equals(node.id())).flatMap(other -> Remedies.toOpen(other, view).stream()).findFirst().orElse("add a node"),
-"to switch the whole cluster off, do not drain: stop the VMs with 'drover vm stop'"));
+                    view.nodes().values().stream()
+                            .filter(other -> !other.id().equals(node.id()))
+                            .flatMap(other -> Remedies.toOpen(other, view).stream())
+                            .findFirst()
+                            .orElse("add a node"),
+                    "to switch the whole cluster off, do not drain: stop the VMs with 'drover vm stop'"));
         }
         return Optional.empty();
     }
@@ -147,19 +163,27 @@ final class NodeRequests {
             return Verdicts.unknownNode(view, request.node());
         }
         NodeRecord node = found.get().record();
-        if (node.mode() == NodeMode.ACTIVE) {
-            return Verdicts.refused(
-                    "node '" + node.id() + "' is not resumed", "it is not paused", "drover node show " + node.id());
-        }
         Round round = new Round(view);
-        drainOf(view, node.id()).ifPresent(drain -> round.put(drain.cancelling()));
-        round.put(node.withMode(
-                NodeMode.ACTIVE,
-                DrainStatus.NOT_INITIATED,
-                Optional.empty(),
-                request.context().reason(),
-                request.context().actor()));
+        boolean isInService = node.mode() == NodeMode.ACTIVE;
+        if (!isInService) {
+            drainOf(view, node.id()).ifPresent(drain -> round.put(drain.cancelling()));
+            round.put(node.withMode(
+                    NodeMode.ACTIVE,
+                    DrainStatus.NOT_INITIATED,
+                    Optional.empty(),
+                    request.context().reason(),
+                    request.context().actor()));
+        }
         List<OperationStep> steps = MovePlanner.returning(round, node.id(), request.failback());
+        List<String> notes = staying(round, node.id(), request.failback(), steps);
+        if (isInService
+                && (request.failback() != FailbackMode.IMMEDIATE || steps.isEmpty() || isBusy(round, node.id()))) {
+            return new Verdict.Refused(new Problem(
+                    ProblemKind.REFUSED,
+                    "node '" + node.id() + "' is not resumed",
+                    "it is not paused",
+                    notes.isEmpty() ? List.of("drover node show " + node.id()) : notes));
+        }
         Operation operation = operation(
                         view,
                         OperationKind.RESUME,
@@ -170,7 +194,7 @@ final class NodeRequests {
                         Optional.empty(),
                         request.failback())
                 .withSteps(steps);
-        Plan plan = MovePlanner.preview(round, operation);
+        Plan plan = MovePlanner.preview(round, operation).withNotes(notes);
         if (request.context().dryRun()) {
             return new Verdict.Planned(plan);
         }
@@ -179,8 +203,44 @@ final class NodeRequests {
                 reason(
                         Topic.DRAIN,
                         operation,
-                        "is taken back into service, " + steps.size() + " VMs return" + because(request.context())));
+                        (isInService ? "is in service, " : "is taken back into service, ") + steps.size()
+                                + " VMs return" + because(request.context())));
         return Verdicts.accepted(round, operation, plan);
+    }
+
+    private static boolean isBusy(Round round, NodeId node) {
+        return round.running().stream().anyMatch(operation -> operation.node().equals(Optional.of(node)));
+    }
+
+    /** Tells which of the VMs that a drain took from a node do not return, why, and how they can. */
+    private static List<String> staying(Round round, NodeId node, FailbackMode mode, List<OperationStep> steps) {
+        Set<VmId> returning = steps.stream().map(OperationStep::vm).collect(Collectors.toSet());
+        Map<Boolean, List<VmId>> byLive = round.vms().displaced().stream()
+                .filter(vm -> vm.drainedFrom().equals(Optional.of(node)) && !returning.contains(vm.id()))
+                .filter(vm -> vm.phase() instanceof Phase.Placed placed
+                        && !placed.owner().equals(node))
+                .sorted(Comparator.comparing(VmRecord::id))
+                .collect(Collectors.partitioningBy(
+                        vm -> vm.spec().liveMigratable(), Collectors.mapping(VmRecord::id, Collectors.toList())));
+        List<String> notes = new ArrayList<>();
+        List<VmId> live = byLive.getOrDefault(true, List.of());
+        if (!live.isEmpty()) {
+            String why = switch (mode) {
+                case NONE -> "failback is none";
+                case POLICY -> "by default only VMs that prefer " + node + " return";
+                case IMMEDIATE -> "another operation has to end first";
+            };
+            notes.add("not returning: " + Summaries.names(live) + ", because " + why
+                    + "; to bring back what the drain took: drover node resume " + node + " --failback immediate");
+        }
+        List<VmId> fixed = byLive.getOrDefault(false, List.of());
+        if (!fixed.isEmpty()) {
+            notes.add("not returning: " + Summaries.names(fixed)
+                    + ", which cannot move live; at the price of a restart: drover vm migrate "
+                    + fixed.get(0).argument()
+                    + " --to " + node + " --type restart");
+        }
+        return notes;
     }
 
     static Verdict evacuate(ClusterView view, Request.Evacuate request) {

@@ -42,6 +42,9 @@ public sealed interface Request {
     /** Move as many of a node's VMs as fit on other nodes, without pausing it. */
     record Evacuate(Context context, NodeId node) implements Request {}
 
+    /** Even out the nodes' memory use. */
+    record Balance(Context context) implements Request {}
+
     /**
      * Add a VM to the cluster.
      *

@@ -67,13 +67,13 @@ public final class Round {
                 .forEach(step -> step.target().ifPresent(target -> keepMemory(step.vm(), target)));
         running().stream()
                 .filter(operation -> operation.kind() == OperationKind.MIGRATE)
-                .forEach(operation -> operation.target().ifPresent(target -> plan(operation, target)));
+                .forEach(this::plan);
     }
 
-    private void plan(Operation operation, NodeId target) {
+    private void plan(Operation operation) {
         operation.steps().stream()
                 .filter(step -> step.state() == StepState.WAITING)
-                .forEach(step -> plan(step.vm(), target));
+                .forEach(step -> operation.target().or(step::target).ifPresent(target -> plan(step.vm(), target)));
     }
 
     public ClusterView view() {

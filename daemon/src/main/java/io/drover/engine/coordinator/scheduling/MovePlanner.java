@@ -54,15 +54,15 @@ public final class MovePlanner {
 
     /** What keeps a VM from moving. */
     enum Obstacle {
-GROUP("waiting for its group"),
-CAPACITY("waiting for capacity"),
-SLOT("waiting for a slot"),
-VETO("waiting: the plan is not sound");
+        GROUP("waiting for its group"),
+        CAPACITY("waiting for capacity"),
+        SLOT("waiting for a slot"),
+        VETO("waiting: the plan is not sound");
 
-private final String prefix;
+        private final String prefix;
 
-Obstacle(String prefix) {
-this.prefix = prefix;
+        Obstacle(String prefix) {
+            this.prefix = prefix;
         }
     }
 
@@ -79,7 +79,7 @@ this.prefix = prefix;
             }
             VmRecord vm = round.vm(step.vm()).orElseThrow();
             NodeId source = step.source().orElseThrow();
-            if (StorageSteps.isMeant(step, source, wanted(operation))) {
+            if (StorageSteps.isMeant(step, source, wanted(operation, step))) {
                 String why = "it stays; " + step.storage().text();
                 return new Plan(List.of(new Plan.Move(vm.id(), step.kind(), source, source, 0, why)), blocked);
             }
@@ -89,8 +89,10 @@ this.prefix = prefix;
                 hosts.replaceAll(host -> host.id().equals(target.node()) ? host.with(vm.spec()) : host);
                 hosts.replaceAll(host -> host.id().equals(source) ? host.leftBy(vm.spec()) : host);
                 boolean restarts = step.kind() == MoveKind.QUICK && !RestartSteps.isSaved(round, step);
-String why = target.why() + (restarts ? "; it restarts, because a saved guest cannot leave " + source : "");
-moves.add(new Plan.Move( vm.id(), step.kind(), source, target.node(), vm.spec().memory(), why));
+                String why =
+                        target.why() + (restarts ? "; it restarts, because a saved guest cannot leave " + source : "");
+                moves.add(new Plan.Move(
+                        vm.id(), step.kind(), source, target.node(), vm.spec().memory(), why));
             } else if (decision instanceof Blocked waits) {
                 blocked.add(new Plan.Blocked(vm.id(), waits.reason(), waits.remedy()));
             }
@@ -108,7 +110,8 @@ moves.add(new Plan.Move( vm.id(), step.kind(), source, target.node(), vm.spec().
 
     private static Optional<Decision> heldByGroup(Round round, Operation operation, VmRecord vm, NodeId source) {
         return Operations.leaves(operation)
-                ? Destinations.tied(round, vm, source, operation.force()).map(why -> new Blocked(Obstacle.GROUP, why, "drain with --force, or stop that VM"))
+                ? Destinations.tied(round, vm, source, operation.force())
+                        .map(why -> new Blocked(Obstacle.GROUP, why, "drain with --force, or stop that VM"))
                 : Optional.empty();
     }
 
@@ -116,12 +119,12 @@ moves.add(new Plan.Move( vm.id(), step.kind(), source, target.node(), vm.spec().
             Round round, List<Host> hosts, Operation operation, OperationStep step, NodeId source) {
         VmRecord vm = round.vm(step.vm()).orElseThrow();
         Choice choice = Destinations.toMove(
-                round, hosts, vm, source, Destinations.refusedBy(round, operation, step), wanted(operation));
+                round, hosts, vm, source, Destinations.refusedBy(round, operation, step), wanted(operation, step));
         if (choice instanceof Choice.Nowhere nowhere) {
-return new Blocked(Obstacle.CAPACITY, nowhere.text(), Remedies.of(round.view(), vm.spec(), nowhere));
-}
-Choice.Chosen chosen = (Choice.Chosen) choice;
-return new Target(chosen.target(), chosen.why());
+            return new Blocked(Obstacle.CAPACITY, nowhere.text(), Remedies.of(round.view(), vm.spec(), nowhere));
+        }
+        Choice.Chosen chosen = (Choice.Chosen) choice;
+        return new Target(chosen.target(), chosen.why());
     }
 
     /** A live migration needs a slot in the cluster, one on its source and one on its target. */
@@ -155,11 +158,17 @@ return new Target(chosen.target(), chosen.why());
     }
 
     private static Blocked noSlot(int slots, String where) {
-        return new Blocked(Obstacle.SLOT, slots + " of " + slots + " " + where + " are in use", "wait for other moves to end, or cancel one");
+        return new Blocked(
+                Obstacle.SLOT,
+                slots + " of " + slots + " " + where + " are in use",
+                "wait for other moves to end, or cancel one");
     }
 
-    /** Returns the only node that the operation may move VMs to, or empty for any. */
-    static Optional<NodeId> wanted(Operation operation) {
+    /** Returns the only node that a step may move its VM to, or empty for any. */
+    static Optional<NodeId> wanted(Operation operation, OperationStep step) {
+        if (operation.isBalance()) {
+            return step.target();
+        }
         return operation.kind() == OperationKind.RESUME ? operation.node() : operation.target();
     }
 
@@ -207,7 +216,7 @@ return new Target(chosen.target(), chosen.why());
             steps.computeIfPresent(
                     vm.id(),
                     (id, step) -> step.state() == StepState.DONE
-                            ? step.retry(Optional.empty(), now, "it has come back", "drover vm show " + id)
+                            ? step.retry(Optional.empty(), now, "it has come back", "drover vm show " + id.argument())
                             : step);
         }
         return operation.withSteps(List.copyOf(steps.values()));

@@ -88,7 +88,13 @@ public final class MoveSteps {
         Optional<MigrationResult> result = vm.lastMigration()
                 .filter(last -> last.operation().equals(operation.id()) && last.attempt() == step.attempts());
         if (result.isEmpty()) {
-            return again(round, operation, step, "the move ended without a result", "drover vm show " + vm.id(), true);
+            return again(
+                    round,
+                    operation,
+                    step,
+                    "the move ended without a result",
+                    "drover vm show " + vm.id().argument(),
+                    true);
         }
         MigrationResult ended = result.get();
         return switch (ended.outcome()) {
@@ -132,7 +138,8 @@ public final class MoveSteps {
             OperationStep next = exhausted ? step.by(MoveKind.RESTART) : step;
             return next.retry(step.target(), now.plus(settings.delayAfter(step.attempts())), why, remedy);
         }
-        boolean onlyTarget = operation.target().isPresent() && !retryable;
+        // A balance is not worth a second attempt.
+        boolean onlyTarget = operation.isBalance() || (operation.target().isPresent() && !retryable);
         if (exhausted || onlyTarget || operation.cancelRequested()) {
             StepState end = operation.cancelRequested() ? StepState.CANCELLED : StepState.FAILED;
             return step.ended(end, now, why, remedy, Optional.empty());
@@ -156,7 +163,7 @@ public final class MoveSteps {
     }
 
     private static OperationStep startStep(Round round, Operation operation, OperationStep step) {
-        Optional<NodeId> wanted = MovePlanner.wanted(operation);
+        Optional<NodeId> wanted = MovePlanner.wanted(operation, step);
         Instant now = round.view().now();
         Optional<VmRecord> found = round.vm(step.vm());
         if (found.isEmpty()) {
@@ -171,7 +178,9 @@ public final class MoveSteps {
             return step.waitingFor("waiting for the move that is under way", remedy(vm));
         }
         if (vm.storageMove().isPresent() && !StorageSteps.isAsked(operation, vm)) {
-            return step.waitingFor("waiting for its storage migration to end", "drover vm cancel " + vm.id());
+            return step.waitingFor(
+                    "waiting for its storage migration to end",
+                    "drover vm cancel " + vm.id().argument());
         }
         boolean isStorageOnly = StorageSteps.isMeant(step, placed.owner(), wanted);
         Optional<String> there = isStorageOnly ? Optional.empty() : isThere(operation, step, placed, wanted);
@@ -184,7 +193,8 @@ public final class MoveSteps {
         boolean stops = vm.desired() == DesiredState.OFF
                 || (step.kind() == MoveKind.LIVE && vm.stopRequest().isPresent());
         if (stops) {
-            return step.waitingFor("waiting for it to shut down", "drover vm stop " + vm.id() + " --off");
+            return step.waitingFor(
+                    "waiting for it to shut down", "drover vm stop " + vm.id().argument() + " --off");
         }
         if (isStorageOnly) {
             return StorageSteps.start(round, operation, step, vm, placed);
@@ -303,6 +313,6 @@ public final class MoveSteps {
     }
 
     private static String remedy(VmRecord vm) {
-        return "drover vm show " + vm.id();
+        return "drover vm show " + vm.id().argument();
     }
 }

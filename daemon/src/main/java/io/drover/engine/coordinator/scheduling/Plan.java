@@ -10,13 +10,24 @@ import java.util.List;
  *
  * @param moves in the order they are tried
  * @param blocked the VMs that cannot move
+ * @param notes what else the operator should know, one sentence each
  */
-public record Plan(List<Move> moves, List<Blocked> blocked) {
+public record Plan(List<Move> moves, List<Blocked> blocked, List<String> notes) {
     public static final Plan EMPTY = new Plan(List.of(), List.of());
 
     public Plan {
         moves = List.copyOf(moves);
         blocked = List.copyOf(blocked);
+        notes = List.copyOf(notes);
+    }
+
+    /** Creates a plan without notes. */
+    public Plan(List<Move> moves, List<Blocked> blocked) {
+        this(moves, blocked, List.of());
+    }
+
+    public Plan withNotes(List<String> notes) {
+        return new Plan(moves, blocked, notes);
     }
 
     /**

@@ -1,0 +1,55 @@
+package io.drover.engine.coordinator.requests;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.BalancePlanner;
+import io.drover.engine.coordinator.scheduling.Plan;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.model.Operation;
+import io.drover.model.OperationKind;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
+import java.util.Optional;
+
+/** Handles requests to even out memory use. */
+final class BalanceRequests {
+    private BalanceRequests() {}
+
+    static Verdict balance(ClusterView view, Request.Balance request) {
+        String what = "the cluster is not balanced";
+        if (NodeStates.isSettling(view)) {
+            return Verdicts.refused(
+                    what, "the new coordinator has not heard from all nodes", "try again in a few seconds");
+        }
+        Round round = new Round(view);
+        Optional<Operation> busy = round.running().stream()
+                .filter(operation -> operation.kind() != OperationKind.START && operation.kind() != OperationKind.STOP)
+                .findFirst();
+        if (busy.isPresent()) {
+            return Verdicts.refused(
+                    what,
+                    "operation " + busy.get().id() + " moves VMs, so memory use is about to change",
+                    "wait for its end: drover op watch " + busy.get().id());
+        }
+        Plan plan = BalancePlanner.plan(round);
+        Request.Context context = request.context();
+        if (context.dryRun() || plan.moves().isEmpty()) {
+            return new Verdict.Planned(plan);
+        }
+        // A new kind of operation would be unreadable for older agents.
+        Operation operation = Operation.begun(round.nextOperation(), OperationKind.MIGRATE, view.now())
+                .actor(context.actor())
+                .reason(context.reason())
+                .requestId(context.requestId())
+                .steps(BalancePlanner.steps(plan))
+                .build();
+        String text = "is balanced, " + plan.moves().size() + " VMs move" + Verdicts.because(context);
+        round.put(
+                operation,
+                Reason.of(Severity.INFO, Topic.OPERATION, Reason.CLUSTER, text)
+                        .in(operation.id())
+                        .by(context.actor()));
+        return Verdicts.accepted(round, operation, plan);
+    }
+}

@@ -1,0 +1,148 @@
+package io.drover.engine.placement;
+
+import io.drover.model.HealthLevel;
+import io.drover.model.NodeId;
+import io.drover.model.VmSpec;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * Finds a few moves that even out the share of memory in use. Each takes a VM from the fullest host to the emptiest that
+ * suits it at least as well. A host either gives or takes, so the moves can run in any order, and a VM moves once. VMs that
+ * an enforced rule keeps together stay. Used by one thread, for one plan.
+ */
+public final class Balancer {
+    /** Hosts whose shares of memory in use differ by no more than this are even. */
+    public static final double TOLERANCE = 0.10;
+
+    /** The most moves in a plan. */
+    public static final int MOVES_MAX = 20;
+
+    /** A move must narrow the difference of two shares by this much. */
+    private static final double LEAST_GAIN = 0.005;
+
+    private static final Comparator<Host> EMPTIEST_FIRST =
+            Comparator.comparingDouble(Balancer::use).thenComparing(Host::id);
+
+    private final List<Host> hosts = new ArrayList<>();
+    private final Affinity affinity;
+    private final Function<NodeId, List<VmSpec>> movable;
+    private final List<Shift> shifts = new ArrayList<>();
+
+    /**
+     * A move that evens out memory use.
+     *
+     * @param why the shares before and after it
+     */
+    public record Shift(PlanChecker.Move move, String why) {}
+
+    /**
+     * Prepares a plan.
+     *
+     * @param all closed hosts are left alone
+     * @param movable returns the VMs on a host that can migrate live now
+     */
+    public Balancer(List<Host> all, Affinity affinity, Function<NodeId, List<VmSpec>> movable) {
+        all.stream()
+                .filter(host -> host.closed().isEmpty())
+                .sorted(EMPTIEST_FIRST)
+                .forEach(hosts::add);
+        this.affinity = affinity;
+        this.movable = movable;
+    }
+
+    /** Returns the moves. Call it once. */
+    public List<Shift> plan() {
+        Set<NodeId> spent = new HashSet<>();
+        for (int i = hosts.size() - 1; i > 0 && shifts.size() < MOVES_MAX; i--) {
+            Host source = hosts.get(i);
+            if (spent.contains(source.id())) {
+                continue;
+            }
+            if (!has(PlanChecker.Move::target, source) && relieve(source)) {
+                i = hosts.size();
+            } else {
+                spent.add(source.id());
+            }
+        }
+        return List.copyOf(shifts);
+    }
+
+    /** Whether the hosts are even, after the moves planned so far. */
+    public boolean isEven() {
+        return hosts.isEmpty() || use(hosts.get(hosts.size() - 1)) - use(hosts.get(0)) <= TOLERANCE;
+    }
+
+    /** Returns the least and the greatest share in use, after the moves planned so far. */
+    public String range() {
+        return hosts.isEmpty() ? "unknown" : percent(hosts.get(0)) + " to " + percent(hosts.get(hosts.size() - 1));
+    }
+
+    /** Plans one move away from a host, and returns false if none is worth it. */
+    private boolean relieve(Host source) {
+        List<VmSpec> vms = movable.apply(source.id()).stream()
+                .filter(vm -> source.vms().contains(vm.id()) && !affinity.isGrouped(vm.id()))
+                .toList();
+        for (Host target : hosts) {
+            double gap = use(source) - use(target);
+            if (gap <= TOLERANCE) {
+                break;
+            }
+            if (target.health() != HealthLevel.HEALTHY || has(PlanChecker.Move::source, target)) {
+                continue;
+            }
+            ToDoubleFunction<VmSpec> left = vm -> gap - share(vm.memory(), source) - share(vm.memory(), target);
+            Optional<VmSpec> best = vms.stream()
+                    // A large VM must not just turn the difference around.
+                    .filter(vm -> gap - left.applyAsDouble(vm) >= LEAST_GAIN && left.applyAsDouble(vm) >= -gap / 2)
+                    .filter(vm -> suits(vm, source, target))
+                    .min(Comparator.comparingDouble((VmSpec vm) -> Math.abs(left.applyAsDouble(vm)))
+                            .thenComparing(VmSpec.MOST_IMPORTANT_FIRST.reversed()));
+            if (best.isPresent()) {
+                shift(best.get(), source, target);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean suits(VmSpec vm, Host source, Host target) {
+        return Placement.preferenceRank(vm, target.id()) <= Placement.preferenceRank(vm, source.id())
+                && affinity.displeasure(vm.id(), target.vms()) <= affinity.displeasure(vm.id(), source.vms())
+                && Placement.objection(Party.of(vm), target, affinity, Set.of()).isEmpty();
+    }
+
+    private void shift(VmSpec vm, Host source, Host target) {
+        Host lighter = source.without(vm);
+        Host heavier = target.with(vm);
+        shifts.add(new Shift(
+                new PlanChecker.Move(vm, source.id(), target.id()),
+                "memory use of " + source.id() + " " + percent(source) + " -> " + percent(lighter) + ", of "
+                        + target.id() + " " + percent(target) + " -> " + percent(heavier)));
+        hosts.replaceAll(
+                host -> host.id().equals(source.id()) ? lighter : host.id().equals(target.id()) ? heavier : host);
+        hosts.sort(EMPTIEST_FIRST);
+    }
+
+    private boolean has(Function<PlanChecker.Move, NodeId> role, Host host) {
+        return shifts.stream().map(Shift::move).map(role).anyMatch(host.id()::equals);
+    }
+
+    private static double use(Host host) {
+        return 1 - share(host.memoryFree(), host);
+    }
+
+    private static double share(long bytes, Host host) {
+        return (double) bytes / Math.max(1, host.memoryTotal());
+    }
+
+    private static String percent(Host host) {
+        return Math.round(use(host) * 100) + " %";
+    }
+}
