@@ -69,6 +69,12 @@ if exist "%archives%-agent.jsa" if "%archives: =%"=="%archives%" set "passed_on=
 rem The simulator runs for minutes, so the optimizing compiler pays off.
 if "%DROVER_PROGRAM%"=="drover-sim" set "flags=%flags% -XX:TieredStopAtLevel=4"
 if "%DROVER_PROGRAM%"=="drover-sim" set "memory=-Xms128m -Xmn48m -Xmx2g"
+rem An agent of this host answers a plain status sooner, with 100 added to the code.
+if not "%DROVER_PROGRAM% %~1 %~2"=="drover status " goto ordinary
+"%java%" %flags% %memory% %DROVER_JAVA_OPTS% "-Xbootclasspath/a:%jar%" io.drover.cli.QuickStatus "%jar%"
+set /a "code=%ERRORLEVEL% - 100"
+if %code% GEQ 0 if %code% LEQ 9 exit /b %code%
+:ordinary
 "%java%" %flags% %memory% %DROVER_JAVA_OPTS% %use_archive% "-Ddrover.jvm.flags=%passed_on%" -jar "%jar%" %*
 exit /b %ERRORLEVEL%
 

@@ -37,12 +37,12 @@ final class StatusCommand extends BaseCommand.Client {
 
     @Override
     ExitCode run(ClusterClient client) {
-        return watch == null ? once(client) : watch(client, watch);
+        return watch == null ? once(client, program().printer()) : watch(client, watch);
     }
 
-    private ExitCode once(ClusterClient client) {
+    /** Prints the status and returns its exit code. */
+    static ExitCode once(ClusterClient client, Printer printer) {
         GetStatusResponse status = client.status();
-        Printer printer = program().printer();
         printer.print(() -> ProtoJson.tree(status), () -> new StatusView(status, printer.colours()).lines());
         return verdict(status);
     }

@@ -6,6 +6,7 @@ import io.drover.api.EventFeed;
 import io.drover.api.HostServer;
 import io.drover.api.ReportServer;
 import io.drover.api.events.EventJournal;
+import io.drover.cli.StatusMailbox;
 import io.drover.cli.setup.LeaveMarks;
 import io.drover.config.AgentConfig;
 import io.drover.config.HypervisorConfig;
@@ -35,6 +36,7 @@ import io.drover.tls.NodeTls;
 import io.drover.transport.Channels;
 import io.drover.transport.lease.LeaseServer;
 import io.grpc.BindableService;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -164,6 +166,9 @@ final class Agent implements AutoCloseable {
         security.ifPresent(own -> services.add(own.start(access, coordination)));
         closing.add("grpc", GrpcPort.open(config.grpc(), tls, services));
         closing.add("http", StatusPages.open(config, tls, access, service, channels, metrics, loop, node));
+        closing.add(
+                "status mailbox",
+                new StatusMailbox(data.path(), new File(System.getProperty("java.class.path"))).start());
         OwnServer server = closing.add("zookeeper", supervise(config, configFile, data, clock, node));
         LeaveForGood leave = new LeaveForGood(
                 new LeaveMarks(data.path()),

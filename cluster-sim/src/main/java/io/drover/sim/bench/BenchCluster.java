@@ -100,6 +100,11 @@ final class BenchCluster implements AutoCloseable {
                 .orElseThrow(() -> new IllegalStateException("the agent of " + node + " has ended by itself"));
     }
 
+    /** Prepares a drover command that finds this cluster as an operator's would. */
+    ProcessBuilder command(String... arguments) {
+        return command(program, home, List.of(arguments));
+    }
+
     /** Prepares a drover service without starting it. */
     ProcessBuilder service(String name, String node) {
         ProcessBuilder builder =

@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
             SimulatedFailoverBench.class,
             MigrationBench.class,
             StatusBench.class,
+            CommandBench.class,
             AgentBench.class,
             HypervPollBench.class,
             SimBench.class,
