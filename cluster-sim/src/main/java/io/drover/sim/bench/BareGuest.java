@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -65,8 +66,8 @@ final class BareGuest implements AutoCloseable {
         }
     }
 
-    /** Migrates the guest to a new QEMU. */
-    Figures migrate(Duration downtimeLimit) throws IOException, InterruptedException {
+    /** Migrates the guest to a new QEMU, with TLS if given a folder of keys in QEMU's layout. */
+    Figures migrate(Duration downtimeLimit, Optional<Path> keys) throws IOException, InterruptedException {
         Machine source = machines.get(0);
         long begun = System.nanoTime();
         Machine target = launch(List.of("-incoming", "tcp:127.0.0.1:0"));
@@ -77,6 +78,10 @@ final class BareGuest implements AutoCloseable {
                 .path(0)
                 .path("port")
                 .asText();
+        if (keys.isPresent()) {
+            secure(target, "server", keys.get());
+            secure(source, "client", keys.get());
+        }
         double prepare = Waits.millisSince(begun);
         JsonNode copy = copy(source, port, downtimeLimit);
         while (!target.qmp.ask("query-status").path("status").asText().equals("running")) {
@@ -89,6 +94,19 @@ final class BareGuest implements AutoCloseable {
                 prepare,
                 copy.path("total-time").asDouble(),
                 copy.path("downtime").asDouble());
+    }
+
+    private static void secure(Machine machine, String side, Path keys) throws IOException {
+        machine.qmp.ask(
+                "object-add",
+                Qmp.arguments()
+                        .put("qom-type", "tls-creds-x509")
+                        .put("id", side)
+                        .put("endpoint", side)
+                        .put("dir", keys.toString())
+                        .put("sanity-check", false));
+        machine.qmp.ask(
+                "migrate-set-parameters", Qmp.arguments().put("tls-creds", side).put("tls-hostname", "localhost"));
     }
 
     private static JsonNode copy(Machine source, String port, Duration downtimeLimit) throws IOException {

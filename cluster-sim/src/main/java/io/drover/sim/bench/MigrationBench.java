@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -55,7 +56,7 @@ final class MigrationBench extends Bench {
             description = "How much of it the guest fills and writes in. Default: 16MiB.")
     private long touched;
 
-    @Option(names = "--tls", description = "Let the cluster use mutual TLS. Bare QMP stays unencrypted.")
+    @Option(names = "--tls", description = "Let the cluster and bare QMP use mutual TLS.")
     private boolean tls;
 
     private final Sample wall = new Sample();
@@ -79,13 +80,15 @@ final class MigrationBench extends Bench {
                 BareGuest bare = BareGuest.start(plan, folder.resolve("bare"))) {
             add(client, plan, folder.resolve("guest"));
             Duration downtimeLimit = downtimeLimit(awaitRunning(client, "node1"));
+            Optional<Path> keys =
+                    Optional.of(cluster.folder().resolve("node1/tls/qemu")).filter(any -> tls);
             for (int run = -warmUp; run < runs; run++) {
-                // Alternate the order from one pair to the next.
-                if (run % 2 == 0) {
+                // Alternate the order from one pair to the next. Drover goes first, because it writes QEMU's keys.
+                if ((run + warmUp) % 2 == 0) {
                     byDrover(run, cluster, client, figures);
-                    byHand(run, folder.resolve("bare"), bare, downtimeLimit, figures);
+                    byHand(run, folder.resolve("bare"), bare, downtimeLimit, keys, figures);
                 } else {
-                    byHand(run, folder.resolve("bare"), bare, downtimeLimit, figures);
+                    byHand(run, folder.resolve("bare"), bare, downtimeLimit, keys, figures);
                     byDrover(run, cluster, client, figures);
                 }
             }
@@ -184,10 +187,11 @@ final class MigrationBench extends Bench {
         return duration.getSeconds() * 1e3 + duration.getNanos() / 1e6;
     }
 
-    private void byHand(int run, Path folder, BareGuest bare, Duration downtimeLimit, RawFile figures)
+    private void byHand(
+            int run, Path folder, BareGuest bare, Duration downtimeLimit, Optional<Path> keys, RawFile figures)
             throws IOException, InterruptedException {
         ObservedMove.Seen<BareGuest.Figures> seen =
-                ObservedMove.during(folder, "bare", () -> bare.migrate(downtimeLimit));
+                ObservedMove.during(folder, "bare", () -> bare.migrate(downtimeLimit, keys));
         BareGuest.Figures moved = seen.result();
         if (run >= 0) {
             bareWall.add(moved.wall());
