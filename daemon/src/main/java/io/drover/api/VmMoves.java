@@ -35,7 +35,15 @@ final class VmMoves {
      *
      * @throws ProblemException if the request is invalid
      */
-    CompletionStage<MigrateVmResponse> migrate(MigrateVmRequest request) {
+    CompletionStage<MigrateVmResponse> migrate(MigrateVmRequest typed) {
+        // Plans and the hosts' reports use the cluster's spelling of the name.
+        return cluster.vm(typed.getVm())
+                .thenCompose(found -> resolved(
+                        found.map(vm -> typed.toBuilder().setVm(vm.getName()).build())
+                                .orElse(typed)));
+    }
+
+    private CompletionStage<MigrateVmResponse> resolved(MigrateVmRequest request) {
         if (request.getAutomatic()) {
             return automatic(request);
         }

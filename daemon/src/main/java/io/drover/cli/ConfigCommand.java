@@ -7,6 +7,7 @@ import io.drover.cli.output.ConfigView;
 import io.drover.cli.output.Printer;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
+import io.drover.model.text.Words;
 import io.drover.proto.v1.GetConfigRequest;
 import io.drover.proto.v1.GetConfigResponse;
 import io.drover.proto.v1.SetConfigRequest;
@@ -48,7 +49,8 @@ final class ConfigCommand {
 
         private static Setting named(String name, List<Setting> settings) {
             return settings.stream()
-                    .filter(setting -> setting.getName().equals(name))
+                    .filter(setting ->
+                            Words.find(name, List.of(setting.getName())).isPresent())
                     .findFirst()
                     .orElseThrow(() -> CommandException.of(
                             ExitCode.USAGE,

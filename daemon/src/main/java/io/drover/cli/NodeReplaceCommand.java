@@ -3,6 +3,7 @@ package io.drover.cli;
 import io.drover.cli.client.ClusterClient;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
+import io.drover.model.text.NameMatch;
 import io.drover.proto.v1.CreateJoinTokenRequest;
 import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.NodeStatus;
@@ -31,6 +32,7 @@ final class NodeReplaceCommand extends WriteCommand.OfNode {
 
     @Override
     ExitCode run(ClusterClient client) {
+        name = NameMatch.ofNode(name, Lookup.nodeNames(client.status())).orElse(name);
         NodeRemoval removal = new NodeRemoval(this, client, name, LIMIT);
         Optional<NodeStatus> node = removal.node();
         if (node.isPresent()) {

@@ -5,6 +5,7 @@ import io.drover.cli.client.ClusterClient;
 import io.drover.cli.output.Printer;
 import io.drover.cli.output.RulesView;
 import io.drover.cli.shell.ExitCode;
+import io.drover.model.text.NameMatch;
 import io.drover.proto.v1.AddRuleRequest;
 import io.drover.proto.v1.AddRuleResponse;
 import io.drover.proto.v1.AffinityKind;
@@ -14,8 +15,6 @@ import io.drover.proto.v1.RemoveRuleRequest;
 import io.drover.proto.v1.RemoveRuleResponse;
 import io.drover.proto.v1.RuleStatus;
 import io.drover.proto.v1.VmStatus;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -104,7 +103,7 @@ final class RulesCommand {
             client.read(stub -> stub.getConfig(GetConfigRequest.getDefaultInstance())).getRulesList().stream()
                     .filter(each ->
                             each.getRule().getEnforced() && !each.getWhy().isEmpty())
-                    .filter(each -> !Collections.disjoint(each.getRule().getVmsList(), vms))
+                    .filter(each -> vms.stream().anyMatch(vm -> NameMatch.of(vm, each.getRule().getVmsList()).isPresent()))
                     .forEach(each -> program()
                             .note("rule " + each.getRule().getName() + " does not hold: " + each.getWhere()
                                     + "\n  why:   " + each.getWhy()
@@ -113,9 +112,10 @@ final class RulesCommand {
         }
 
         private void warnOfStrangers(ClusterClient client) {
-            List<String> strangers = new ArrayList<>(vms);
-            strangers.removeAll(
-                    client.status().getVmsList().stream().map(VmStatus::getName).toList());
+            List<String> known =
+                    client.status().getVmsList().stream().map(VmStatus::getName).toList();
+            List<String> strangers =
+                    vms.stream().filter(vm -> NameMatch.of(vm, known).isEmpty()).toList();
             if (!strangers.isEmpty()) {
                 program()
                         .note("the cluster has no VM " + String.join(", ", strangers)

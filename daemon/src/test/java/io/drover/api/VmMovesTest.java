@@ -18,6 +18,7 @@ import io.drover.proto.v1.Objection;
 import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.RequestContext;
 import io.drover.proto.v1.Severity;
+import io.drover.proto.v1.VmStatus;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -49,6 +50,9 @@ class VmMovesTest {
                 new Class<?>[] {ClusterAccess.class},
                 (proxy, method, arguments) -> switch (method.getName()) {
                     case "submit" -> submit((Request.MigrateVm) arguments[0]);
+                    case "vm" ->
+                        CompletableFuture.completedFuture(
+                                Optional.of(VmStatus.newBuilder().setName("web").build()));
                     case "agent" -> Optional.of(agent.channel());
                     default -> throw new AssertionError("not asked: " + method);
                 }));
@@ -79,7 +83,7 @@ class VmMovesTest {
     }
 
     private MigrateVmResponse migrate(MigrateVmRequest.Builder request) {
-        return moves.migrate(request.setVm("web").build()).toCompletableFuture().join();
+        return moves.migrate(request.setVm("WEB").build()).toCompletableFuture().join();
     }
 
     private static MigrateVmRequest.Builder plain() {

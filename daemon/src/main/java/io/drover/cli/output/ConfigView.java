@@ -1,5 +1,6 @@
 package io.drover.cli.output;
 
+import io.drover.model.text.Words;
 import io.drover.proto.v1.Setting;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +41,8 @@ public final class ConfigView {
         StringBuilder text = new StringBuilder();
         values.forEach((name, value) -> {
             Setting before = settings.stream()
-                    .filter(setting -> setting.getName().equals(name))
+                    .filter(setting ->
+                            Words.find(name, List.of(setting.getName())).isPresent())
                     .findFirst()
                     .orElse(Setting.getDefaultInstance());
             String after = value.isEmpty() ? before.getDefaultValue() + " (the default)" : value;

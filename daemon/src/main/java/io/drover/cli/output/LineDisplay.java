@@ -1,5 +1,6 @@
 package io.drover.cli.output;
 
+import io.drover.model.text.Printable;
 import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.OperationState;
 import io.drover.proto.v1.OperationStep;
@@ -43,7 +44,7 @@ public final class LineDisplay implements ProgressDisplay {
 
     private void showIfNew(String about, String text) {
         if (!text.equals(shown.put(about, text))) {
-            out.println(Quantities.clock(clock.instant(), zone) + "  " + text);
+            out.println(Quantities.clock(clock.instant(), zone) + "  " + Printable.line(text));
             out.flush();
         }
     }

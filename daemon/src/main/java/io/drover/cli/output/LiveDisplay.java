@@ -1,5 +1,6 @@
 package io.drover.cli.output;
 
+import io.drover.model.text.Printable;
 import io.drover.proto.v1.MoveProgress;
 import io.drover.proto.v1.MoveProgressOfVm;
 import io.drover.proto.v1.OperationRecord;
@@ -43,7 +44,7 @@ public final class LiveDisplay implements ProgressDisplay {
             frame.append("\u001b[").append(drawn).append('A');
         }
         for (String line : lines) {
-            frame.append('\r').append(CLEAR_LINE).append(line).append('\n');
+            frame.append('\r').append(CLEAR_LINE).append(Printable.line(line)).append('\n');
         }
         frame.append(CLEAR_BELOW);
         drawn = lines.size();
