@@ -7,7 +7,6 @@ import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.AddVmResponse;
-import io.drover.proto.v1.ArmRequest;
 import io.drover.proto.v1.BalanceRequest;
 import io.drover.proto.v1.BalanceResponse;
 import io.drover.proto.v1.CancelOperationRequest;
@@ -132,12 +131,9 @@ public final class ClusterServiceServer extends ClusterAdministration {
 
     @Override
     public void balance(BalanceRequest request, StreamObserver<BalanceResponse> out) {
-        // Like a request to arm, it has nothing but a context.
-        ArmRequest bare =
-                ArmRequest.newBuilder().setContext(request.getContext()).build();
         decide(
                 out,
-                () -> new Request.Balance(RequestCodec.arm(bare).context()),
+                () -> new Request.Balance(RequestCodec.context(request.getContext())),
                 submitted -> {
                     BalanceResponse.Builder answer = BalanceResponse.newBuilder()
                             .setPlan(RequestCodec.toProto(submitted.plan()))

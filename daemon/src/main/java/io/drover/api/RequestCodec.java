@@ -271,7 +271,7 @@ final class RequestCodec {
         }
     }
 
-    private static Request.Context context(RequestContext message) {
+    static Request.Context context(RequestContext message) {
         return new Request.Context(
                 message.getActor().isEmpty() ? "unknown" : Printable.line(message.getActor()),
                 Printable.line(message.getReason()),

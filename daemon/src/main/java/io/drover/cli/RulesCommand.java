@@ -103,7 +103,9 @@ final class RulesCommand {
             client.read(stub -> stub.getConfig(GetConfigRequest.getDefaultInstance())).getRulesList().stream()
                     .filter(each ->
                             each.getRule().getEnforced() && !each.getWhy().isEmpty())
-                    .filter(each -> vms.stream().anyMatch(vm -> NameMatch.of(vm, each.getRule().getVmsList()).isPresent()))
+                    .filter(each -> vms.stream()
+                            .anyMatch(vm -> NameMatch.of(vm, each.getRule().getVmsList())
+                                    .isPresent()))
                     .forEach(each -> program()
                             .note("rule " + each.getRule().getName() + " does not hold: " + each.getWhere()
                                     + "\n  why:   " + each.getWhy()

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** An error in one task, such as a class that an upgrade has removed, must not silently stop an agent's work. */
+/** An error in one task must not silently stop an agent's work. */
 class UnexpectedErrorsTest {
     @Test
     void aPeriodicTaskRunsAgain() {
@@ -17,7 +17,7 @@ class UnexpectedErrorsTest {
         try (EventLoop loop = new EventLoop("test", InstantSource.system(), Thread.NORM_PRIORITY)) {
             var unused = loop.every(Duration.ofMillis(10), () -> {
                 if (runs.incrementAndGet() == 1) {
-                    throw new NoClassDefFoundError("gone");
+                    throw new AssertionError("unhandled");
                 }
             });
 

@@ -26,6 +26,8 @@ export const resume = (node) =>
 
 export const evacuate = (node) => operate("Evacuate", node, "EvacuateNode", () => ({ node }));
 
+export const balance = () => operate("Balance", "the hosts", "Balance", () => ({}));
+
 export const clearQuarantine = (node) => operate("Release", node + " from quarantine", "ClearQuarantine", () => ({ node }));
 
 export const cancel = (id, title) => operate("Cancel", title.toLowerCase(), "CancelOperation", () => ({ id }));

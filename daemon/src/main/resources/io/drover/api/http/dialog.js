@@ -14,7 +14,7 @@ function field({ name, label, type = "text", choices, value = "" }) {
   return html`<label class=${type}><span>${label}</span>${input}</label>`;
 }
 
-function foreseen({ plan, report }) {
+function foreseen({ plan, report, notes = [] }) {
   const obstacles = [
     ...(plan?.blocked ?? []).map((each) => ({ what: `${each.vm} cannot move`, why: each.reason, remedy: each.remedy })),
     ...(report?.objections ?? []).map((each) => ({
@@ -33,6 +33,7 @@ function foreseen({ plan, report }) {
           moves.map((move) => [move.vm, words(move.kind), move.target, size(move.memory), move.reason]),
         )
       : nothing,
+    notes.map((note) => html`<p>${note}</p>`),
     moves.length + obstacles.length ? nothing : html`<p>${plan ? "No VM would move." : "Nothing stands in the way."}</p>`,
   ];
 }

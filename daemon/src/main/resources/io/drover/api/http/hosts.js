@@ -84,7 +84,7 @@ export function hosts(snapshot, place) {
   return html`
     <div class="columns">
       <section aria-labelledby="hosts">
-        <div class="title"><h2 id="hosts">${counted(snapshot.matching, "host")}</h2> ${filter("Filter hosts", place)}</div>
+        <div class="title"><h2 id="hosts">${counted(snapshot.matching, "host")}</h2> <div class="buttons">${filter("Filter hosts", place)} ${actions.balance()}</div></div>
         <div class="cards">
           ${nodes.map((node) => card(snapshot, node))}
           ${snapshot.hosted[""] ? html`<article class="card unplaced" data-node=""><h3>On no host</h3>${guests(snapshot, "")}</article>` : nothing}

@@ -3,7 +3,7 @@ import { html, nothing } from "./lit-html.js";
 import { badge, duration, mood, sentence, table, time, total, vmLink, words } from "./format.js";
 import * as actions from "./actions.js";
 
-const title = (operation) => `${sentence(words(operation.kind))} ${operation.node || operation.vm}`;
+const title = ({ kind, node, vm }) => (node || vm ? `${sentence(words(kind))} ${node || vm}` : "Balance");
 
 /** "Running" is good news of a VM, but of an operation it only means that it is not over. */
 const state = (word) => badge(word, word === "Running" ? "busy" : mood(word));

@@ -10,6 +10,7 @@ import io.drover.model.DrainStatus;
 import io.drover.model.FailbackMode;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.FencingState;
+import io.drover.model.ForcedQuorum;
 import io.drover.model.LeaseTerms;
 import io.drover.model.LiveNode;
 import io.drover.model.MigrationFigures;
@@ -163,39 +164,44 @@ final class Samples {
 
     static ClusterSettings settings() {
         return new ClusterSettings(
-                3,
-                9,
-                4,
-                Duration.ofSeconds(2),
-                Duration.ofDays(1),
-                1_000_000,
-                Duration.ofMillis(50),
-                Duration.ofMinutes(5),
-                Duration.ofSeconds(30),
-                new LeaseTerms(
-                        Duration.ofSeconds(8),
-                        Duration.ofSeconds(1),
+                        3,
+                        9,
+                        4,
                         Duration.ofSeconds(2),
-                        Duration.ofSeconds(9),
-                        Duration.ofSeconds(3),
-                        Duration.ofMillis(20),
-                        200),
-                new FailoverPolicy(
-                                false,
-                                Optional.of(AT),
-                                "new switches",
-                                FailbackMode.IMMEDIATE,
-                                ShutdownPolicy.FREEZE,
+                        Duration.ofDays(1),
+                        1_000_000,
+                        Duration.ofMillis(50),
+                        Duration.ofMinutes(5),
+                        Duration.ofSeconds(30),
+                        new LeaseTerms(
+                                Duration.ofSeconds(8),
+                                Duration.ofSeconds(1),
+                                Duration.ofSeconds(2),
+                                Duration.ofSeconds(9),
                                 Duration.ofSeconds(3),
-                                7,
-                                Duration.ofHours(2),
-                                5,
-                                Duration.ofHours(3),
-                                Duration.ofHours(4),
-                                0)
-                        .accepting(9),
-                List.of(new AffinityRule(
-                        "apart", AffinityRule.Kind.SEPARATE, List.of(new VmId("sql1"), new VmId("sql2")), true)));
+                                Duration.ofMillis(20),
+                                200),
+                        new FailoverPolicy(
+                                        false,
+                                        Optional.of(AT),
+                                        "new switches",
+                                        FailbackMode.IMMEDIATE,
+                                        ShutdownPolicy.FREEZE,
+                                        Duration.ofSeconds(3),
+                                        7,
+                                        Duration.ofHours(2),
+                                        5,
+                                        Duration.ofHours(3),
+                                        Duration.ofHours(4),
+                                        0)
+                                .accepting(9),
+                        List.of(new AffinityRule(
+                                "apart",
+                                AffinityRule.Kind.SEPARATE,
+                                List.of(new VmId("sql1"), new VmId("sql2")),
+                                true)))
+                .withForcedQuorum(Optional.of(
+                        new ForcedQuorum(NodeId.setOf(List.of("hv1", "hv2")), NodeId.setOf(List.of("hv3")), "fire")));
     }
 
     static Epoch epoch() {
