@@ -16,6 +16,9 @@ final class ActionResults {
     /** Initial and maximum delay while another host locks the VM's storage. Doubles with each attempt. */
     private static final BackOff LOCKED = new BackOff(Duration.ofMillis(500), Duration.ofSeconds(8));
 
+    /** A copy that must not run may be running beside the real guest, so the first retries come at once. */
+    private static final BackOff COPY = new BackOff(Duration.ofMillis(50), BACK_OFF);
+
     /** About 40 s. */
     private static final int LOCKED_PATIENCE = 8;
 
@@ -50,6 +53,7 @@ final class ActionResults {
         String before = vm.trouble;
         vm.trouble = "";
         vm.lockedTries = 0;
+        vm.copyTries = 0;
         if (action.kind() == PendingAction.Kind.HAND_OVER) {
             vm.handedOver(core.now);
             tellIfStale(vm, before);
@@ -152,7 +156,8 @@ final class ActionResults {
             vm.triedHandOver(core.now);
             return;
         }
-        vm.memory = vm.memory.withNotBefore(core.in(BACK_OFF));
+        Duration pause = action.what().equals(PendingAction.COPY_OFF) ? COPY.after(++vm.copyTries) : BACK_OFF;
+        vm.memory = vm.memory.withNotBefore(core.in(pause));
         if (action.isStart()) {
             vm.memory = vm.memory.withLateStart(core.in(LATE_START));
             count(vm, text);

@@ -94,7 +94,7 @@ final class Actions {
             reads.read(vm);
         } else if (duty instanceof Duty.TurnOffCopy copy) {
             core.tell(Severity.ERROR, Topic.VM, vm.id, "a copy that must not run here is turned off: " + copy.why());
-            call(vm, PendingAction.Kind.STOP, "its copy is turned off", Duration.ZERO);
+            call(vm, PendingAction.Kind.STOP, PendingAction.COPY_OFF, Duration.ZERO);
         } else if (duty instanceof Duty.HandOver) {
             call(vm, PendingAction.Kind.HAND_OVER, "", Duration.ZERO);
         } else {

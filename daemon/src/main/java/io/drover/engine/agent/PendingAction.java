@@ -26,6 +26,9 @@ record PendingAction(
     /** Describes a stop that asks the guest first. */
     static final String SHUT_DOWN = "is shut down";
 
+    /** Describes the stop of a copy that must not run here. */
+    static final String COPY_OFF = "its copy is turned off";
+
     enum Kind {
         START,
         RESTORE,

@@ -72,6 +72,9 @@ final class TrackedVm {
 
     Instant letGoAgainAt = Instant.MIN;
     int lockedTries;
+
+    /** Failed attempts in a row to turn off a copy that must not run here. */
+    int copyTries;
     /** Generation of the newest record that names this node as owner or last owner; negative if unknown. */
     private long lastHere = -1;
 

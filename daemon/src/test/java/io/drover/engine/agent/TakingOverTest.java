@@ -55,6 +55,20 @@ class TakingOverTest {
         assertThat(world.guest(VM)).contains(GuestState.OFF);
     }
 
+    @Test
+    void aCopyThatMustNotRunIsTurnedOffAgainAtOnceIfThatFails() {
+        world.runsHere(VM);
+        world.change(world.record(VM).assignedTo(NodeWorld.OTHER).claimedBy(NodeWorld.OTHER, 1));
+        while (!world.isAsked(NodeDecision.Stop.class)) {
+            world.give(world.act(world.asked.removeFirst()));
+        }
+        world.give(new NodeEvent.Failed(VM, world.next(NodeDecision.Stop.class).id(), FailureKind.OTHER, "busy", ""));
+
+        world.pass(Duration.ofMillis(100));
+
+        assertThat(world.guest(VM)).contains(GuestState.OFF);
+    }
+
     /** A start or restore that the process before has asked for may still come through. */
     @ParameterizedTest
     @EnumSource(names = {"OFF", "SAVED"})
