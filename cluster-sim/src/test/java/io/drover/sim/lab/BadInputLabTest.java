@@ -67,7 +67,8 @@ class BadInputLabTest {
         Command.Result paused = lab.drover("node", "drain", "node2", "--wait", "--yes");
         assertThat(paused.code()).as(paused.all()).isZero();
         try {
-            assertRefused(REFUSED, "last node that is up", "resume or repair", "node", "drain", "node1", "--yes");
+            assertRefused(
+                    REFUSED, "last node that is up", "drover node resume node2", "node", "drain", "node1", "--yes");
         } finally {
             Command.Result resumed = lab.drover("node", "resume", "node2", "--yes", "--wait");
             assertThat(resumed.code()).as(resumed.all()).isZero();
