@@ -128,6 +128,14 @@ class QuorumForcingTest extends FailoverFixture {
     }
 
     @Test
+    void itWaitsUntilANewCoordinatorCouldHaveHeardFromEveryNode() {
+        ClusterModel cluster = withoutMajority(30).newCoordinator().ticks(1);
+
+        assertWaits(cluster, "the coordinator is new");
+        assertThat(cluster.ticks(30).ask(force())).isInstanceOf(Verdict.Accepted.class);
+    }
+
+    @Test
     void itWaitsForAnAgentThatWasStoppedInOrder() {
         ClusterModel cluster = withoutMajority(30);
         cluster.put(cluster.node("hv2").stopping(cluster.now().plusSeconds(30)));

@@ -37,6 +37,9 @@ import java.util.stream.Stream;
 public final class QuorumForcing {
     private static final String NOT_FORCED = "the quorum is not forced";
 
+    /** A node that has not found a new coordinator yet only seems silent. */
+    private static final String SETTLING = "the coordinator is new, and waits one lease for reports";
+
     private QuorumForcing() {}
 
     static Verdict force(ClusterView view, Request.ForceQuorum request) {
@@ -108,6 +111,7 @@ public final class QuorumForcing {
         return members(view)
                 .flatMap(node -> delay(node, view).map(why -> node.id() + " " + why).stream())
                 .findFirst()
+                .or(() -> NodeStates.isSettling(view) ? Optional.of(SETTLING) : Optional.empty())
                 .or(() -> firstVoter(view).isPresent() ? Optional.empty() : Optional.of("no node reports"))
                 .map(why -> new Verdict.Refused(
                         Problem.of(ProblemKind.NO_COORDINATOR, NOT_FORCED + " yet", why, "try again in a minute")));
