@@ -71,7 +71,7 @@ class ServiceLineTest {
 
             @Override
             public List<TestMessage> testNotifications(Path config) {
-                throw new UnsupportedOperationException();
+                return fail("no test message was asked for");
             }
 
             @Override

@@ -51,7 +51,7 @@ class SystemLogTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the event log works there")
     void windowsEventLogSaysWhereItCannotWork() {
         assertThatThrownBy(() -> new WindowsEventLog().write(NOW, EVENT)).hasMessage("this host does not run Windows");
     }
