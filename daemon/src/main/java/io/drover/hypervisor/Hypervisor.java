@@ -49,6 +49,17 @@ public interface Hypervisor extends AutoCloseable {
     void control(VmId vm, GuestControl action);
 
     /**
+     * Restores a saved guest and resumes it. The call may be delayed for so long that the VM has run elsewhere, and its
+     * memory would then corrupt its disks. The default suits hypervisors on which a saved guest keeps other hosts from
+     * starting the VM. All others must run the check once the guest is in memory, where the guard can kill it.
+     *
+     * @param checkPermit throws if the guest may no longer run here; it then stays saved
+     */
+    default void restore(VmId vm, Runnable checkPermit) {
+        control(vm, GuestControl.RESTORE);
+    }
+
+    /**
      * Asks the guest to shut down, and turns it off if it does not in time. Returns once it is off. Does nothing if it
      * is already off.
      *

@@ -49,9 +49,7 @@ final class HostGuests implements Guests, GuestMoves {
 
     private static CompletionStage<Void> on(Workers by, Permit permit, Call call) {
         return by.call(() -> {
-            if (!permit.holds()) {
-                throw new Permit.GoneException();
-            }
+            permit.check();
             call.run();
             return null;
         });
@@ -94,7 +92,11 @@ final class HostGuests implements Guests, GuestMoves {
 
     @Override
     public CompletionStage<Void> control(VmId vm, GuestControl action, Permit permit) {
-        return on(action == GuestControl.PAUSE ? urgent : workers, permit, () -> hypervisor.control(vm, action));
+        return switch (action) {
+            case PAUSE -> on(urgent, permit, () -> hypervisor.control(vm, action));
+            case RESUME, SAVE -> on(workers, permit, () -> hypervisor.control(vm, action));
+            case RESTORE -> on(workers, permit, () -> hypervisor.restore(vm, permit::check));
+        };
     }
 
     @Override

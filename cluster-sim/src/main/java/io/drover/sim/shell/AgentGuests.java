@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** The hypervisor of an agent's host. Workers can be frozen before a call and before checking its permit. */
@@ -114,14 +115,23 @@ final class AgentGuests implements Guests, GuestMoves {
 
     @Override
     public CompletionStage<Void> control(VmId vm, GuestControl action, Permit permit) {
-        return call(permit, (at, done) -> {
-            switch (action) {
-                case PAUSE -> hypervisor.pause(program, vm, done);
-                case RESUME -> hypervisor.resume(program, vm, at, done);
-                case SAVE -> hypervisor.saved().save(program, vm, at, done);
-                case RESTORE -> hypervisor.saved().restore(program, vm, at, done);
-            }
-        });
+        return switch (action) {
+            case PAUSE -> call(permit, (at, done) -> hypervisor.pause(program, vm, done));
+            case RESUME -> call(permit, (at, done) -> hypervisor.resume(program, vm, at, done));
+            case SAVE -> call(permit, (at, done) -> hypervisor.saved().save(program, vm, at, done));
+            case RESTORE -> restore(vm, permit);
+        };
+    }
+
+    private CompletionStage<Void> restore(VmId vm, Permit permit) {
+        boolean[] isDenied = {false};
+        BooleanSupplier isPermitted = () -> {
+            isDenied[0] = !permit.holds();
+            return !isDenied[0];
+        };
+        return call(permit, (at, done) -> hypervisor.saved().restore(program, vm, at, isPermitted, done))
+                .exceptionallyCompose(
+                        failure -> CompletableFuture.failedStage(isDenied[0] ? new Permit.GoneException() : failure));
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.drover.model.VmId;
 import io.drover.sim.kernel.Program;
 import io.drover.sim.world.SimHypervisor.Done;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** Saves the memory of simulated guests, and restores it. */
 public final class SavedGuests {
@@ -39,8 +40,9 @@ public final class SavedGuests {
      * Restores and resumes a saved guest.
      *
      * @param decidedAt virtual time at which the caller checked that it may do so
+     * @param isPermitted asked once the memory is loaded; a hypervisor with registrations resumes without asking
      */
-    public void restore(Program caller, VmId vm, long decidedAt, Done done) {
+    public void restore(Program caller, VmId vm, long decidedAt, BooleanSupplier isPermitted, Done done) {
         calls.call(caller, calls.startTime(), done, () -> {
             Guest guest = host.guests.get(vm);
             if (guest != null && guest.state == GuestState.RUNNING) {
@@ -57,6 +59,9 @@ public final class SavedGuests {
                 host.become(guest, GuestState.OFF, "has memory that is older than its disks");
                 return SimHypervisor.failure(
                         Kind.REFUSED, "the disks of VM '" + vm + "' have changed since it was saved");
+            }
+            if (!host.world.hasRegistrations() && !isPermitted.getAsBoolean()) {
+                return SimHypervisor.failure(Kind.REFUSED, "VM '" + vm + "' may no longer run on " + host.self);
             }
             boolean isOutdated = guest.savedAfter != host.world.storage().openings(vm);
             Optional<HypervisorException> failed =

@@ -147,6 +147,21 @@ class RegistrationMoveTest {
     }
 
     @Test
+    void savedMemoryCannotBeRestoredAfterTheVmHasRunElsewhere() {
+        site.runningVmIn(PLACE);
+        await("that it executes").atMost(LIMIT).until(() -> site.ticks() > 0);
+        one.control(VM, GuestControl.SAVE);
+        fails(Kind.STORAGE_LOCKED, () -> site.two.start(spec()));
+
+        site.hosts.host("HV1").powerOff();
+        startsOnHv2();
+        site.two.control(VM, GuestControl.SAVE);
+        site.hosts.host("HV1").powerOn();
+
+        fails(Kind.STORAGE_UNREACHABLE, () -> one.restore(VM, () -> {}));
+    }
+
+    @Test
     void savedMemoryThatIsForgottenIsDiscardedAndTheVmBootsElsewhere() {
         site.runningVmIn(PLACE);
         await("that it executes").atMost(LIMIT).until(() -> site.ticks() > 0);

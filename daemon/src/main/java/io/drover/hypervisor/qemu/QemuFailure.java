@@ -2,9 +2,12 @@ package io.drover.hypervisor.qemu;
 
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
+import java.util.regex.Pattern;
 
 /** Translates QEMU's error messages into exceptions. */
 final class QemuFailure {
+    private static final Pattern LOCKED = Pattern.compile("Failed to (get (shared )?\"|lock byte)");
+
     private QemuFailure() {}
 
     /**
@@ -15,7 +18,7 @@ final class QemuFailure {
      */
     static HypervisorException of(String what, String text) {
         String message = "cannot " + what + ": " + text;
-        if (text.contains("Failed to get \"") || text.contains("Failed to lock byte")) {
+        if (LOCKED.matcher(text).find()) {
             return new HypervisorException(
                     Kind.STORAGE_LOCKED, message, "find the QEMU that has the disk open and end it there");
         }

@@ -144,8 +144,13 @@ public final class QemuHypervisor implements Hypervisor {
             case PAUSE -> GuestExecution.pause(guest);
             case RESUME -> GuestExecution.resume(guest);
             case SAVE -> SavedMemory.save(guest);
-            case RESTORE -> SavedMemory.restore(guest);
+            case RESTORE -> restore(vm, () -> {});
         }
+    }
+
+    @Override
+    public void restore(VmId vm, Runnable checkPermit) {
+        SavedMemory.restore(guest(vm), checkPermit);
     }
 
     @Override

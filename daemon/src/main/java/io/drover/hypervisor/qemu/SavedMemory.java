@@ -83,8 +83,10 @@ final class SavedMemory {
     /**
      * Restores and resumes the guest unless it is running. On failure it stays saved, unless its disks have changed,
      * since stale memory would corrupt them.
+     *
+     * @param checkPermit throws if the loaded guest must not run
      */
-    static void restore(QemuGuest guest) {
+    static void restore(QemuGuest guest, Runnable checkPermit) {
         Optional<RunState> now = guest.observe();
         if (now.isPresent()) {
             if (now.get().state() == GuestState.RUNNING) {
@@ -108,9 +110,10 @@ final class SavedMemory {
         try {
             guest.setCapability(true, "events");
             copy(guest, "restore", "migrate-incoming", "cat " + folder.memory());
+            checkPermit.run();
             folder.setMemoryAside();
             letGo(guest);
-        } catch (HypervisorException e) {
+        } catch (RuntimeException e) {
             end(guest);
             throw e;
         }

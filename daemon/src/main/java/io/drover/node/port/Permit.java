@@ -11,6 +11,13 @@ public interface Permit {
     /** Returns whether the permit is still valid. */
     boolean holds();
 
+    /** Throws {@link GoneException} unless the permit is still valid. */
+    default void check() {
+        if (!holds()) {
+            throw new GoneException();
+        }
+    }
+
     /** Signals that a call was skipped because its permit was no longer valid. */
     final class GoneException extends RuntimeException {
         private static final long serialVersionUID = 1L;

@@ -1,6 +1,7 @@
 package io.drover.hypervisor.qemu;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
@@ -203,6 +204,32 @@ class QemuHypervisorTest extends HypervisorContract {
         assertThat(state(A)).contains(GuestState.OFF);
         host(A).start(vm(VM));
         assertThat(state(A)).contains(GuestState.RUNNING);
+    }
+
+    @Test
+    void restoreChecksThePermitOnceTheGuestHoldsItsDisks() {
+        host(A).start(vm(VM));
+        awaitCounting(A);
+        host(A).control(VM, GuestControl.SAVE);
+        long saved = counter(A, VM);
+        IllegalStateException denial = new IllegalStateException("the lease has ended");
+
+        assertThatThrownBy(() -> host(A).restore(VM, () -> {
+                    assertThat(state(A)).contains(GuestState.PAUSED);
+                    assertThatExceptionOfType(HypervisorException.class)
+                            .isThrownBy(() -> host(B).start(vm(VM)))
+                            .satisfies(refusal -> assertThat(refusal.kind())
+                                    .as(refusal.getMessage())
+                                    .isEqualTo(Kind.STORAGE_LOCKED));
+                    throw denial;
+                }))
+                .isSameAs(denial);
+
+        assertThat(state(A)).contains(GuestState.SAVED);
+        assertThat(counter(A, VM)).isEqualTo(saved);
+        host(A).restore(VM, () -> {});
+        awaitCounting(A);
+        assertThat(counter(A, VM)).isGreaterThan(saved);
     }
 
     @Test

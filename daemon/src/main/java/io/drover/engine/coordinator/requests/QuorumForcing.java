@@ -140,7 +140,8 @@ public final class QuorumForcing {
         if (lease == LeaseState.HELD || lease == LeaseState.ENDING) {
             return Optional.of("still holds a lease");
         }
-        // The records may lack a failover that the lost majority made. Saved memory is checked against the disks.
+        // The records may lack a failover that the lost majority made. Saved guests may pass: QEMU checks their disks,
+        // and Hyper-V keeps their memory in files that another host would have taken.
         return node.guests().values().stream()
                 .filter(guest ->
                         guest.state() == GuestState.PAUSED && view.vms().get(guest.vm()) != null)
