@@ -284,8 +284,13 @@ final class LabNode {
 
     /** Returns how long the node's guests may keep running without a renewal; zero if they may not run. */
     Duration leaseLeft() {
+        return leaseLeft(root.resolve(name));
+    }
+
+    /** Returns how long the guard of the agent with this data folder still lets guests run. */
+    static Duration leaseLeft(Path data) {
         try {
-            Path file = root.resolve(name).resolve("guard").resolve("deadlines");
+            Path file = data.resolve("guard").resolve("deadlines");
             long left = DeadlineFile.existing(file, BootMark.ofKernel())
                     .read()
                     .map(deadlines -> deadlines.holdAt() - System.nanoTime())

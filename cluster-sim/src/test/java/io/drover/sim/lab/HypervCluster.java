@@ -1,6 +1,7 @@
 package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -13,9 +14,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Three nodes on emulated Hyper-V hosts, brought up and asked by the commands that people type. HV1 is the host of node1. */
 final class HypervCluster implements AutoCloseable {
@@ -46,11 +49,13 @@ final class HypervCluster implements AutoCloseable {
     }
 
     /**
-     * Brings it up.
+     * Brings it up, and waits until every node has the given lease. Under the default one, a busy machine delays the
+     * pause of an emulated guest for so long that the guard turns it off.
      *
+     * @param lease at least {@link Lab#SHORT_LEASE}
      * @param more further options of {@code drover local up}
      */
-    void up(int vms, String... more) {
+    void up(int vms, Duration lease, String... more) {
         List<String> arguments =
                 new ArrayList<>(List.of("local", "up", "--nodes", "3", "--vms", Integer.toString(vms)));
         arguments.addAll(List.of("--hypervisor", "hyperv-emulated", "--base-port", "0"));
@@ -59,7 +64,23 @@ final class HypervCluster implements AutoCloseable {
         synchronized (Lab.STARTING) {
             Command.Result up = droverProcess(arguments.toArray(String[]::new));
             assertThat(up.code()).as(up.all()).isZero();
+            setLease(lease);
         }
+    }
+
+    private void setLease(Duration lease) {
+        Duration half = lease.dividedBy(2);
+        succeeds(
+                "config",
+                "set",
+                "lease.duration=" + lease.toMillis() + "ms",
+                "lease.pauseBefore=3s",
+                "failover.suspectAfter=" + half.toMillis() + "ms");
+        await("leases of " + lease)
+                .atMost(Lab.LIMIT)
+                .until(() -> Stream.of("node1", "node2", "node3")
+                        .allMatch(node ->
+                                LabNode.leaseLeft(directory.resolve(node)).compareTo(half) > 0));
     }
 
     /** A command that ends with 0. */

@@ -54,7 +54,7 @@ class HypervDrainTest {
     @Test
     void allVmsOfADrainedHostArriveNoneRestartsAndTheyReturn() throws IOException {
         // The hosts of the other tests speak English.
-        cluster.up(VMS, "--locale", "ja-JP");
+        cluster.up(VMS, Lab.LONG_LEASE, "--locale", "ja-JP");
         assertThat(captions()).as("the hosts' language").hasSize(2).containsOnly("仮想マシン");
         Map<String, String> before = places();
         assertThat(before).hasSize(VMS).containsValue(DRAINED);

@@ -34,7 +34,7 @@ class HypervHandOverTest {
     @BeforeEach
     void bringUp() throws IOException {
         cluster = new HypervCluster(home);
-        cluster.up(1);
+        cluster.up(1, Lab.SHORT_LEASE);
     }
 
     @AfterEach

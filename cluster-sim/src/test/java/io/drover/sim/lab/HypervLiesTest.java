@@ -36,7 +36,7 @@ class HypervLiesTest {
     @BeforeEach
     void bringUp() throws IOException {
         cluster = new HypervCluster(home);
-        cluster.up(2);
+        cluster.up(2, Lab.LONG_LEASE);
     }
 
     @AfterEach
@@ -61,7 +61,9 @@ class HypervLiesTest {
             await("that one of both is turned off")
                     .atMost(LIMIT)
                     .until(() -> both.hostsLately().size() == 1 && both.node().equals(both.onlyHost()));
-            assertThat(both.truth().restarts(both.guid)).isZero();
+            assertThat(both.truth().restarts(both.guid))
+                    .as(cluster.log("node2") + cluster.log("node3"))
+                    .isZero();
 
             Command.Result failed = lost.result();
             assertThat(failed.code()).as(failed.all()).isNotZero();

@@ -20,9 +20,7 @@ class HypervOutageTest {
     @Test
     void guestIsSavedDuringALongOutageAndContinuesWithoutARestart(@TempDir Path home) throws Exception {
         try (HypervCluster cluster = new HypervCluster(home)) {
-            cluster.up(1);
-            cluster.succeeds(
-                    "config", "set", "lease.duration=" + Lab.SHORT_LEASE.toSeconds() + "s", "lease.pauseBefore=3s");
+            cluster.up(1, Lab.SHORT_LEASE);
             // Otherwise the other two might take the VM before its owner is heard again.
             cluster.succeeds("disarm", "--reason", "test", "--yes");
             await("three voters")
@@ -34,7 +32,8 @@ class HypervOutageTest {
             try {
                 await("the save")
                         .atMost(Lab.LIMIT)
-                        .until(() -> cluster.log("node1").matches("(?s).*vm01: is (saved|turned off).*"));
+                        .untilAsserted(
+                                () -> assertThat(cluster.log("node1")).containsPattern("vm01: is (saved|turned off)"));
             } finally {
                 LabNode.signal("CONT", others);
             }
