@@ -53,7 +53,7 @@ public final class Channels implements AutoCloseable {
 
     /**
      * Returns the channel to an agent. It connects on first use and reconnects automatically, with a backoff of up to
-     * two minutes that this call resets.
+     * two minutes that this call resets. Do not keep the channel: it may be replaced.
      *
      * @param address host:port
      * @throws IllegalStateException if this is closed
@@ -87,9 +87,13 @@ public final class Channels implements AutoCloseable {
                 .maxInboundMessageSize(REQUEST_BYTES_MAX);
     }
 
-    /** Makes later calls use new connections, and so a renewed certificate. Calls in progress continue. */
+    /**
+     * Makes later calls present a renewed certificate. Calls in progress continue. A new connection is not enough,
+     * because its channel would resume the old TLS session, which carries the old certificate.
+     */
     public synchronized void reconnect() {
-        byAddress.values().forEach(ManagedChannel::enterIdle);
+        byAddress.values().forEach(ManagedChannel::shutdown);
+        byAddress.clear();
     }
 
     /** Closes all channels immediately and cancels their calls. */
