@@ -111,7 +111,7 @@ final class ActionResults {
             case RESUME, RECOVERY_RESUME -> vm.becomes(GuestState.RUNNING);
             case PAUSE -> vm.becomes(GuestState.PAUSED);
             case SAVE, SET_ASIDE -> vm.becomes(GuestState.SAVED);
-            case STOP, TURN_OFF -> {
+            case SHUT_DOWN, STOP, STOP_COPY, TURN_OFF -> {
                 vm.becomes(GuestState.OFF);
                 // This stop is not a VM failure, and the VM may be asked to run again.
                 vm.memory = vm.memory.withStartable(true);
@@ -156,7 +156,7 @@ final class ActionResults {
             vm.triedHandOver(core.now);
             return;
         }
-        Duration pause = action.what().equals(PendingAction.COPY_OFF) ? COPY.after(++vm.copyTries) : BACK_OFF;
+        Duration pause = action.kind() == PendingAction.Kind.STOP_COPY ? COPY.after(++vm.copyTries) : BACK_OFF;
         vm.memory = vm.memory.withNotBefore(core.in(pause));
         if (action.isStart()) {
             vm.memory = vm.memory.withLateStart(core.in(LATE_START));

@@ -74,12 +74,10 @@ final class Actions {
             call(vm, PendingAction.Kind.RESTORE, "is restored", Duration.ZERO);
         } else if (duty instanceof Duty.Resume) {
             call(vm, PendingAction.Kind.RESUME, "is resumed", Duration.ZERO);
+        } else if (duty instanceof Duty.Stop stop && stop.grace().isZero()) {
+            call(vm, PendingAction.Kind.STOP, "is turned off", Duration.ZERO);
         } else if (duty instanceof Duty.Stop stop) {
-            call(
-                    vm,
-                    PendingAction.Kind.STOP,
-                    stop.grace().isZero() ? "is turned off" : PendingAction.SHUT_DOWN,
-                    stop.grace());
+            call(vm, PendingAction.Kind.SHUT_DOWN, "is shut down", stop.grace());
         } else if (duty instanceof Duty.Save) {
             call(vm, PendingAction.Kind.SAVE, "is saved", SAVING);
         } else {
@@ -94,7 +92,7 @@ final class Actions {
             reads.read(vm);
         } else if (duty instanceof Duty.TurnOffCopy copy) {
             core.tell(Severity.ERROR, Topic.VM, vm.id, "a copy that must not run here is turned off: " + copy.why());
-            call(vm, PendingAction.Kind.STOP, PendingAction.COPY_OFF, Duration.ZERO);
+            call(vm, PendingAction.Kind.STOP_COPY, "its copy is turned off", Duration.ZERO);
         } else if (duty instanceof Duty.HandOver) {
             call(vm, PendingAction.Kind.HAND_OVER, "", Duration.ZERO);
         } else {
@@ -124,7 +122,7 @@ final class Actions {
             case RESUME, RECOVERY_RESUME -> new NodeDecision.Control(vm.id, id, GuestControl.RESUME);
             case PAUSE -> new NodeDecision.Control(vm.id, id, GuestControl.PAUSE);
             case SAVE, SET_ASIDE -> new NodeDecision.Control(vm.id, id, GuestControl.SAVE);
-            case STOP, TURN_OFF -> new NodeDecision.Stop(vm.id, id, grace);
+            case SHUT_DOWN, STOP, STOP_COPY, TURN_OFF -> new NodeDecision.Stop(vm.id, id, grace);
             case FORGET, RECOVERY_DESTROY -> new NodeDecision.Forget(vm.id, id);
             case HAND_OVER ->
                 new NodeDecision.HandOver(

@@ -23,12 +23,6 @@ record PendingAction(
         Optional<Duty.Store> store,
         Optional<Recovery.Write> recovery) {
 
-    /** Describes a stop that asks the guest first. */
-    static final String SHUT_DOWN = "is shut down";
-
-    /** Describes the stop of a copy that must not run here. */
-    static final String COPY_OFF = "its copy is turned off";
-
     enum Kind {
         START,
         RESTORE,
@@ -36,7 +30,12 @@ record PendingAction(
         RESUME,
         /** Pauses a guest to self-fence. */
         PAUSE,
+        /** Asks a guest to shut down, and turns it off if it takes too long. */
+        SHUT_DOWN,
+        /** Turns a guest off as requested. */
         STOP,
+        /** Turns off a copy that must not run here. */
+        STOP_COPY,
         /** Saves a guest for another node. */
         SAVE,
         /** Turns a guest off to self-fence. */
@@ -72,7 +71,7 @@ record PendingAction(
     /** Describes what the call did, now that it has succeeded. A hypervisor turns off a guest that uses up its time. */
     String outcome(Instant now) {
         boolean isLate = !now.isBefore(givenUpAt.minus(NodeCore.CALL_PATIENCE));
-        return what.equals(SHUT_DOWN) && isLate ? "did not shut down in time and is turned off" : what;
+        return kind == Kind.SHUT_DOWN && isLate ? "did not shut down in time and is turned off" : what;
     }
 
     /** Returns whether this call is part of a recovery. */
@@ -83,6 +82,11 @@ record PendingAction(
     /** Returns whether this call starts the guest from its disks or its saved memory. */
     boolean isStart() {
         return kind == Kind.START || kind == Kind.RESTORE;
+    }
+
+    /** Returns whether this call stops the guest because of its record. */
+    boolean isStop() {
+        return kind == Kind.SHUT_DOWN || kind == Kind.STOP || kind == Kind.STOP_COPY;
     }
 
     /** Returns whether this call is part of self-fencing. */

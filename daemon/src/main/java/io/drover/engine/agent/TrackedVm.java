@@ -206,7 +206,7 @@ final class TrackedVm {
 
     /** Returns whether a stop call is pending. */
     boolean isShuttingDown() {
-        return call != null && call.kind() == PendingAction.Kind.STOP;
+        return call != null && call.isStop();
     }
 
     /** Returns whether a start call is pending. */

@@ -149,7 +149,7 @@ public final class Voters {
      */
     private static boolean isEarlierEraOver(ClusterView view) {
         return view.nodes().values().stream()
-                .filter(node -> node.record().incarnation() > 0 && !NodeStates.isGone(node.record()))
+                .filter(node -> NodeStates.isMember(node.record()))
                 .allMatch(node -> node.report()
                         .map(NodeReport::voters)
                         .filter(used -> used.version() == 0

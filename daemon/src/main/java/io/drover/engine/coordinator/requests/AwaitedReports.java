@@ -1,6 +1,7 @@
 package io.drover.engine.coordinator.requests;
 
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.Whereabouts;
 import io.drover.model.NodeId;
 import io.drover.model.Phase;
@@ -18,10 +19,20 @@ public final class AwaitedReports {
     /** Returns whether to defer a request briefly. */
     public static boolean isAwaited(ClusterView view, Request request) {
         return whereabouts(view, request).filter(Whereabouts::isPassing).isPresent()
+                || (choosesHosts(request)
+                        && view.nodes().values().stream().anyMatch(node -> NodeStates.isJoining(node, view)))
                 || (request instanceof Request.RemoveVm remove
                         && view.vm(remove.vm())
                                 .flatMap(record -> VmRequests.unsettled(view, record))
                                 .isPresent());
+    }
+
+    private static boolean choosesHosts(Request request) {
+        return request instanceof Request.MigrateVm
+                || request instanceof Request.Drain
+                || request instanceof Request.Evacuate
+                || request instanceof Request.Resume
+                || request instanceof Request.Balance;
     }
 
     /** Returns the guests in deferred requests that the node must list as clustered. */

@@ -151,8 +151,7 @@ public final class QuorumForcing {
     }
 
     private static Stream<NodeView> members(ClusterView view) {
-        return view.nodes().values().stream()
-                .filter(node -> node.record().incarnation() > 0 && !NodeStates.isGone(node.record()));
+        return view.nodes().values().stream().filter(node -> NodeStates.isMember(node.record()));
     }
 
     /** Ends a forced quorum once most of the former voters and servers are back. Removed nodes do not count. */

@@ -39,7 +39,7 @@ public final class NodeStates {
 
     public static NodeState of(NodeView node, ClusterView view) {
         NodeRecord record = node.record();
-        if (isGone(record) || record.incarnation() == 0) {
+        if (!isMember(record)) {
             return NodeState.DOWN;
         } else if (record.fencing() == FencingState.FENCING) {
             return NodeState.ISOLATED;
@@ -60,7 +60,13 @@ public final class NodeStates {
         return record.fencing() == FencingState.FENCED || record.fencing() == FencingState.LEFT;
     }
 
-    private static boolean isJoining(NodeView node, ClusterView view) {
+    /** Whether the node has joined and is not gone. */
+    public static boolean isMember(NodeRecord record) {
+        return record.incarnation() > 0 && !isGone(record);
+    }
+
+    /** Whether the node has a session, so that its first report to this coordinator is about to arrive. */
+    public static boolean isJoining(NodeView node, ClusterView view) {
         if (node.report().isPresent() || node.live().isEmpty()) {
             return false;
         }
