@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
 import io.drover.disk.BootMark;
 import io.drover.disk.DeadlineFile;
+import io.drover.engine.guard.Deadlines;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -284,18 +285,17 @@ final class LabNode {
 
     /** Returns how long the node's guests may keep running without a renewal; zero if they may not run. */
     Duration leaseLeft() {
-        return leaseLeft(root.resolve(name));
+        long left = deadlines(root.resolve(name))
+                .map(found -> found.holdAt() - System.nanoTime())
+                .orElse(0L);
+        return Duration.ofNanos(Math.max(0, left));
     }
 
-    /** Returns how long the guard of the agent with this data folder still lets guests run. */
-    static Duration leaseLeft(Path data) {
+    /** Reads what the agent with this data folder has told its guard. */
+    static Optional<Deadlines> deadlines(Path data) {
         try {
-            Path file = data.resolve("guard").resolve("deadlines");
-            long left = DeadlineFile.existing(file, BootMark.ofKernel())
-                    .read()
-                    .map(deadlines -> deadlines.holdAt() - System.nanoTime())
-                    .orElse(0L);
-            return Duration.ofNanos(Math.max(0, left));
+            return DeadlineFile.existing(data.resolve("guard").resolve("deadlines"), BootMark.ofKernel())
+                    .read();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -15,6 +15,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -56,20 +57,26 @@ final class HypervCluster implements AutoCloseable {
      * @param more further options of {@code drover local up}
      */
     void up(int vms, Duration lease, String... more) {
+        synchronized (Lab.STARTING) {
+            upWithDefaultLease(vms, more);
+            setLease(lease);
+        }
+    }
+
+    /** Brings it up for a test that has the machine to itself. */
+    void upWithDefaultLease(int vms, String... more) {
         List<String> arguments =
                 new ArrayList<>(List.of("local", "up", "--nodes", "3", "--vms", Integer.toString(vms)));
         arguments.addAll(List.of("--hypervisor", "hyperv-emulated", "--base-port", "0"));
         arguments.addAll(List.of("--directory", directory.toString()));
         arguments.addAll(List.of(more));
-        synchronized (Lab.STARTING) {
-            Command.Result up = droverProcess(arguments.toArray(String[]::new));
-            assertThat(up.code()).as(up.all()).isZero();
-            setLease(lease);
-        }
+        Command.Result up = droverProcess(arguments.toArray(String[]::new));
+        assertThat(up.code()).as(up.all()).isZero();
     }
 
     private void setLease(Duration lease) {
         Duration half = lease.dividedBy(2);
+        Duration threeQuarters = lease.multipliedBy(3).dividedBy(4);
         succeeds(
                 "config",
                 "set",
@@ -79,8 +86,7 @@ final class HypervCluster implements AutoCloseable {
         await("leases of " + lease)
                 .atMost(Lab.LIMIT)
                 .until(() -> Stream.of("node1", "node2", "node3")
-                        .allMatch(node ->
-                                LabNode.leaseLeft(directory.resolve(node)).compareTo(half) > 0));
+                        .allMatch(node -> leaseEnd(node).isAfter(Instant.now().plus(threeQuarters))));
     }
 
     /** A command that ends with 0. */
@@ -140,6 +146,12 @@ final class HypervCluster implements AutoCloseable {
         String written = Files.readString(directory.resolve(node + ".pid"));
         return ProcessHandle.of(Long.parseLong(written.substring(0, written.indexOf(' '))))
                 .orElseThrow();
+    }
+
+    /** Returns when a node's lease ends unless it is renewed. */
+    Instant leaseEnd(String node) {
+        long end = LabNode.deadlines(directory.resolve(node)).orElseThrow().killAt();
+        return Instant.now().plusNanos(end - System.nanoTime());
     }
 
     String log(String node) throws IOException {

@@ -174,4 +174,17 @@ class LeaseHolderTest {
         assertThat(holder.wanted()).isLessThan(Duration.ofMinutes(1));
         assertThat(holder.longestWanted()).isEqualTo(Duration.ofMinutes(1));
     }
+
+    @Test
+    void promisesOfTheFormerVotersOutliveAChangeButNotAForcing() {
+        holder.granted(A, 0);
+        holder.granted(B, 0);
+
+        holder.learned(THREE.without(A));
+        assertThat(holder.state(seconds(1))).isEqualTo(LeaseState.HELD);
+
+        holder.learned(THREE.forcedTo(C));
+        assertThat(holder.state(seconds(1))).isEqualTo(LeaseState.NONE);
+        assertThat(holder.incarnation()).isEqualTo(7);
+    }
 }

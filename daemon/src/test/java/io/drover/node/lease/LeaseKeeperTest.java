@@ -6,6 +6,7 @@ import io.drover.engine.agent.NodeCore;
 import io.drover.engine.guard.Deadlines;
 import io.drover.engine.lease.Drift;
 import io.drover.model.LeaseState;
+import io.drover.model.NodeId;
 import io.drover.model.VoterSet;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -203,5 +204,39 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
         loop.pass(TERMS.renewEvery());
 
         assertThat(told.answers).contains("c SILENT");
+    }
+
+    @Test
+    void forcedVotersEndTheLeaseAtOnce() {
+        LeaseKeeper keeper = held(1);
+        silent.addAll(List.of(B, C));
+
+        keeper.votersAre(voters.forcedTo(new NodeId("d")));
+
+        assertThat(keeper.state()).isEqualTo(LeaseState.NONE);
+    }
+
+    @Test
+    void newerVotersAreAskedWithoutWaitingForTheNextRenewal() {
+        LeaseKeeper keeper = held(1);
+        VoterSet next = voters.without(C);
+        assertThat(desks.get(B).announce(next, Map.of(), 1)).isCompleted();
+        told.answers.clear();
+
+        keeper.renew();
+
+        assertThat(told.answers).contains("b GRANTED");
+    }
+
+    @Test
+    void oneRenewalIsCountedForEachRoundOfAnswers() {
+        held(1);
+        told.margins.clear();
+
+        loop.pass(TERMS.renewEvery().multipliedBy(4));
+
+        assertThat(told.margins)
+                .hasSize(4)
+                .allSatisfy(margin -> assertThat(margin).isEqualTo(LENGTH.minus(TERMS.renewEvery())));
     }
 }

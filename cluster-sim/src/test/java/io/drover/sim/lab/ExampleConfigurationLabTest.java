@@ -1,0 +1,71 @@
+package io.drover.sim.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three Debian hosts, each with its own name at 127.0.1.1, and the example configuration with only its names changed. */
+@Tag("laboratory")
+@EnabledIfSystemProperty(named = "drover.slow", matches = "true", disabledReason = "OwnNameLabTest covers such hosts")
+class ExampleConfigurationLabTest {
+    private static final int HOSTS = 3;
+    private static final int GRPC = 7443;
+    private static final int HTTP = 7480;
+
+    @TempDir
+    private Path root;
+
+    @Test
+    void threeHostsFormACluster() throws IOException {
+        assumeTrue(Shell.run("id", "-u").strip().equals("0"), "network namespaces need root");
+        List<LabNode> nodes = new ArrayList<>();
+        try (LabNetwork network = LabNetwork.of(HOSTS)) {
+            try {
+                for (int id = 1; id <= HOSTS; id++) {
+                    LabNode node = new LabNode(root, withOwnData(network.site(id)), id, GRPC, HTTP, Map.of(), 1, false);
+                    nodes.add(node);
+                    Files.writeString(node.config(), example(id));
+                    node.startAgent();
+                }
+
+                for (LabNode node : nodes) {
+                    await().atMost(Lab.LIMIT)
+                            .untilAsserted(() -> assertThat(
+                                            Command.run(root, Map.of(), List.of("status", "--agents", node.address()))
+                                                    .all())
+                                    .as(Files.readString(node.log()))
+                                    .containsPattern("(?s)3 of 3 answer.*node1 +Up.*node2 +Up.*node3 +Up"));
+                }
+            } finally {
+                nodes.forEach(LabNode::crash);
+            }
+        }
+    }
+
+    private static String example(int id) throws IOException {
+        return Files.readString(Path.of("../deploy/agent.example.yaml"))
+                .replaceAll("(?m)^node: node1", "node: node" + id)
+                .replaceAll("(?m)^    id: 1", "    id: " + id)
+                .replaceAll("(advertisedGrpc|migrationHost): hv1", "$1: hv" + id)
+                .replaceAll("hv(\\d)\\.example", "host$1.lab");
+    }
+
+    /** Gives a host its own /var/lib. The mount is private, because {@code ip netns exec} unshares all mounts. */
+    private LabSite withOwnData(LabSite site) throws IOException {
+        List<String> prefix = new ArrayList<>(site.prefix());
+        Path data = Files.createDirectory(root.resolve(site.host()));
+        prefix.addAll(List.of("sh", "-c", "mount --bind \"$0\" /var/lib && exec \"$@\"", data.toString()));
+        return new LabSite(site.host(), site.address(), prefix, site.namespace());
+    }
+}

@@ -1,0 +1,57 @@
+package io.drover.sim.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Five hosts are shut down one after another, and the last one runs on alone. */
+@Tag("laboratory")
+@EnabledIfSystemProperty(named = "drover.slow", matches = "true", disabledReason = "five hosts start twice")
+class LastHostLabTest {
+    private static final List<String> VMS = List.of("vm1", "vm2");
+    private static final String LAST = "node5";
+
+    /** Without the shutdown hook, the agent only gets the signal that {@code systemctl stop} sends. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void itsGuestsRunOnAllReturnAndNobodyIsFenced(boolean hasShutdownHook) {
+        try (Lab lab = Lab.start(false, 1024, 1024, 1024, 1024, 1024)) {
+            lab.setLease(Lab.SHORT_LEASE);
+            lab.setSetting("failover.suspectAfter", "5s");
+            lab.awaitVoters();
+            lab.addGuest("vm1", hasShutdownHook ? "node1" : LAST, 32, 1);
+            lab.addGuest("vm2", LAST, 32, 1);
+
+            for (LabNode node : lab.nodesBut(LAST)) {
+                if (hasShutdownHook) {
+                    succeeds(lab, "node", "leave", "--config", node.config().toString());
+                }
+                node.stopAgent();
+                node.crash();
+            }
+
+            lab.awaitStatus("one voter", status -> status.getQuorum().getVotersCount() == 1);
+            succeeds(lab, "vm", "add", "late", "--memory", "32MiB", "--state", "off");
+            succeeds(lab, "vm", "remove", "late");
+            Guests.assertCounting(lab, VMS);
+
+            lab.nodesBut(LAST).forEach(LabNode::startAgent);
+            lab.awaitAllUp();
+            lab.awaitVoters();
+            Guests.assertCounting(lab, VMS);
+            Guests.assertUnharmed(lab, VMS);
+            assertThat(lab.events())
+                    .isNotEmpty()
+                    .noneMatch(event -> event.getText().contains("fenced"));
+        }
+    }
+
+    private static void succeeds(Lab lab, String... arguments) {
+        Command.Result result = lab.drover(arguments);
+        assertThat(result.code()).as(result.all()).isZero();
+    }
+}

@@ -1,0 +1,119 @@
+package io.drover.sim.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.drover.model.LeaseTerms;
+import io.drover.sim.hyperv.storage.GuestTicks;
+import io.drover.sim.hyperv.storage.Tick;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** By their own disks, all guests of a full Hyper-V host stand still before other hosts may start them. */
+@Tag("laboratory")
+@Isolated("it measures time")
+@EnabledIfSystemProperty(
+        named = "drover.slow",
+        matches = "true",
+        disabledReason = "hundreds of VMs take minutes to start")
+class ManyGuestsLabTest {
+    /** A running guest writes to its disk several times within this time. */
+    private static final Duration QUIET = Duration.ofSeconds(3);
+
+    @TempDir
+    private Path home;
+
+    @ParameterizedTest
+    @ValueSource(ints = {25, 100})
+    void whenItsAgentHangs(int guests) throws IOException {
+        try (HypervCluster cluster = new HypervCluster(home)) {
+            List<String> vms = fill(cluster, guests);
+            List<ProcessHandle> agent = List.of(cluster.agent("node1"));
+            LabNode.signal("STOP", agent);
+            try {
+                Instant fenced = await("the fencing")
+                        .atMost(Lab.LIMIT)
+                        .until(() -> fencedAt(cluster), Optional::isPresent)
+                        .orElseThrow();
+
+                assertStoppedBefore(fenced, cluster, vms);
+            } finally {
+                LabNode.signal("CONT", agent);
+            }
+        }
+    }
+
+    /** The other agents are frozen, so the moment is computed: no proof comes sooner than the kill time after the lease. */
+    @ParameterizedTest
+    @ValueSource(ints = {25, 100})
+    void whenItIsCutOff(int guests) throws IOException {
+        try (HypervCluster cluster = new HypervCluster(home)) {
+            List<String> vms = fill(cluster, guests);
+            List<ProcessHandle> others = List.of(cluster.agent("node2"), cluster.agent("node3"));
+            LabNode.signal("STOP", others);
+            try {
+                Instant proved = cluster.leaseEnd("node1").plus(LeaseTerms.DEFAULTS.killTime());
+
+                assertStoppedBefore(proved, cluster, vms);
+            } finally {
+                LabNode.signal("CONT", others);
+            }
+        }
+    }
+
+    /** Starts a cluster with the default lease, and returns the guests that run on the first host. */
+    private static List<String> fill(HypervCluster cluster, int guests) {
+        cluster.upWithDefaultLease(3 * guests, "--start-timeout", "4m");
+        return await(guests + " guests on HV1")
+                .atMost(Lab.LIMIT)
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> running(cluster), vms -> vms.size() >= guests);
+    }
+
+    private static List<String> running(HypervCluster cluster) {
+        Instant lately = Instant.now().minus(QUIET);
+        GuestTicks truth = cluster.truth();
+        return truth.vms().stream()
+                .filter(vm -> lastTick(truth, vm).isAfter(lately))
+                .toList();
+    }
+
+    private static Instant lastTick(GuestTicks truth, String vm) {
+        return truth.ticks(vm).stream()
+                .filter(tick -> tick.host().equals("HV1"))
+                .map(Tick::at)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.MIN);
+    }
+
+    private static Optional<Instant> fencedAt(HypervCluster cluster) throws IOException {
+        return (cluster.log("node2") + cluster.log("node3"))
+                .lines()
+                .filter(line -> line.contains("node1: is fenced"))
+                .map(line -> OffsetDateTime.parse(line.substring(0, line.indexOf(' ')))
+                        .toInstant())
+                .max(Comparator.naturalOrder());
+    }
+
+    private static void assertStoppedBefore(Instant moment, HypervCluster cluster, List<String> vms) {
+        await("no guest on HV1")
+                .atMost(Lab.LIMIT)
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> running(cluster).isEmpty());
+        GuestTicks truth = cluster.truth();
+        assertThat(vms).allSatisfy(vm -> assertThat(lastTick(truth, vm)).as(vm).isBefore(moment));
+        assertThat(truth.doubles()).isEmpty();
+    }
+}
