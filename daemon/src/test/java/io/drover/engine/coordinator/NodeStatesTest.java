@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -214,5 +215,32 @@ class NodeStatesTest {
             long incarnation, FencingState fencing, String heard, boolean waits) {
         NodeView node = node(incarnation, fencing, NodeMode.ACTIVE, true, heard);
         assertThat(NodeStates.isSettling(view(node, Duration.ofSeconds(1)))).isEqualTo(waits);
+    }
+
+    @Test
+    void aHealthyProbeIsNeverTheWorst() {
+        ProbeStatus healthy = new ProbeStatus("bus", HealthLevel.HEALTHY, "", NOW);
+
+        assertThat(NodeStates.worstProbe(node(1, FencingState.CLEAR, NodeMode.ACTIVE, true, "1s", healthy)))
+                .isEmpty();
+    }
+
+    @Test
+    void anIsolatedNodeSaysWhatTheClusterIsWaitingFor() {
+        ClusterModel cluster = ClusterModel.of(4).device("hv1").ticks(2);
+        Supplier<String> why = () -> NodeStates.isolated(cluster.view().nodes().get(NODE), cluster.view());
+
+        cluster.host("hv1").inContact(false);
+        cluster.ticks(10);
+        assertThat(why.get())
+                .startsWith("is out of contact and cannot be asked to move its VMs, but renewed its lease");
+
+        cluster.put(cluster.node("hv1").stopping(cluster.now().plusSeconds(30)));
+        assertThat(why.get()).isEqualTo("has no agent after a clean stop: the cluster waits 30 s more");
+        assertThat(NodeStates.closed(cluster.view().nodes().get(NODE), cluster.view()))
+                .contains("has no agent after a clean stop");
+
+        cluster.put(cluster.node("hv1").withFencing(FencingState.FENCING, ""));
+        assertThat(why.get()).startsWith("is being fenced: ");
     }
 }

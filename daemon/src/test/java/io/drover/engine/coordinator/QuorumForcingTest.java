@@ -3,11 +3,14 @@ package io.drover.engine.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.api.StatusResponses;
+import io.drover.engine.coordinator.requests.QuorumForcing;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.model.FencingState;
+import io.drover.model.ForcedQuorum;
 import io.drover.model.GuestState;
 import io.drover.model.NodeId;
+import io.drover.model.NodeRecord;
 import io.drover.model.Problem;
 import io.drover.model.ProblemKind;
 import io.drover.model.VmId;
@@ -150,6 +153,74 @@ class QuorumForcingTest extends FailoverFixture {
         cluster.hear();
 
         assertWaits(cluster, "hv1 keeps vm2 paused");
+    }
+
+    @Test
+    void savedAndForeignGuestsDoNotHoldItUp() {
+        ClusterModel cluster = withoutMajority(30);
+        cluster.host("hv1").guest("vm2", GuestState.SAVED, 4).guest("foreign", GuestState.PAUSED, 4);
+        cluster.hear();
+
+        assertThat(cluster.ask(force())).isInstanceOf(Verdict.Accepted.class);
+    }
+
+    @Test
+    void itWaitsWhileNoNodeReports() {
+        ClusterModel cluster = withoutMajority(0);
+        cluster.host("hv1").powerOff();
+
+        assertWaits(cluster.ticks(30), "no node reports");
+    }
+
+    @Test
+    void itIsRefusedWhileARecordCannotBeRead() {
+        ClusterModel cluster = withoutMajority(30).unreadable("vms/vm9");
+
+        assertThat(cluster.refused(force()).toString()).contains("vms/vm9");
+    }
+
+    @Test
+    void theFirstVoterIsANodeThatReports() {
+        ClusterModel cluster = ClusterModel.of(3).ticks(2);
+        cluster.host("hv1").powerOff();
+        cluster.host("hv2").powerOff();
+
+        cluster.ticks(30).ask(force());
+
+        assertThat(cluster.voters().members()).containsExactly(HV3);
+    }
+
+    @Test
+    void aVoterThatLostItsDiskDoesNotCompleteAMajority() {
+        ClusterModel cluster = ClusterModel.of(3).ticks(6);
+        cluster.host("hv3").powerOff();
+        cluster.host("hv2").lease().loseDisk();
+        cluster.host("hv2").restartAgent();
+
+        assertThat(QuorumForcing.hasMajority(cluster.ticks(10).view())).isFalse();
+    }
+
+    @Test
+    void aNodeThatIsGoneKeepsItsProof() {
+        ClusterModel cluster = withoutMajority(30);
+        NodeRecord fenced = cluster.node("hv2").withFencing(FencingState.FENCED, "it has no power");
+        cluster.put(fenced);
+
+        cluster.ask(force());
+
+        assertThat(cluster.node("hv2").fencingProof()).isEqualTo("it has no power");
+    }
+
+    @Test
+    void forcingAgainRemembersWhoWasLeftOutBefore() {
+        ClusterModel cluster = withoutMajority(30);
+        cluster.ask(force("fire", false, "hv3"));
+
+        cluster.ticks(10).ask(force("flood", false, "hv2"));
+
+        ForcedQuorum forced = cluster.settings().forcedQuorum().orElseThrow();
+        assertThat(forced.servers()).containsExactly(HV2, HV3);
+        assertThat(forced.voters()).containsExactly(HV1, HV2, HV3);
     }
 
     private static void assertWaits(ClusterModel cluster, String why) {

@@ -3,6 +3,7 @@ package io.drover.engine.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.model.AffinityRule;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
@@ -12,6 +13,7 @@ import io.drover.model.NodeId;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.VmId;
+import io.drover.model.VmSpec;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -67,6 +69,21 @@ class ReferencesTest {
                 .containsExactly(
                         "names the owner 'vh2', which is not in the cluster, did you mean 'hv2'?",
                         "cannot start or fail over until one of its possible owners joins");
+    }
+
+    @Test
+    void addedVmIsWarnedOfItsUnknownOwnerToo() {
+        cluster.ask(Requests.add(Specs.prefers(Specs.of("new", 4), "vh2"), DesiredState.OFF));
+
+        assertThat(cluster.told())
+                .contains("new names the owner 'vh2', which is not in the cluster, did you mean 'hv2'?");
+    }
+
+    @Test
+    void aNameThatOnlyLooksLikeAnAliasIsFree() {
+        VmSpec spec = Specs.of("web-0123456789abcdef", 4);
+
+        assertThat(cluster.ask(Requests.add(spec, DesiredState.OFF))).isInstanceOf(Verdict.Accepted.class);
     }
 
     @Test
