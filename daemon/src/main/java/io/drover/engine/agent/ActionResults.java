@@ -137,7 +137,6 @@ final class ActionResults {
             return;
         }
         boolean isHandOver = action.kind() == PendingAction.Kind.HAND_OVER;
-        String what = action.isOfRecovery() ? "recovery" : isHandOver ? "handing its registration over" : action.what();
         boolean isNews = !(action.isByLease() || isHandOver) || !vm.trouble.equals(text);
         vm.trouble = text;
         if (isNews) {
@@ -145,8 +144,7 @@ final class ActionResults {
                     action.isByLease() ? Severity.ERROR : Severity.WARNING,
                     Topic.VM,
                     vm.id,
-                    (what.isEmpty() ? "an action" : what) + " failed on " + core.self + ": " + text
-                            + (remedy.isEmpty() ? "" : "; " + remedy));
+                    action.failure() + " on " + core.self + ": " + text + (remedy.isEmpty() ? "" : "; " + remedy));
         }
         if (action.isByLease()) {
             letGoAgain(vm, action);

@@ -74,6 +74,24 @@ record PendingAction(
         return kind == Kind.SHUT_DOWN && isLate ? "did not shut down in time and is turned off" : what;
     }
 
+    /** Describes the failure of this call, worded to follow the VM's name. */
+    String failure() {
+        return switch (kind) {
+            case START -> "could not be started";
+            case RESTORE -> "could not be restored";
+            case RESUME, RECOVERY_RESUME -> "could not be resumed";
+            case PAUSE -> "could not be paused";
+            case SHUT_DOWN -> "could not be shut down";
+            case STOP, TURN_OFF -> "could not be turned off";
+            case STOP_COPY -> "has a copy that could not be turned off";
+            case SAVE, SET_ASIDE -> "could not be saved";
+            case FORGET, RECOVERY_DESTROY -> "has a copy that could not be removed";
+            case HAND_OVER -> "has a registration that could not be handed over";
+            case RECOVERY_ABANDON -> "has a migration that could not be cancelled";
+            case STORE, RECOVERY_WRITE -> throw new AssertionError("not a call: " + kind);
+        };
+    }
+
     /** Returns whether this call is part of a recovery. */
     boolean isOfRecovery() {
         return kind == Kind.RECOVERY_RESUME || kind == Kind.RECOVERY_DESTROY || kind == Kind.RECOVERY_ABANDON;
