@@ -3,10 +3,12 @@ package io.drover.engine.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.drover.model.MigrationFigures;
 import io.drover.model.MigrationResult;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import java.time.Duration;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,6 +22,16 @@ class MigrationTextTest {
                 MigrationResult.notMoved(Fixture.AT_SOURCE.migrating(), outcome, "no route", remedy, true));
         assertThat(told.severity()).isEqualTo(severity);
         assertThat(told.text()).endsWith("did not move from a to b: " + text);
+    }
+
+    @Test
+    void aMoveThatSucceededGivesItsFigures() {
+        MigrationFigures figures =
+                new MigrationFigures(Duration.ofMillis(40), Duration.ofMillis(900), Duration.ofMillis(900), 2_500_000);
+
+        assertThat(MigrationText.ended(Fixture.AT_SOURCE, Fixture.AT_SOURCE.moved(figures))
+                        .text())
+                .endsWith("moved from a to b in 900 ms, blackout at most 40 ms, 2.5 MB sent");
     }
 
     @ParameterizedTest

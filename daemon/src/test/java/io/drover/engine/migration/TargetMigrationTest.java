@@ -136,6 +136,14 @@ class TargetMigrationTest {
     }
 
     @Test
+    void theNoteGivesTheSourcesReason() {
+        Target target = Target.receiving().on(new MigrationEvent.SourceFailed("no route"));
+        target.on(new MigrationEvent.ActDone(GuestAct.DISCARD)).on(new MigrationEvent.RecordSeen(MIGRATING));
+        MigrationAction.Commit commit = (MigrationAction.Commit) target.last.get(0);
+        assertThat(commit.next().lastMigration().orElseThrow().reason()).isEqualTo("no route");
+    }
+
+    @Test
     void aCancelledMoveIsNotedAsCancelled() {
         Target target = Target.receiving().on(new MigrationEvent.CancelReported("an operator"));
         target.on(new MigrationEvent.SourceFailed("it was cancelled")).on(new MigrationEvent.ActDone(GuestAct.DISCARD));
