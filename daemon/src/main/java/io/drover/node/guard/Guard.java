@@ -1,7 +1,7 @@
 package io.drover.node.guard;
 
-import io.drover.engine.guard.Deadlines;
 import io.drover.engine.guard.Deadlines.Duty;
+import io.drover.engine.guard.GuardDuty;
 import io.drover.engine.guard.GuardWatch;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
@@ -29,11 +29,11 @@ public final class Guard {
     private final String version;
     private final Log log;
     private final GuardWatch watch = new GuardWatch();
+    private final GuardDuty duties;
 
     private final Stopwatch holding;
     private final Stopwatch killing;
 
-    private Optional<Deadlines> last;
     private Duty before = Duty.NONE;
 
     /** The number of the pending list request, or 0 if there is none. */
@@ -75,7 +75,7 @@ public final class Guard {
         this.killing = new Stopwatch(page::setKilling);
         this.feeding = new Feeding(page, watchdog, watchdogTimeout, this::tell);
         // Read now: the agent's disk may be wiped before the first poll.
-        this.last = page.read();
+        this.duties = new GuardDuty(page.read());
     }
 
     /** Starts polling. */
@@ -101,17 +101,19 @@ public final class Guard {
     private void look() {
         long now = loop.nanos();
         page.setBeat(now, version);
-        last = page.read().or(() -> last);
-        Duty duty = duty(now);
+        page.read().ifPresent(found -> duties.read(found, page.killTime(), now));
+        Duty duty = duties.at(now);
         if (duty != before) {
             // Do not wait for a list that was requested while the lease was valid.
             listing = 0;
             tell(duty);
             before = duty;
         }
+        if (duties.isLeaseValid(now)) {
+            feeding.leaseLives(duties.deadlines(), now);
+        }
         if (duty == Duty.NONE) {
             forget();
-            feeding.leaseLives(last, now);
         } else {
             // A slow list request must not delay action on guests that are already known.
             act();
@@ -133,14 +135,13 @@ public final class Guard {
         killing.reset();
     }
 
-    private Duty duty(long now) {
-        return last.map(deadlines -> deadlines.at(now)).orElse(Duty.NONE);
-    }
-
     private void tell(Duty duty) {
         switch (duty) {
             case NONE -> tell(Severity.INFO, "the lease is valid again");
-            case HOLD -> tell(Severity.WARNING, "the lease is about to end: running guests are paused");
+            case HOLD -> {
+                String why = duties.isLeaseValid(loop.nanos()) ? "may have had a gap" : "is about to end";
+                tell(Severity.WARNING, "the lease " + why + ": running guests are paused");
+            }
             case KILL -> tell(Severity.WARNING, "the lease has ended: guests that still run are turned off");
             case CLEAR -> tell(Severity.WARNING, "the lease has ended long ago: all guests are turned off");
         }
@@ -163,7 +164,7 @@ public final class Guard {
             guests = failure == null && matters ? Optional.of(List.copyOf(found.keySet())) : Optional.empty();
             if (failure != null) {
                 log.detail(() -> "the guests cannot be listed: " + failure.getMessage());
-            } else if (duty(loop.nanos()) != Duty.NONE) {
+            } else if (duties.at(loop.nanos()) != Duty.NONE) {
                 listed(found, askedAt);
             }
         });
@@ -192,7 +193,8 @@ public final class Guard {
             loop.execute(() -> {
                 isActDue = false;
                 act();
-                if (duty(loop.nanos()) != Duty.NONE && watch.allStand()) {
+                if (duties.at(loop.nanos()) != Duty.NONE && watch.allStand()) {
+                    duties.guestsHaveStopped();
                     feeding.feed();
                 }
             });
@@ -201,7 +203,7 @@ public final class Guard {
 
     private void act() {
         long now = loop.nanos();
-        List<GuardWatch.Act> acts = watch.acts(duty(now), now);
+        List<GuardWatch.Act> acts = watch.acts(duties.at(now), now);
         if (!acts.isEmpty() && !page.isHeld()) {
             page.setHeld(true);
         }

@@ -2,68 +2,18 @@ package io.drover.node.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.disk.BootMark;
-import io.drover.disk.DeadlineFile;
-import io.drover.engine.guard.Deadlines;
 import io.drover.model.VmId;
-import io.drover.node.TestLog;
-import io.drover.node.TestLoop;
 import io.drover.node.guard.FakeGuests.State;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
-import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** In virtual time, with the file that agent and guard share. Times are seconds since the beginning of each test. */
-class GuardTest {
-    private static final BootMark BOOT = new BootMark(5L << 40);
-    private static final VmId ONE = new VmId("one");
-    private static final VmId TWO = new VmId("two");
-    private static final Duration LOOK_EVERY = Duration.ofMillis(25);
-
-    private final TestLoop loop = new TestLoop();
-    private final TestLog log = new TestLog();
-    private final long beginning = loop.nanos();
-    private final FakeGuests guests = new FakeGuests(loop);
-    private final Deadlines deadlines = deadlines(10, 11, 16);
-
-    @TempDir
-    private Path folder;
-
-    private GuardPage file;
-
-    @BeforeEach
-    void begin() throws IOException {
-        file = DeadlineFile.open(folder.resolve("deadlines"), BOOT);
-        guests.states.put(ONE, State.RUNS);
-        guests.states.put(TWO, State.RUNS);
-    }
-
-    private Guard guard() {
-        Guard guard = new Guard(loop, file, guests, Watchdog.NONE, Duration.ZERO, "1", log);
-        guard.start(LOOK_EVERY);
-        return guard;
-    }
-
-    private Deadlines deadlines(double holdAt, double killAt, double clearAt) {
-        return new Deadlines(1, at(holdAt), at(killAt), at(clearAt));
-    }
-
-    private long at(double seconds) {
-        return beginning + (long) (seconds * 1_000_000_000L);
-    }
-
-    private void until(double seconds) {
-        loop.passUntil(Duration.ofNanos(at(seconds) - beginning));
-    }
-
+class GuardTest extends GuardFixture {
     @Test
     void nothingIsDoneWhileTheLeaseLives() {
         Guard guard = guard();
