@@ -4,7 +4,6 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
 import io.drover.disk.BootMark;
 import io.drover.disk.DeadlineFile;
-import io.drover.engine.guard.Deadlines;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -285,17 +284,13 @@ final class LabNode {
 
     /** Returns how long the node's guests may keep running without a renewal; zero if they may not run. */
     Duration leaseLeft() {
-        long left = deadlines(root.resolve(name))
-                .map(found -> found.holdAt() - System.nanoTime())
-                .orElse(0L);
-        return Duration.ofNanos(Math.max(0, left));
-    }
-
-    /** Reads what the agent with this data folder has told its guard. */
-    static Optional<Deadlines> deadlines(Path data) {
         try {
-            return DeadlineFile.existing(data.resolve("guard").resolve("deadlines"), BootMark.ofKernel())
-                    .read();
+            Path file = root.resolve(name).resolve("guard").resolve("deadlines");
+            long left = DeadlineFile.existing(file, BootMark.ofKernel())
+                    .read()
+                    .map(deadlines -> deadlines.holdAt() - System.nanoTime())
+                    .orElse(0L);
+            return Duration.ofNanos(Math.max(0, left));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -3,12 +3,16 @@ package io.drover.engine.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.api.StatusResponses;
+import io.drover.engine.coordinator.requests.Intake;
 import io.drover.engine.coordinator.requests.QuorumForcing;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.requests.Verdict;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.FencingState;
 import io.drover.model.ForcedQuorum;
 import io.drover.model.GuestState;
+import io.drover.model.LiveNode;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.Problem;
@@ -18,6 +22,7 @@ import io.drover.model.VoterSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class QuorumForcingTest extends FailoverFixture {
@@ -128,6 +133,30 @@ class QuorumForcingTest extends FailoverFixture {
         cluster.host("hv4").inContact(false);
 
         assertWaits(cluster.ticks(30), "hv4 has been silent for only ");
+    }
+
+    @Test
+    void itWaitsForASilentNodeThatStillHasASession() {
+        ClusterView view = withoutMajority(30).view();
+        NodeView silent = view.nodes().get(HV2);
+        TreeMap<NodeId, NodeView> nodes = new TreeMap<>(view.nodes());
+        nodes.put(HV2, new NodeView(silent.record(), Optional.of(new LiveNode(HV2, 1, "", "", "")), silent.heard()));
+
+        ClusterView withSession = new ClusterView(
+                view.epoch(),
+                view.since(),
+                view.now(),
+                view.settings(),
+                nodes,
+                new TreeMap<>(),
+                new TreeMap<>(),
+                view.voters(),
+                new TreeMap<>());
+
+        assertThat(Intake.answer(withSession, force()))
+                .isInstanceOfSatisfying(
+                        Verdict.Refused.class,
+                        refused -> assertThat(refused.problem().why()).startsWith("hv2 still has a session"));
     }
 
     @Test

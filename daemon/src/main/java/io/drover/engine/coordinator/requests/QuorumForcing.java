@@ -131,6 +131,8 @@ public final class QuorumForcing {
             Duration silence = Duration.between(SignsOfLife.lastOrKnown(node, view), view.now());
             if (silence.compareTo(view.settings().longestLease().duration()) < 0) {
                 return Optional.of("has been silent for only " + Suspicion.seconds(silence));
+            } else if (node.live().isPresent()) {
+                return Optional.of("still has a session with the coordination service");
             }
             return node.record().isExpectedBack(view.now())
                     ? Optional.of("has an agent that was stopped in order, and its VMs may still run")
