@@ -14,6 +14,9 @@ public final class FeatureLevel {
     /** VMs may have names that are not {@linkplain VmId#isPlain plain}. */
     public static final int FREE_NAMES = 3;
 
+    /** A VM's failures include its failovers. Earlier versions would count them against the VM. */
+    public static final int FAILOVER_HISTORY = 3;
+
     /** The highest level that this version knows. */
     public static final int NEWEST = FREE_NAMES;
 

@@ -3,6 +3,7 @@ package io.drover.sim.fuzz;
 import io.drover.model.ClusterSettings;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.FailoverPolicyBuilder;
+import io.drover.model.FeatureLevel;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
@@ -167,7 +168,9 @@ final class HistoryGenerator {
                 // With so few VMs, none would otherwise wait for another to start.
                 .startsPerNode(isStrict ? 1 : FailoverPolicy.DEFAULTS.startsPerNode())
                 .build();
-        return ClusterSettings.DEFAULTS.withFailover(policy);
+        ClusterSettings settings = ClusterSettings.DEFAULTS.withFailover(policy);
+        boolean isUpgrading = dice.of("feature level").chance(0.1);
+        return isUpgrading ? settings : settings.withFeatureLevel(FeatureLevel.NEWEST);
     }
 
     private void guestFaults() {

@@ -8,7 +8,9 @@ import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.engine.coordinator.scheduling.Remedies;
 import io.drover.engine.coordinator.status.Explanation;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.ClusterSettings;
 import io.drover.model.FailbackMode;
+import io.drover.model.FeatureLevel;
 import io.drover.model.GuestState;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
@@ -33,7 +35,13 @@ class ExplanationTest extends AffinityRulesFixture {
     }
 
     private static ClusterModel failedOver() {
-        ClusterModel cluster = ClusterModel.of(3).running(Specs.limits(Specs.of("vm1", 4), 0, 0), "hv1");
+        return failedOver(FeatureLevel.FAILOVER_HISTORY);
+    }
+
+    private static ClusterModel failedOver(int level) {
+        ClusterModel cluster = ClusterModel.of(3)
+                .settings(ClusterSettings.DEFAULTS.withFeatureLevel(level))
+                .running(Specs.limits(Specs.of("vm1", 4), 0, 0), "hv1");
         cluster.end(cluster.begin(Requests.migrateTo("vm1", "hv2")));
         cluster.host("hv2").powerOff();
         return cluster.until(() -> cluster.nodeOf("vm1").equals("hv1"), Duration.ofMinutes(1))
@@ -96,6 +104,11 @@ class ExplanationTest extends AffinityRulesFixture {
         cluster.quiet();
 
         assertThat(why(cluster, "vm1")).startsWith("it was relocated to hv2, because it failed too often on hv1");
+    }
+
+    @Test
+    void failoverIsNotRecordedWhileAnOlderVersionCouldTakeItForAFailure() {
+        assertThat(failedOver(FeatureLevel.STEP_PAGES).vm("vm1").failures()).isEmpty();
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.DesiredState;
+import io.drover.model.FeatureLevel;
 import io.drover.model.MigrationResult;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
@@ -100,7 +101,8 @@ public final class Failover {
 
     private static void give(Round round, VmRecord vm, NodeId lastOwner, Set<NodeId> standsOn, String why) {
         VmRecord free = vm.phase() instanceof Phase.Migrating ? vm.lostOnItsWay(lastOwner) : vm.stopped(lastOwner);
-        if (vm.desired() == DesiredState.RUNNING && !(vm.phase() instanceof Phase.Assigned)) {
+        boolean wasRunning = vm.desired() == DesiredState.RUNNING && !(vm.phase() instanceof Phase.Assigned);
+        if (wasRunning && round.view().settings().featureLevel() >= FeatureLevel.FAILOVER_HISTORY) {
             free = free.withFailure(VmFailure.failover(round.view().now(), lastOwner, free.generation()));
         }
         boolean isManual = vm.spec().priority() == Priority.NO_AUTO_START;
