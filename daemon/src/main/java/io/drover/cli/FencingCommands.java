@@ -32,7 +32,7 @@ final class FencingCommands {
         @Override
         ExitCode run(ClusterClient client) {
             GetStatusResponse status = client.status();
-            NodeStatus node = Lookup.node(status, name);
+            NodeStatus node = Lookup.nodeToFence(status, name);
             String vms = node.getVmsCount() == 0
                     ? "\n  - it has no VMs"
                     : "\n  - these are turned off there without a shutdown: " + String.join(", ", node.getVmsList())
@@ -70,7 +70,7 @@ final class FencingCommands {
         ExitCode run(ClusterClient client) {
             requireReason("how you made sure that node " + name + " is off");
             GetStatusResponse status = client.status();
-            NodeStatus node = Lookup.node(status, name);
+            NodeStatus node = Lookup.nodeToFence(status, name);
             String vms = node.getVmsCount() == 0
                     ? "\n  - it has no VMs"
                     : "\n  - these start on other nodes at once" + unlessDisarmed(status) + ": "

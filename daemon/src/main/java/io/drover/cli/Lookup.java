@@ -22,6 +22,13 @@ final class Lookup {
                 names.indexOf(NameMatch.ofNode(name, names).orElseThrow(() -> unknown("node", name, names))));
     }
 
+    /** Finds a node that is to be fenced. Only case is ignored, as by the coordinator. */
+    static NodeStatus nodeToFence(GetStatusResponse status, String name) {
+        List<String> names = nodeNames(status);
+        return status.getNodes(
+                names.indexOf(NameMatch.of(name, names).orElseThrow(() -> unknown("node", name, names))));
+    }
+
     static VmStatus vm(GetStatusResponse status, String name) {
         List<String> names = status.getVmsList().stream().map(VmStatus::getName).toList();
         return status.getVms(names.indexOf(NameMatch.of(name, names).orElseThrow(() -> unknown("vm", name, names))));

@@ -2,6 +2,7 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.coordinator.requests.References;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.model.AffinityRule;
@@ -84,6 +85,14 @@ class ReferencesTest {
         VmSpec spec = Specs.of("web-0123456789abcdef", 4);
 
         assertThat(cluster.ask(Requests.add(spec, DesiredState.OFF))).isInstanceOf(Verdict.Accepted.class);
+    }
+
+    @Test
+    void aHostOfAnotherDomainIsNotTakenForTheNodeToFence() {
+        assertThat(References.resolve(cluster.view(), Requests.fence("HV1"))).isEqualTo(Requests.fence("hv1"));
+        for (Request request : List.of(Requests.fence("hv1.other.example"), Requests.confirmDead("hv1.old", true))) {
+            assertThat(References.resolve(cluster.view(), request)).isEqualTo(request);
+        }
     }
 
     @Test

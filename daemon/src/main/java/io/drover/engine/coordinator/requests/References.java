@@ -59,9 +59,9 @@ public final class References {
         } else if (request instanceof Request.Evacuate evacuate) {
             return new Request.Evacuate(context, node(view, evacuate.node()));
         } else if (request instanceof Request.Fence fence) {
-            return new Request.Fence(context, node(view, fence.node()));
+            return new Request.Fence(context, nodeInAnyCase(view, fence.node()));
         } else if (request instanceof Request.ConfirmDead confirm) {
-            return new Request.ConfirmDead(context, node(view, confirm.node()), confirm.force());
+            return new Request.ConfirmDead(context, nodeInAnyCase(view, confirm.node()), confirm.force());
         } else if (request instanceof Request.ClearQuarantine clear) {
             return new Request.ClearQuarantine(context, node(view, clear.node()));
         } else if (request instanceof Request.RemoveNode remove) {
@@ -99,6 +99,13 @@ public final class References {
                 : NameMatch.ofNode(typed.value(), nodeNames(view))
                         .map(NodeId::new)
                         .orElse(typed);
+    }
+
+    /** A domain is not ignored where the wrong node would cost VMs: hv1.other.example may be another host than hv1. */
+    private static NodeId nodeInAnyCase(ClusterView view, NodeId typed) {
+        return view.isUnreadable(typed)
+                ? typed
+                : NameMatch.of(typed.value(), nodeNames(view)).map(NodeId::new).orElse(typed);
     }
 
     private static Optional<NodeId> node(ClusterView view, Optional<NodeId> typed) {
