@@ -17,9 +17,11 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -70,13 +72,24 @@ final class ApiCalls {
     private static void attribute(Message.Builder request, Visitor visitor, @Nullable String key) {
         FieldDescriptor field = request.getDescriptorForType().findFieldByName("context");
         if (field != null && request.getField(field) instanceof RequestContext given) {
+            String id = key == null
+                    ? given.getRequestId()
+                    : requestId(key, visitor, request.clone().clearField(field).build());
             request.setField(
                     field,
-                    given.toBuilder()
-                            .setActor(visitor.name())
-                            .setRequestId(Objects.requireNonNullElse(key, given.getRequestId()))
-                            .build());
+                    given.toBuilder().setActor(visitor.name()).setRequestId(id).build());
         }
+    }
+
+    /** A key that is used again for another request must not return the first one's operation. */
+    private static String requestId(String key, Visitor visitor, Message request) {
+        String whole = String.join(
+                "\n",
+                key,
+                visitor.name(),
+                request.getDescriptorForType().getName(),
+                ProtoJson.tree(request).toString());
+        return UUID.nameUUIDFromBytes(whole.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
     private void stream(ApiMethod method, Message request, Page.Events events) throws IOException {

@@ -79,7 +79,7 @@ class ApiCallsTest {
     }
 
     @Test
-    void aCallCarriesItsKeyAndItsRealSender() throws Exception {
+    void aCallCarriesItsRealSender() throws Exception {
         HttpResponse<String> answer = post(
                 "DrainNode",
                 "{\"node\": \"hv1\", \"deadline\": 90, \"context\": {\"actor\": \"boss\"}}",
@@ -92,8 +92,22 @@ class ApiCallsTest {
         assertThat(drains).singleElement().satisfies(drain -> {
             assertThat(drain.getDeadline().getSeconds()).isEqualTo(90);
             assertThat(drain.getContext().getActor()).isEqualTo("127.0.0.1");
-            assertThat(drain.getContext().getRequestId()).isEqualTo("k1");
         });
+    }
+
+    @Test
+    void aKeyStandsForOneRequest() throws Exception {
+        for (String nodeAndKey : List.of("hv1 k1", "hv1 k1", "hv2 k1", "hv1 k2")) {
+            String[] parts = nodeAndKey.split(" ", 2);
+            assertThat(post("DrainNode", "{\"node\": \"" + parts[0] + "\"}", "Idempotency-Key", parts[1])
+                            .statusCode())
+                    .isEqualTo(200);
+        }
+
+        List<String> ids =
+                drains.stream().map(drain -> drain.getContext().getRequestId()).toList();
+        assertThat(ids.get(0)).isEqualTo(ids.get(1));
+        assertThat(ids.subList(1, 4)).doesNotHaveDuplicates();
     }
 
     @ParameterizedTest
