@@ -14,7 +14,7 @@ function field({ name, label, type = "text", choices, value = "" }) {
   return html`<label class=${type}><span>${label}</span>${input}</label>`;
 }
 
-function foreseen({ plan, report, notes = [] }) {
+function foreseen({ plan, report, notes = [], effects = [] }) {
   const obstacles = [
     ...(plan?.blocked ?? []).map((each) => ({ what: `${each.vm} cannot move`, why: each.reason, remedy: each.remedy })),
     ...(report?.objections ?? []).map((each) => ({
@@ -33,7 +33,7 @@ function foreseen({ plan, report, notes = [] }) {
           moves.map((move) => [move.vm, words(move.kind), move.target, size(move.memory), move.reason]),
         )
       : nothing,
-    notes.map((note) => html`<p>${note}</p>`),
+    [...effects, ...notes].map((note) => html`<p>${note}</p>`),
     moves.length + obstacles.length ? nothing : html`<p>${plan ? "No VM would move." : "Nothing stands in the way."}</p>`,
   ];
 }
@@ -73,10 +73,11 @@ export function ask({ verb, object, method, request, fields }) {
   async function submit(event) {
     event.preventDefault();
     const submitted = checked;
+    const edit = edits;
     checked = undefined;
     draw(shown);
     const result = await call(method, { ...submitted.request, context: { reason: values().reason } }, submitted.key);
-    checked = submitted;
+    if (edit === edits) checked = submitted;
     if (result.problem) draw(result);
     else if (holder.isConnected) dialog.close();
   }

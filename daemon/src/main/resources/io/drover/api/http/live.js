@@ -22,15 +22,14 @@ export function follow(place) {
   stream?.close();
   stream = new EventSource("live?" + new URLSearchParams(place));
   let hasFailed = false;
+  let hasReopened = false;
   const expect = (millis) => {
     clearTimeout(watchdog);
     watchdog = setTimeout(() => lose(place), millis);
   };
-  stream.onopen = () => {
-    hasFailed = false;
-    expect(SILENCE_MILLIS);
-  };
+  // Only a snapshot is a sign of life: an agent that hangs still accepts connections.
   stream.onmessage = (event) => {
+    hasFailed = hasReopened = false;
     const begun = performance.now();
     Object.assign(live, { snapshot: JSON.parse(event.data), view: place.view, isLost: false });
     expect(SILENCE_MILLIS);
@@ -42,6 +41,10 @@ export function follow(place) {
   stream.onerror = () => {
     if (!hasFailed) expect(FAILURE_MILLIS);
     hasFailed = true;
+  };
+  stream.onopen = () => {
+    if (!hasReopened) expect(SILENCE_MILLIS);
+    hasReopened = true;
   };
   expect(SILENCE_MILLIS);
 }
