@@ -129,13 +129,16 @@ tests:
   - name: a slow drain is not stuck, but one that stands still is
     interval: 1m
     input_series:
-      - {series: 'drover_drain_remaining{job="drover", instance="a", node="hv1"}', values: 0 60-1x40 20x40}
+      - {series: 'drover_drain_remaining{job="drover", instance="a", node="hv1"}', values: 0x40 60-1x40 20x40}
     promql_expr_test:
       - expr: *firing
-        eval_time: 60m
+        eval_time: 45m
         exp_samples: []
       - expr: *firing
-        eval_time: 75m
+        eval_time: 100m
+        exp_samples: []
+      - expr: *firing
+        eval_time: 115m
         exp_samples:
           - {labels: '{alertname="DroverDrainStuck"}', value: 1}
 

@@ -121,6 +121,7 @@ groups:
       - alert: DroverDrainStuck
         expr: |
           max by (job, node) (drover_drain_remaining) > 0
+          and max by (job, node) (drover_drain_remaining offset 30m) > 0
           and max by (job, node) (drover_drain_remaining) >= max by (job, node) (drover_drain_remaining offset 30m)
         for: 1m
         labels: {severity: warning}
