@@ -8,7 +8,7 @@ function Connect-DroverCluster {
     Chooses the cluster that the other commands of this session talk to.
 
     .DESCRIPTION
-    Without it, they ask the agent of this host at 127.0.0.1:7480, with the file in DROVER_CREDENTIALS if that is set.
+    Without it, they ask the agent of this host at port 7480, with the file in DROVER_CREDENTIALS if that is set.
     Other hosts reach an agent only if "http" in its configuration lets them.
 
     .PARAMETER Agent
@@ -32,7 +32,7 @@ function Connect-DroverCluster {
     [CmdletBinding(DefaultParameterSetName = 'File')]
     [OutputType('Drover.Cluster')]
     param(
-        [Parameter(Position = 0)] [ValidateNotNullOrEmpty()] [string[]] $Agent = '127.0.0.1',
+        [Parameter(Position = 0)] [ValidateNotNullOrEmpty()] [string[]] $Agent = @('127.0.0.1', [Net.Dns]::GetHostName()),
         [Parameter(ParameterSetName = 'File')] [string] $CredentialFile = $env:DROVER_CREDENTIALS,
         [Parameter(ParameterSetName = 'Store', Mandatory)]
         [System.Security.Cryptography.X509Certificates.X509Certificate2] $Certificate,

@@ -131,7 +131,7 @@ function Get-DroverVM {
         $vms = @(Select-Named -Item $all -Pattern $Name -Type 'VM' -Caller $PSCmdlet)
     }
     process {
-        $owner = if ($Node -is [string]) { $Node } else { $Node.Name }
+        $owner = @($Node | ForEach-Object { if ($_ -is [string]) { $_ } else { $_.Name } })
         $vms | Where-Object { $null -eq $Node -or $owner -contains $_.Node }
     }
 }

@@ -56,6 +56,13 @@ final class EventOptions {
             throw CommandException.of(
                     ExitCode.USAGE, "--since " + since + " is not before --until " + until, "", "exchange them");
         }
+        if (from.filter(now.toInstant()::isBefore).isPresent()) {
+            throw CommandException.of(
+                    ExitCode.USAGE,
+                    "--since " + since + " is in the future",
+                    "",
+                    "write an age such as 2h, or add the date");
+        }
         ListEventsRequest.Builder request =
                 ListEventsRequest.newBuilder().setVm(vm).setNode(node).setLeastSeverity(severity());
         from.map(EventOptions::toProto).ifPresent(request::setSince);

@@ -51,7 +51,7 @@ class EventFeedTest {
             append(journal, Severity.WARNING, Topic.NODE, "node2", "is down");
             append(journal, Severity.INFO, Topic.MIGRATION, "web", "leaves node2 (best)");
             append(journal, Severity.ERROR, Topic.VM, "node2", "is a VM");
-            append(journal, Severity.INFO, Topic.VM, "web2", "starts on node20");
+            append(journal, Severity.INFO, Topic.VM, "web2", "starts on node20, not on node2.1");
 
             assertThat(list(journal, ask -> ask.setVm("WEB"))).containsExactly("leaves node2 (best)");
             assertThat(list(journal, ask -> ask.setVm("node2"))).containsExactly("is a VM");

@@ -64,6 +64,7 @@ class EventsCommandTest {
     @CsvSource({
         "--since soon, is not a time",
         "--since 1h --until 2h, exchange them",
+        "--since 2999-01-01, is in the future",
         "--severity bad, choose info",
         "--follow --until 1h, leave out --until"
     })

@@ -74,12 +74,12 @@ public final class Printer {
         return safe.append(Printable.line(text.substring(from))).toString();
     }
 
-    /** JSON itself escapes only the control characters below the blank, but terminals obey others too. */
+    /** Prints only ASCII, so that no terminal obeys a character and no code page garbles one. */
     private void printJson(String json) {
         StringBuilder safe = new StringBuilder(json.length());
         for (int i = 0; i < json.length(); i++) {
             char each = json.charAt(i);
-            if (each > ' ' && Printable.isControl(each)) {
+            if (each > '~') {
                 safe.append("\\u").append(HexFormat.of().toHexDigits(each));
             } else {
                 safe.append(each);

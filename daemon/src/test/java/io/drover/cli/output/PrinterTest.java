@@ -19,8 +19,8 @@ class PrinterTest {
     }
 
     @Test
-    void programsGetUtf8() {
-        assertThat(printed(Format.JSON, "Büro\u009b2J")).isEqualTo("\"Büro\\u009b2J\"");
+    void programsGetAsciiJsonAndUtf8Yaml() {
+        assertThat(printed(Format.JSON, "Büro\u009b2J")).isEqualTo("\"B\\u00fcro\\u009b2J\"");
         assertThat(printed(Format.YAML, "Büro")).isEqualTo("Büro");
     }
 

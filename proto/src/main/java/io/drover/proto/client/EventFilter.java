@@ -23,8 +23,8 @@ public final class EventFilter implements Predicate<Event> {
         this.request = request;
         // An address has dots too, but no domain.
         String host = request.getNode().replaceFirst("\\.[^0-9].*", "");
-        this.node = Pattern.compile(
-                "(?<![\\w.-])" + Pattern.quote(host) + "(\\.[\\w.-]+)?(?![\\w-])", Pattern.CASE_INSENSITIVE);
+        this.node =
+                Pattern.compile("(?<![\\w.-])" + Pattern.quote(host) + "(?![\\w-]|\\.\\d)", Pattern.CASE_INSENSITIVE);
     }
 
     /** Whether every event passes. */
