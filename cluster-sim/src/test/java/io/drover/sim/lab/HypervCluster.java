@@ -5,9 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.drover.disk.BootMark;
+import io.drover.disk.DeadlineFile;
 import io.drover.sim.DroverSim;
 import io.drover.sim.hyperv.storage.GuestTicks;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -19,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.stream.Stream;
 
 /** Three nodes on emulated Hyper-V hosts, brought up and asked by the commands that people type. HV1 is the host of node1. */
@@ -85,6 +89,7 @@ final class HypervCluster implements AutoCloseable {
                 "failover.suspectAfter=" + half.toMillis() + "ms");
         await("leases of " + lease)
                 .atMost(Lab.LIMIT)
+                .ignoreException(NoSuchElementException.class)
                 .until(() -> Stream.of("node1", "node2", "node3")
                         .allMatch(node -> leaseEnd(node).isAfter(Instant.now().plus(threeQuarters))));
     }
@@ -150,8 +155,16 @@ final class HypervCluster implements AutoCloseable {
 
     /** Returns when a node's lease ends unless it is renewed. */
     Instant leaseEnd(String node) {
-        long end = LabNode.deadlines(directory.resolve(node)).orElseThrow().killAt();
-        return Instant.now().plusNanos(end - System.nanoTime());
+        try {
+            Path file = directory.resolve(node).resolve("guard").resolve("deadlines");
+            long end = DeadlineFile.existing(file, BootMark.ofKernel())
+                    .read()
+                    .orElseThrow()
+                    .killAt();
+            return Instant.now().plusNanos(end - System.nanoTime());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     String log(String node) throws IOException {
