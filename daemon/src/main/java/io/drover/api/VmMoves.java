@@ -30,11 +30,7 @@ final class VmMoves {
         this.cluster = cluster;
     }
 
-    /**
-     * Plans or starts a move.
-     *
-     * @throws ProblemException if the request is invalid
-     */
+    /** Plans or starts a move. An invalid request fails the stage with a {@link ProblemException}. */
     CompletionStage<MigrateVmResponse> migrate(MigrateVmRequest typed) {
         // Plans and the hosts' reports use the cluster's spelling of the name.
         return cluster.vm(typed.getVm())

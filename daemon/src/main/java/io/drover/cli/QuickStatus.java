@@ -101,8 +101,8 @@ public final class QuickStatus {
     }
 
     /**
-     * Returns whether the agent took the question. That is the name of an empty file: creating one is atomic, and follows no
-     * link that the agent's account could lay for root.
+     * Returns whether the agent took the question. That is the name of an empty file: creating one is atomic, and
+     * overwrites nothing.
      */
     private boolean ask(File answer) throws IOException {
         StringBuilder name = new StringBuilder(answer.getName());

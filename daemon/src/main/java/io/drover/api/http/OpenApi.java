@@ -9,7 +9,6 @@ import io.drover.tls.AccessRole;
 
 /** Generates the OpenAPI document from the gRPC service, so that the two cannot differ. */
 final class OpenApi {
-    private static final String JSON = "application/json";
 
     private OpenApi() {}
 
@@ -42,20 +41,20 @@ final class OpenApi {
         }
         content(
                 operation.putObject("requestBody"),
-                JSON,
+                Page.JSON,
                 schemas.reference(method.emptyRequest().getDescriptorForType()));
         ObjectNode responses = operation.putObject("responses");
         content(
                 responses
                         .putObject("200")
                         .put("description", method.isStream() ? "One answer in each event." : "The answer."),
-                method.isStream() ? Page.EVENTS : JSON,
+                method.isStream() ? Page.EVENTS : Page.JSON,
                 schemas.reference(method.emptyAnswer().getDescriptorForType()));
         content(
                 responses
                         .putObject("default")
                         .put("description", "Why it was not done. After 503, try again or ask another agent."),
-                JSON,
+                Page.JSON,
                 schemas.reference(Problem.getDescriptor()));
     }
 

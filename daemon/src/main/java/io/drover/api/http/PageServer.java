@@ -28,7 +28,7 @@ public final class PageServer implements AutoCloseable {
     /** Calls and streams end by then, which is before the server would cut them off. */
     static final Duration ANSWER_LIMIT = Duration.ofSeconds(18);
 
-    /** Health checks find a thread even when all others are taken. */
+    /** One more than the limited kinds of answers can take, for health checks. */
     private static final int THREADS =
             Routes.SLOW_PAGES_MAX + Routes.CALLS_MAX + Router.LONG_ANSWERS_MAX + Router.STREAMS_MAX + 1;
 

@@ -19,7 +19,7 @@ public final class ConfigText {
 
                 # Where operators and the other agents connect.
                 grpc: %s
-                # The web page and /metrics. Name this host's address to reach them from other machines.
+                # The web page, the HTTP API and /metrics.
                 http: %s
 
                 # Every connection needs a certificate of this cluster. The keys are in the data folder, under tls.

@@ -50,7 +50,7 @@ public final class EnsembleForcing {
         this.probe = new ServerProbe(tls, ANSWER);
     }
 
-    /** Returns what forcing would change; empty if a majority answers, or a member that serves. */
+    /** Returns what forcing would change; empty if a majority answers or any member is serving. */
     public Optional<Shrinking> plan() throws IOException {
         ServerList members = files.members(server);
         Map<Integer, ServerList> answers = probe.memberships(members.servers());

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 public final class NameMatch {
     private NameMatch() {}
 
-    /** Finds the name of a VM or a rule, in any case. */
+    /** Finds the name of a VM or a node, in any case. */
     public static Optional<String> of(String typed, Collection<String> known) {
         String folded = fold(typed);
         return known.contains(typed) ? Optional.of(typed) : only(known, folded::equals);

@@ -44,7 +44,7 @@ final class BalanceRequests {
                 .requestId(context.requestId())
                 .steps(BalancePlanner.steps(plan))
                 .build();
-        String text = "is balanced, " + plan.moves().size() + " VMs move" + Verdicts.because(context);
+        String text = "is being balanced, moves: " + plan.moves().size() + Verdicts.because(context);
         round.put(
                 operation,
                 Reason.of(Severity.INFO, Topic.OPERATION, Reason.CLUSTER, text)

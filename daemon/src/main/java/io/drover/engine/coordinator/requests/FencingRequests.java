@@ -94,7 +94,7 @@ final class FencingRequests {
         return Verdicts.put(view, request.context(), confirmed(record, proof, view), Fencing.told(record, proof));
     }
 
-    /** Returns the record of a node that an operator has seen off. That covers its unmanaged guests too. */
+    /** Returns the record of a node that an operator has confirmed to be off. That covers its unmanaged guests too. */
     static NodeRecord confirmed(NodeRecord node, String proof, ClusterView view) {
         return Fencing.fenced(node, proof, view.now())
                 .withStrangers(new UnmanagedGuests(node.incarnation(), new TreeSet<>()));

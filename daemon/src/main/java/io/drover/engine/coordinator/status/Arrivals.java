@@ -52,7 +52,7 @@ public final class Arrivals {
         return Stream.concat(of(vm).flatMap(Arrival::at).stream(), restarts).max(Comparator.naturalOrder());
     }
 
-    /** Returns how a VM came to its owner; empty if it has none. */
+    /** Returns how a VM came to its owner; empty if it has no owner. */
     Optional<Arrival> of(VmRecord vm) {
         return vm.phase() instanceof Phase.Stopped
                 ? Optional.empty()
