@@ -9,6 +9,8 @@ import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.VmStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
 
 /** Finds nodes and VMs in a status by name, as the coordinator does. */
 final class Lookup {
@@ -17,16 +19,18 @@ final class Lookup {
     private Lookup() {}
 
     static NodeStatus node(GetStatusResponse status, String name) {
-        List<String> names = nodeNames(status);
-        return status.getNodes(
-                names.indexOf(NameMatch.ofNode(name, names).orElseThrow(() -> unknown("node", name, names))));
+        return node(status, name, NameMatch::ofNode);
     }
 
     /** Finds a node that is to be fenced. Only case is ignored, as by the coordinator. */
     static NodeStatus nodeToFence(GetStatusResponse status, String name) {
+        return node(status, name, NameMatch::of);
+    }
+
+    private static NodeStatus node(
+            GetStatusResponse status, String name, BiFunction<String, List<String>, Optional<String>> match) {
         List<String> names = nodeNames(status);
-        return status.getNodes(
-                names.indexOf(NameMatch.of(name, names).orElseThrow(() -> unknown("node", name, names))));
+        return status.getNodes(names.indexOf(match.apply(name, names).orElseThrow(() -> unknown("node", name, names))));
     }
 
     static VmStatus vm(GetStatusResponse status, String name) {

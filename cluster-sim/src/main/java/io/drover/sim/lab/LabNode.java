@@ -2,8 +2,6 @@ package io.drover.sim.lab;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
-import io.drover.disk.BootMark;
-import io.drover.disk.DeadlineFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -284,16 +282,10 @@ final class LabNode {
 
     /** Returns how long the node's guests may keep running without a renewal; zero if they may not run. */
     Duration leaseLeft() {
-        try {
-            Path file = root.resolve(name).resolve("guard").resolve("deadlines");
-            long left = DeadlineFile.existing(file, BootMark.ofKernel())
-                    .read()
-                    .map(deadlines -> deadlines.holdAt() - System.nanoTime())
-                    .orElse(0L);
-            return Duration.ofNanos(Math.max(0, left));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        long left = GuardDeadlines.read(root.resolve(name))
+                .map(deadlines -> deadlines.holdAt() - System.nanoTime())
+                .orElse(0L);
+        return Duration.ofNanos(Math.max(0, left));
     }
 
     String guardLog() {

@@ -27,7 +27,7 @@ class ExternalEnsembleLabTest {
             lab.awaitVoters();
             lab.addGuest("vm1", "node1", 32, 1);
             long epoch = lab.awaitAllUp().getEpoch();
-            succeeds(lab, "disarm", "--reason", "moving ZooKeeper");
+            lab.succeeds("disarm", "--reason", "moving ZooKeeper");
 
             lab.nodes().forEach(LabNode::stopAgent);
             for (int id = 1; id <= SERVERS; id++) {
@@ -44,10 +44,10 @@ class ExternalEnsembleLabTest {
                 }
 
                 assertThat(lab.awaitAllUp().getEpoch()).isGreaterThan(epoch);
-                succeeds(lab, "arm");
+                lab.succeeds("arm");
                 lab.awaitVoters();
                 assertThat(lab.nodes()).allMatch(node -> node.zookeeper().isEmpty());
-                succeeds(lab, "node", "drain", "node1", "--wait");
+                lab.succeeds("node", "drain", "node1", "--wait");
                 Guests.assertCounting(lab, List.of("vm1"));
                 Guests.assertUnharmed(lab, List.of("vm1"));
             }
@@ -70,10 +70,5 @@ class ExternalEnsembleLabTest {
                 Files.copy(file, to.resolve(file.getFileName()));
             }
         }
-    }
-
-    private static void succeeds(Lab lab, String... arguments) {
-        Command.Result result = lab.drover(arguments);
-        assertThat(result.code()).as(result.all()).isZero();
     }
 }

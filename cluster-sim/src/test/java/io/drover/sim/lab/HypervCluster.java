@@ -5,12 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.drover.disk.BootMark;
-import io.drover.disk.DeadlineFile;
 import io.drover.sim.DroverSim;
 import io.drover.sim.hyperv.storage.GuestTicks;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -155,16 +152,8 @@ final class HypervCluster implements AutoCloseable {
 
     /** Returns when a node's lease ends unless it is renewed. */
     Instant leaseEnd(String node) {
-        try {
-            Path file = directory.resolve(node).resolve("guard").resolve("deadlines");
-            long end = DeadlineFile.existing(file, BootMark.ofKernel())
-                    .read()
-                    .orElseThrow()
-                    .killAt();
-            return Instant.now().plusNanos(end - System.nanoTime());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        long end = GuardDeadlines.read(directory.resolve(node)).orElseThrow().killAt();
+        return Instant.now().plusNanos(end - System.nanoTime());
     }
 
     String log(String node) throws IOException {

@@ -168,6 +168,12 @@ final class Lab implements AutoCloseable {
         return Command.run(root, environment(), List.of(arguments));
     }
 
+    /** Runs a command that must exit with 0. */
+    void succeeds(String... arguments) {
+        Command.Result result = drover(arguments);
+        assertThat(result.code()).as(result.all()).isZero();
+    }
+
     /** Runs a command to its end as people do, in a process of its own. */
     Command.Result droverProcess(String... arguments) {
         return begin(arguments).result();

@@ -28,15 +28,15 @@ class LastHostLabTest {
 
             for (LabNode node : lab.nodesBut(LAST)) {
                 if (hasShutdownHook) {
-                    succeeds(lab, "node", "leave", "--config", node.config().toString());
+                    lab.succeeds("node", "leave", "--config", node.config().toString());
                 }
                 node.stopAgent();
                 node.crash();
             }
 
             lab.awaitStatus("one voter", status -> status.getQuorum().getVotersCount() == 1);
-            succeeds(lab, "vm", "add", "late", "--memory", "32MiB", "--state", "off");
-            succeeds(lab, "vm", "remove", "late");
+            lab.succeeds("vm", "add", "late", "--memory", "32MiB", "--state", "off");
+            lab.succeeds("vm", "remove", "late");
             Guests.assertCounting(lab, VMS);
 
             lab.nodesBut(LAST).forEach(LabNode::startAgent);
@@ -48,10 +48,5 @@ class LastHostLabTest {
                     .isNotEmpty()
                     .noneMatch(event -> event.getText().contains("fenced"));
         }
-    }
-
-    private static void succeeds(Lab lab, String... arguments) {
-        Command.Result result = lab.drover(arguments);
-        assertThat(result.code()).as(result.all()).isZero();
     }
 }

@@ -40,12 +40,12 @@ class LostRecordsLabTest {
     @Test
     void theClusterDoesNothingByItselfUntilItsVmsAreBackOnRecordAndItIsArmed() throws IOException {
         String backup = lab.root().resolve("cluster.backup").toString();
-        succeeds("rules", "add", "apart", "separate", "vm1", "vm2");
-        succeeds("node", "drain", "node3", "--wait");
-        succeeds("vm", "add", "spare", "--memory", "32MiB", "--state", "off");
+        lab.succeeds("rules", "add", "apart", "separate", "vm1", "vm2");
+        lab.succeeds("node", "drain", "node3", "--wait");
+        lab.succeeds("vm", "add", "spare", "--memory", "32MiB", "--state", "off");
         lab.addGuest("crashes", "node1", 32, 1);
         Guests.assertCounting(lab, List.of("crashes"));
-        succeeds("backup", backup);
+        lab.succeeds("backup", backup);
         lab.nodes().parallelStream().forEach(LabNode::stopAgent);
         lab.node("node1").guest("crashes").orElseThrow().destroyForcibly();
         for (LabNode node : lab.nodes()) {
@@ -58,28 +58,23 @@ class LostRecordsLabTest {
         assertThat(lab.drover("restore", backup).err()).contains("have not returned", "node3");
         lab.node("node3").startAgent();
         lab.awaitAllUp();
-        succeeds("restore", backup, "--dry-run");
+        lab.succeeds("restore", backup, "--dry-run");
         assertThat(lab.status().getVmsList()).isEmpty();
 
-        succeeds("restore", backup);
+        lab.succeeds("restore", backup);
 
         Path again = lab.root().resolve("again.backup");
-        succeeds("backup", again.toString());
+        lab.succeeds("backup", again.toString());
         assertThat(again).hasSameTextualContentAs(Path.of(backup));
         assertThat(lab.drover("restore", backup).out()).contains("0 done, 0 refused");
         assertThat(lab.drover("status").all()).doesNotContain("safe mode");
         Guests.assertCounting(lab, VMS);
         Guests.assertCounting(lab, List.of("crashes"));
 
-        succeeds("vm", "remove", "vm1");
+        lab.succeeds("vm", "remove", "vm1");
         assertThat(lab.drover("restore", backup).err()).contains("done: add vm1 without starting it");
         Guests.assertCounting(lab, VMS);
         Guests.assertUnharmed(lab, VMS);
-    }
-
-    private static void succeeds(String... arguments) {
-        Command.Result result = lab.drover(arguments);
-        assertThat(result.code()).as(result.all()).isZero();
     }
 
     private static void delete(Path folder) throws IOException {

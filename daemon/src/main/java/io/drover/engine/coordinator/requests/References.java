@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -94,18 +95,19 @@ public final class References {
     }
 
     private static NodeId node(ClusterView view, NodeId typed) {
-        return view.nodes().containsKey(typed) || view.isUnreadable(typed)
-                ? typed
-                : NameMatch.ofNode(typed.value(), nodeNames(view))
-                        .map(NodeId::new)
-                        .orElse(typed);
+        return node(view, typed, NameMatch::ofNode);
     }
 
     /** A domain is not ignored where the wrong node would cost VMs: hv1.other.example may be another host than hv1. */
     private static NodeId nodeInAnyCase(ClusterView view, NodeId typed) {
-        return view.isUnreadable(typed)
+        return node(view, typed, NameMatch::of);
+    }
+
+    private static NodeId node(
+            ClusterView view, NodeId typed, BiFunction<String, List<String>, Optional<String>> match) {
+        return view.nodes().containsKey(typed) || view.isUnreadable(typed)
                 ? typed
-                : NameMatch.of(typed.value(), nodeNames(view)).map(NodeId::new).orElse(typed);
+                : match.apply(typed.value(), nodeNames(view)).map(NodeId::new).orElse(typed);
     }
 
     private static Optional<NodeId> node(ClusterView view, Optional<NodeId> typed) {

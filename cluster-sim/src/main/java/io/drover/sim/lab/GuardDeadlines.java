@@ -1,0 +1,24 @@
+package io.drover.sim.lab;
+
+import io.drover.disk.BootMark;
+import io.drover.disk.DeadlineFile;
+import io.drover.engine.guard.Deadlines;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Reads what an agent on this machine has told its guard. */
+final class GuardDeadlines {
+    private GuardDeadlines() {}
+
+    /** Returns the deadlines in a data folder; empty if none are written yet, or a write is under way. */
+    static Optional<Deadlines> read(Path data) {
+        try {
+            return DeadlineFile.existing(data.resolve("guard").resolve("deadlines"), BootMark.ofKernel())
+                    .read();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
