@@ -25,7 +25,7 @@ public enum GuestState {
 
     /** Returns whether memory that the guest could continue from is on this node or arriving. */
     public boolean isHere() {
-        return this == RUNNING || this == PAUSED || this == INCOMING || this == ARRIVED;
+        return this == RUNNING || this == PAUSED || this == INCOMING || this == ARRIVED || this == DEPARTED;
     }
 
     /** Returns whether the guest is running now. */

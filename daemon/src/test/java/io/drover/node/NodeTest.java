@@ -158,6 +158,14 @@ class NodeTest {
     }
 
     @Test
+    void hostMayNotShutDownWhileAGuestCouldStillBeTakenBack() {
+        guests.add(new GuestStatus(VM, GuestState.DEPARTED, MEMORY, true, ""));
+        loop.pass(Duration.ofSeconds(5));
+
+        assertThat(node.hostLeaves(true)).isCompletedWithValue(new HostLeave.Left(List.of(VM), false));
+    }
+
+    @Test
     void nodeWhoseIncarnationsAreAllRevokedJoinsAnewEverMoreRarely() {
         assertThat(desk.revoke(SELF, 1_000_000, 1)).isCompleted();
 
