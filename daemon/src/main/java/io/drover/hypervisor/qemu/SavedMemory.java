@@ -114,7 +114,8 @@ final class SavedMemory {
             folder.setMemoryAside();
             letGo(guest);
         } catch (RuntimeException e) {
-            end(guest);
+            // Keep the old notes: another host may have written to the disks before this launch locked them.
+            guest.end();
             throw e;
         }
         folder.dropMemory();

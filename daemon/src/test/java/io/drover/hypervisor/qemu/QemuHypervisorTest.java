@@ -207,6 +207,22 @@ class QemuHypervisorTest extends HypervisorContract {
     }
 
     @Test
+    void failedRestoreDoesNotHideAWriteByAnotherHost() {
+        host(A).start(vm(VM));
+        awaitCounting(A);
+        host(A).control(VM, GuestControl.SAVE);
+
+        assertThatThrownBy(() -> host(A).restore(VM, () -> {
+                    assertThat(disk().toFile().setLastModified(System.currentTimeMillis() + 10_000))
+                            .isTrue();
+                    throw new IllegalStateException("the lease has ended");
+                }))
+                .hasMessage("the lease has ended");
+
+        assertThatThrownBy(() -> host(A).restore(VM, () -> {})).hasMessageContaining("its disks have changed");
+    }
+
+    @Test
     void restoreChecksThePermitOnceTheGuestHoldsItsDisks() {
         host(A).start(vm(VM));
         awaitCounting(A);
