@@ -125,7 +125,7 @@ class LeaseLabTest extends LeaseLab {
 
             lab.awaitAllUp();
             Guests.assertCounting(lab, VMS);
-            assertThat(boots()).isEqualTo(boots);
+            assertThat(boots()).as(lab::logs).isEqualTo(boots);
             assertThat(watch.faults()).isEmpty();
         }
     }

@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.failover.FencingDuties;
 import io.drover.engine.coordinator.failover.FencingDuty;
 import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
@@ -53,6 +54,10 @@ public final class FencingRunner {
     private Runnable onAnswer = () -> {};
     private EvidenceCollector takeovers;
     private InstantSource time;
+    private boolean hasHeldLease;
+
+    /** When this node was last without the lease that it once held, by the loop's clock. */
+    private Optional<Instant> leaseLostAt = Optional.empty();
 
     public FencingRunner(NodeId self, Loop loop, VoterAccess voters, Power power, Log log) {
         this.self = self;
@@ -77,7 +82,17 @@ public final class FencingRunner {
     void begin(InstantSource next) {
         time = next;
         takeovers = new EvidenceCollector(self, power.nodes());
+        leaseLostAt.ifPresent(at -> takeovers.wasCutOff(next.instant().minus(Duration.between(at, loop.instant()))));
         notBefore.clear();
+    }
+
+    /** Notes the state of this node's lease, because an outage often ends with its election. */
+    void ownLeaseIs(LeaseState state) {
+        if (state == LeaseState.HELD) {
+            hasHeldLease = true;
+        } else if (hasHeldLease) {
+            leaseLostAt = Optional.of(loop.instant());
+        }
     }
 
     /** Returns the view with all evidence added. */

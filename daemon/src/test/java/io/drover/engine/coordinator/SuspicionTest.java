@@ -165,4 +165,17 @@ class SuspicionTest {
                         new java.util.TreeMap<>()));
         assertThat(Suspicion.all(own)).isEmpty();
     }
+
+    @Test
+    void coordinatorThatWasCutOffGivesTheOthersTwoLeasesToReturn() {
+        ClusterView view = ClusterModel.of(3).ticks(3).view();
+        EvidenceCollector collector = new EvidenceCollector(new NodeId("hv1"), List.of());
+
+        collector.wasCutOff(view.now().minusMillis(6999));
+        assertThat(Suspicion.hindrance(collector.seen(view)))
+                .contains("the coordinator was just cut off itself, and gives the others 7.0 s to return");
+
+        collector.wasCutOff(view.now().minusSeconds(7));
+        assertThat(Suspicion.hindrance(collector.seen(view))).isEmpty();
+    }
 }

@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.FencingEvidence;
 import io.drover.engine.coordinator.view.Findings;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.SignsOfLife;
 import io.drover.engine.coordinator.view.StartSlots;
 import io.drover.engine.lease.Drift;
 import io.drover.model.FencingState;
@@ -54,6 +55,7 @@ public final class EvidenceCollector {
     private VoterSet voters = VoterSet.NONE;
     private Optional<Instant> votersKnownSince = Optional.empty();
     private Optional<Instant> leaseKnownSince = Optional.empty();
+    private Optional<Instant> cutOffAt = Optional.empty();
     private Drift drift = new Drift(0);
 
     /** An incarnation that a voter has revoked, and when the voter's last promise to it expires. */
@@ -101,7 +103,15 @@ public final class EvidenceCollector {
         sessionlessSince.keySet().retainAll(view.nodes().keySet());
         view.nodes().values().forEach(node -> seen(node, view.now()));
         noteStarts(view);
+        if (SignsOfLife.isCutOff(self, view)) {
+            wasCutOff(view.now());
+        }
         return view.with().takeovers(takeovers).findings(findings(view.now())).build();
+    }
+
+    /** Records an outage of this coordinator's own node, which may predate its term. */
+    public void wasCutOff(Instant until) {
+        cutOffAt = Optional.of(until);
     }
 
     private void seen(VoterSet stored, Instant now) {
@@ -178,6 +188,7 @@ public final class EvidenceCollector {
                 startingSince,
                 votersKnownSince,
                 leaseKnownSince,
+                cutOffAt,
                 votersOnDisk,
                 ended(now));
     }

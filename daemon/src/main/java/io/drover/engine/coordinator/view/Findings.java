@@ -25,6 +25,7 @@ import java.util.TreeSet;
  * @param votersKnownSince when the current voter set was first seen to be known; empty while it is not
  * @param leaseKnownSince since when every node that is not gone has reported using the current lease terms; empty while
  *     some do not
+ * @param cutOffAt the last time this coordinator's node had no lease and could not hear the voters; empty if never
  * @param votersOnDisk the newest voter set version each voter has reported having on disk; 0 if it reported none
  * @param revocations for each voter, the highest revoked incarnation of each node that it has reported having on disk,
  *     once its last promise to that node has expired
@@ -39,6 +40,7 @@ public record Findings(
         SortedMap<VmId, Instant> startingSince,
         Optional<Instant> votersKnownSince,
         Optional<Instant> leaseKnownSince,
+        Optional<Instant> cutOffAt,
         SortedMap<NodeId, Long> votersOnDisk,
         SortedMap<NodeId, SortedMap<NodeId, Long>> revocations) {
 
@@ -50,6 +52,7 @@ public record Findings(
             new TreeMap<>(),
             new TreeMap<>(),
             new TreeMap<>(),
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             new TreeMap<>(),

@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator.view;
 
+import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
 import io.drover.model.RenewalSeen;
 import io.drover.model.TimeOrder;
@@ -89,6 +90,16 @@ public final class SignsOfLife {
         }
         Duration silence = Duration.between(lastOrKnown(node, view), horizon.get());
         return silence.isNegative() ? Duration.ZERO : silence;
+    }
+
+    /** Returns whether the coordinator's own node has no lease, and a majority of the voters has not reported lately. */
+    public static boolean isCutOff(NodeId self, ClusterView view) {
+        Instant lately = view.now().minus(view.settings().failover().suspectAfter());
+        return view.node(self)
+                        .flatMap(NodeView::report)
+                        .filter(report -> report.lease() != LeaseState.HELD)
+                        .isPresent()
+                && horizon(view).filter(lately::isBefore).isEmpty();
     }
 
     /** Returns the voters that have reported recently. */

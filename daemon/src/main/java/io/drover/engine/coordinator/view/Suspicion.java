@@ -78,7 +78,17 @@ public record Suspicion(NodeId node, String why) {
                     + view.voters().members().size() + " voters (needed: "
                     + view.voters().majority() + "), so it may be the one that is cut off");
         }
-        return storm(view);
+        return storm(view).or(() -> recovery(view));
+    }
+
+    /** Hosts return from a total outage one after another, and silence during it says nothing about the last ones. */
+    private static Optional<String> recovery(ClusterView view) {
+        Duration grace = view.settings().lease().duration().multipliedBy(2);
+        return view.findings()
+                .cutOffAt()
+                .filter(at -> view.now().isBefore(at.plus(grace)))
+                .map(at -> "the coordinator was just cut off itself, and gives the others " + seconds(grace)
+                        + " to return");
     }
 
     /** When many nodes vanish at once, the fault is more likely the coordinator's than theirs. */
