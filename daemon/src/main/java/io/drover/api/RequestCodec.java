@@ -159,7 +159,8 @@ final class RequestCodec {
     }
 
     static Request removeNode(RemoveNodeRequest message) {
-        return checked(() -> new Request.RemoveNode(context(message.getContext()), NodeId.typed(message.getNode())));
+        return checked(() -> new Request.RemoveNode(
+                context(message.getContext()), NodeId.typed(message.getNode()), message.getForce()));
     }
 
     static Request addVoter(AddVoterRequest message) {

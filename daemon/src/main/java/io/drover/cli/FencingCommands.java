@@ -118,6 +118,9 @@ final class FencingCommands {
                 "It rejoins if its agent is started again."
             })
     static final class Remove extends WriteCommand.OfNode {
+        @Option(names = "--force", description = "Remove it although it may still run unclustered guests.")
+        private boolean force;
+
         @Override
         ExitCode run(ClusterClient client) {
             return carryOutChange(
@@ -126,6 +129,7 @@ final class FencingCommands {
                     (stub, context) -> stub.removeNode(RemoveNodeRequest.newBuilder()
                             .setContext(context)
                             .setNode(name)
+                            .setForce(force)
                             .build()),
                     RemoveNodeResponse::getEffectsList);
         }

@@ -173,11 +173,12 @@ final class NodeRemoval {
     }
 
     void planRemoval() {
-        plan("remove node " + name, () -> {
+        plan("remove node " + name + " and forget its unclustered guests", () -> {
             awaitDown("its agent is running");
             RemoveNodeRequest request = RemoveNodeRequest.newBuilder()
                     .setContext(context(false))
                     .setNode(name)
+                    .setForce(true)
                     .build();
             client.write(stub -> stub.removeNode(request));
         });

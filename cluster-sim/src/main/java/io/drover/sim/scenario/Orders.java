@@ -35,7 +35,7 @@ final class Orders {
         } else if (command instanceof Act.ClearQuarantine clear) {
             return new Request.ClearQuarantine(context, clear.node());
         } else if (command instanceof Act.RemoveNode remove) {
-            return new Request.RemoveNode(context, remove.node());
+            return new Request.RemoveNode(context, remove.node(), false);
         } else if (command instanceof Act.Vote vote) {
             return vote.isVoter()
                     ? new Request.AddVoter(context, vote.node())

@@ -109,7 +109,7 @@ final class Requests {
     }
 
     static Request.RemoveNode removeNode(String node) {
-        return new Request.RemoveNode(ADMIN, new NodeId(node));
+        return new Request.RemoveNode(ADMIN, new NodeId(node), false);
     }
 
     static Request.AddVoter addVoter(String node) {

@@ -305,4 +305,15 @@ class VmAdditionsTest {
 
         assertThat(cluster.refused(add("vm1", DesiredState.OFF)).why()).isEqualTo("it is to be off, and runs on hv3");
     }
+
+    @Test
+    void nodeThatMayRunUnclusteredGuestsIsRemovedOnlyByForce() {
+        ClusterModel cluster = cutOff(takenOut());
+        cluster.until(() -> !cluster.voters().members().contains(HV3), Duration.ofMinutes(2));
+
+        assertThat(cluster.refused(Requests.removeNode("hv3")).why()).contains("unclustered guests", "vm1");
+
+        cluster.ask(new Request.RemoveNode(Requests.ADMIN, HV3, true));
+        assertThat(cluster.nodes()).doesNotContainKey(HV3);
+    }
 }

@@ -30,7 +30,11 @@ final class MembershipRequests {
             return Verdicts.unknownNode(view, request.node());
         }
         NodeId id = request.node();
-        Optional<Verdict> refusal = removeRefusal(view, found.get(), "node '" + id + "' is not removed");
+        String what = "node '" + id + "' is not removed";
+        Optional<Verdict> refusal = removeRefusal(view, found.get(), what)
+                .or(() -> request.force()
+                        ? Optional.empty()
+                        : guestsRefusal(found.get().record(), what));
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -76,6 +80,18 @@ final class MembershipRequests {
                 .findFirst()
                 .map(operation -> Verdicts.refused(
                         what, "operation " + operation + " is about it", "drover op cancel " + operation));
+    }
+
+    /** Only the node's record keeps these guests from being added and started on another host. */
+    private static Optional<Verdict> guestsRefusal(NodeRecord node, String what) {
+        List<VmId> guests = node.strangers().vms().stream().limit(5).toList();
+        return guests.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Verdicts.refused(
+                        what,
+                        "it may still run unclustered guests, which could then be started twice: " + guests,
+                        "switch its host off, or never add those guests; then: drover node remove " + node.id()
+                                + " --force"));
     }
 
     static Verdict addVoter(ClusterView view, Request.AddVoter request) {

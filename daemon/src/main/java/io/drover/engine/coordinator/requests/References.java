@@ -66,7 +66,7 @@ public final class References {
         } else if (request instanceof Request.ClearQuarantine clear) {
             return new Request.ClearQuarantine(context, node(view, clear.node()));
         } else if (request instanceof Request.RemoveNode remove) {
-            return new Request.RemoveNode(context, node(view, remove.node()));
+            return new Request.RemoveNode(context, node(view, remove.node()), remove.force());
         } else if (request instanceof Request.AddVoter add) {
             return new Request.AddVoter(context, node(view, add.node()));
         } else if (request instanceof Request.RemoveVoter remove) {

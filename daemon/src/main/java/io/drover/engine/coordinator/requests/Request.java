@@ -132,8 +132,8 @@ public sealed interface Request {
     /** End a node's quarantine. */
     record ClearQuarantine(Context context, NodeId node) implements Request {}
 
-    /** Remove a node that is gone and owns no VMs. */
-    record RemoveNode(Context context, NodeId node) implements Request {}
+    /** Remove a node that is gone and owns no VMs; with {@code force}, even if unclustered guests may run there. */
+    record RemoveNode(Context context, NodeId node, boolean force) implements Request {}
 
     /** Make a node a voter. */
     record AddVoter(Context context, NodeId node) implements Request {}
