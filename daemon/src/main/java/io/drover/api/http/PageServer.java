@@ -29,8 +29,12 @@ public final class PageServer implements AutoCloseable {
     static final Duration ANSWER_LIMIT = Duration.ofSeconds(18);
 
     /** One more than the limited kinds of answers can take, for health checks. */
-    private static final int THREADS =
-            Routes.SLOW_PAGES_MAX + Routes.CALLS_MAX + Router.LONG_ANSWERS_MAX + Router.STREAMS_MAX + 1;
+    private static final int THREADS = Routes.SLOW_PAGES_MAX
+            + Routes.QUERIES_MAX
+            + Routes.CHANGES_MAX
+            + Router.LONG_ANSWERS_MAX
+            + Router.STREAMS_MAX
+            + 1;
 
     private static final int REQUESTS_WAITING_MAX = 64;
     private static final int BACKLOG = 64;

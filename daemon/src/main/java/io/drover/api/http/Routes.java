@@ -16,7 +16,10 @@ final class Routes {
     /** Limits concurrent pages that may block on the rest of the agent, so other pages always get a thread. */
     static final int SLOW_PAGES_MAX = 2;
 
-    static final int CALLS_MAX = 6;
+    static final int QUERIES_MAX = 6;
+
+    /** Changes have places of their own, so that viewers cannot crowd operators out. */
+    static final int CHANGES_MAX = 4;
 
     private static final String METRICS_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
@@ -34,7 +37,8 @@ final class Routes {
     record Route(boolean isPost, AccessRole role, Handler handler) {}
 
     private final Semaphore slowPages = new Semaphore(SLOW_PAGES_MAX);
-    private final Semaphore calls = new Semaphore(CALLS_MAX);
+    private final Semaphore queries = new Semaphore(QUERIES_MAX);
+    private final Semaphore changes = new Semaphore(CHANGES_MAX);
     private final Map<String, Route> routes = new HashMap<>();
     private final LiveStatus live;
     private final String scheme;
@@ -64,7 +68,9 @@ final class Routes {
                     new Route(
                             true,
                             method.role(),
-                            limited(calls, (exchange, visitor) -> api.answer(method, exchange, visitor))));
+                            limited(
+                                    method.role() == AccessRole.VIEWER ? queries : changes,
+                                    (exchange, visitor) -> api.answer(method, exchange, visitor))));
         }
     }
 

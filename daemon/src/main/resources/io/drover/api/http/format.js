@@ -65,9 +65,19 @@ export const refusal = (problem) => html`
 export const whenLoaded = ({ answer, problem }, draw) =>
   answer ? draw(answer) : problem ? refusal(problem) : html`<p class="muted">Loading</p>`;
 
+const TYPING_MILLIS = 200;
+let typing;
+
+/** Waits for a pause in the typing, because each address opens a stream of its own. */
+function goAfterTyping(place) {
+  const from = location.hash;
+  clearTimeout(typing);
+  typing = setTimeout(() => location.hash === from && location.replace(address(place)), TYPING_MILLIS);
+}
+
 export const filter = (label, place) => html`
   <input type="search" aria-label=${label} placeholder=${label} .defaultValue=${place.filter ?? ""}
-    @input=${(event) => location.replace(address({ ...place, filter: event.target.value, page: 0 }))}>`;
+    @input=${(event) => goAfterTyping({ ...place, filter: event.target.value, page: 0 })}>`;
 
 export const pager = ({ page, pages }, place) =>
   pages > 1
