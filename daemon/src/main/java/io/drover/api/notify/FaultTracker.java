@@ -39,10 +39,11 @@ final class FaultTracker {
     /**
      * Takes one look at the cluster.
      *
+     * @param delay how much longer than usual a change must last
      * @param isComplete whether a fault that is not seen is really gone
      * @param told the faults that the target takes to be present, by key
      */
-    News look(Instant now, List<Fault> seen, boolean isComplete, Map<String, Fault> told) {
+    News look(Instant now, Duration delay, List<Fault> seen, boolean isComplete, Map<String, Fault> told) {
         Map<String, Fault> present = new LinkedHashMap<>();
         seen.forEach(fault -> present.put(fault.key(), fault));
         Map<String, Fault> differing = new LinkedHashMap<>(present);
@@ -54,7 +55,8 @@ final class FaultTracker {
         waiting.keySet().removeAll(told.keySet());
         List<Fault> over = new ArrayList<>();
         differing.forEach((key, fault) -> {
-            if (now.isBefore(differsSince.computeIfAbsent(key, first -> now).plus(after))) {
+            if (now.isBefore(
+                    differsSince.computeIfAbsent(key, first -> now).plus(after).plus(delay))) {
                 return;
             }
             if (told.containsKey(key)) {

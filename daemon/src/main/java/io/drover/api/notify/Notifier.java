@@ -29,6 +29,11 @@ public final class Notifier {
      */
     private static final Duration NEWCOMER = Duration.ofMinutes(5);
 
+    /** So many further agents send what the ones before them have not, because those may not reach the target. */
+    private static final int STAND_INS = 2;
+
+    private static final Duration STAND_IN_AFTER = Duration.ofMinutes(2);
+
     /** The agent around a notifier. */
     public interface Surroundings {
         String cluster();
@@ -58,7 +63,7 @@ public final class Notifier {
     private final FaultTracker tracker;
     private final String entry;
     private Instant newcomerUntil;
-    private boolean isFirst;
+    private int rank = -1;
     private int failures;
     private Instant notBefore = Instant.MIN;
 
@@ -80,15 +85,16 @@ public final class Notifier {
             lookWithoutBoard();
             return;
         }
-        boolean wasFirst = isFirst;
-        isFirst = told.agents().indexOf(entry) == 0;
+        int before = rank;
+        rank = told.agents().indexOf(entry);
         newcomerUntil = Instant.MIN;
-        if (!isFirst || !wasFirst) {
+        if (rank != before) {
             // The wait that follows gives the former sender time to store what it has told.
             tracker.clear();
         }
-        if (isFirst) {
-            send(news(agent.problems().orElseGet(() -> List.of("there is no coordinator that answers"))));
+        if (rank >= 0 && rank <= STAND_INS) {
+            List<String> problems = agent.problems().orElseGet(() -> List.of("there is no coordinator that answers"));
+            send(news(problems, STAND_IN_AFTER.multipliedBy(rank)));
         }
     }
 
@@ -97,8 +103,10 @@ public final class Notifier {
             // The cluster is only being set up.
             return;
         }
-        News news = news(List.of("the coordination service does not answer " + agent.self()
-                + ": the cluster has lost its quorum, or this node is cut off"));
+        News news = news(
+                List.of("the coordination service does not answer " + agent.self()
+                        + ": the cluster has lost its quorum, or this node is cut off"),
+                Duration.ZERO);
         boolean isNewcomer = agent.now().isBefore(newcomerUntil);
         boolean isLeftToAnother = !news.isEmpty()
                 && told.agents().stream()
@@ -112,7 +120,7 @@ public final class Notifier {
         }
     }
 
-    private News news(List<String> problems) {
+    private News news(List<String> problems, Duration delay) {
         List<Fault> faults = problems.stream().map(Fault::of).toList();
         boolean isComplete = faults.stream()
                 .noneMatch(fault ->
@@ -120,7 +128,7 @@ public final class Notifier {
         List<Fault> wanted = faults.stream()
                 .filter(fault -> fault.kind().isCritical() || !target.isCriticalOnly())
                 .toList();
-        return tracker.look(agent.now(), wanted, isComplete, told.faults());
+        return tracker.look(agent.now(), delay, wanted, isComplete, told.faults());
     }
 
     private void send(News news) {

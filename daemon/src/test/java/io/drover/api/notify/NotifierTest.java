@@ -45,6 +45,7 @@ class NotifierTest {
     private String board = "";
     private Instant now = Instant.EPOCH;
     private boolean isTargetUp = true;
+    private String firewalled = "";
     private boolean isCriticalOnly;
 
     @TempDir
@@ -97,6 +98,18 @@ class NotifierTest {
         pass(60);
 
         assertThat(received).containsExactly("hv2 +node_down/hv9");
+    }
+
+    @Test
+    void nextAgentStandsInForOneThatCannotReachTheTarget() {
+        firewalled = "hv1";
+        last(120, DOWN);
+        assertThat(received).isEmpty();
+
+        last(600, DOWN);
+        last(600);
+
+        assertThat(received).containsExactly("hv2 +node_down/hv9", "hv2 -node_down/hv9");
     }
 
     @Test
@@ -205,8 +218,11 @@ class NotifierTest {
     }
 
     private void deliver(Notification notification) throws IOException {
-        attempts.add(now.getEpochSecond());
-        if (!isTargetUp) {
+        String sender = notification.sender().value();
+        if (sender.equals("hv1")) {
+            attempts.add(now.getEpochSecond());
+        }
+        if (!isTargetUp || sender.equals(firewalled)) {
             throw new IOException("busy");
         }
         received.add(notification.sender()
