@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
         name = "set",
         description = {
             "Changes a VM's settings, all of them or none.",
-            "cpus, memory: only while it is off. On Hyper-V use Set-VM, then set memory to what it runs with.",
+            "cpus, memory: only while it is off. After a change in the hypervisor, set memory to what it runs with.",
             "failback: immediate, policy or none.",
             "liveMigratable: true or false.",
             "maxRelocates, maxRestarts: restarts elsewhere and in place within failover.restartWindow, from 0.",

@@ -22,6 +22,7 @@ import java.util.List;
  * @param hypervisorId its identifier in the hypervisor; empty if that is its name
  * @param definition the host path of the file to import it from after its host is lost; empty if unknown or not needed
  * @param restartAfterShutdown whether it is restarted after a shutdown from inside, rather than left off
+ * @param isResizePending whether it has not run yet with the memory and processors that an operator set
  */
 @RecordBuilder
 public record VmSpec(
@@ -40,7 +41,8 @@ public record VmSpec(
         String bootImage,
         String hypervisorId,
         String definition,
-        boolean restartAfterShutdown) {
+        boolean restartAfterShutdown,
+        boolean isResizePending) {
 
     /** Orders VMs by priority, then largest memory first, then by name. */
     public static final Comparator<VmSpec> MOST_IMPORTANT_FIRST = Comparator.comparing(VmSpec::priority)
@@ -111,6 +113,7 @@ public record VmSpec(
                 bootImage,
                 hypervisorId,
                 "",
+                false,
                 false);
     }
 
@@ -164,6 +167,10 @@ public record VmSpec(
         return VmSpecBuilder.builder(this)
                 .restartAfterShutdown(restartAfterShutdown)
                 .build();
+    }
+
+    public VmSpec withResizePending(boolean isResizePending) {
+        return VmSpecBuilder.builder(this).isResizePending(isResizePending).build();
     }
 
     /** Returns a copy with the plan's disk paths. */

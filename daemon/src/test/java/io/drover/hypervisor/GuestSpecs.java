@@ -41,6 +41,7 @@ public final class GuestSpecs {
                 bootImage,
                 plain.hypervisorId(),
                 plain.definition(),
-                plain.restartAfterShutdown());
+                plain.restartAfterShutdown(),
+                plain.isResizePending());
     }
 }

@@ -78,7 +78,8 @@ public final class VmCodec {
                 .setBootImage(spec.bootImage())
                 .setHypervisorId(spec.hypervisorId())
                 .setDefinition(spec.definition())
-                .setRestartAfterShutdown(spec.restartAfterShutdown());
+                .setRestartAfterShutdown(spec.restartAfterShutdown())
+                .setResizePending(spec.isResizePending());
         for (DiskSpec disk : spec.disks()) {
             message.addDisks(Disk.newBuilder().setPath(disk.path()).setFormat(disk.format()));
         }
@@ -104,7 +105,8 @@ public final class VmCodec {
                 message.getBootImage(),
                 message.getHypervisorId(),
                 message.getDefinition(),
-                message.getRestartAfterShutdown());
+                message.getRestartAfterShutdown(),
+                message.getResizePending());
     }
 
     public static io.drover.proto.v1.MigrationResult toProto(MigrationResult result) {

@@ -84,10 +84,14 @@ public final class Duties {
 
     /**
      * Returns a duty to record the hypervisor id and definition path of a VM that this node owns and runs, if the
-     * record lacks them. Another host needs them when this one is dead and can no longer be asked.
+     * record lacks them. Another host needs them when this one is dead and can no longer be asked. A pending size
+     * is settled too, so that later changes in the hypervisor are not undone.
      */
     public static Optional<Duty> identify(VmRecord record, GuestStatus guest) {
         VmSpec known = record.spec().knownAs(guest.hypervisorId(), guest.definition());
+        if (known.isResizePending() && guest.memory() == known.memory()) {
+            known = known.withResizePending(false);
+        }
         return known.equals(record.spec())
                 ? Optional.empty()
                 : Optional.of(new Duty.Store(record.withSpec(known), "has its definition recorded"));

@@ -56,7 +56,7 @@ final class HostInspection {
         Map<String, Integer> actions = power.startActions();
         List<HostFinding> findings = new ArrayList<>();
         for (SystemFacts each : inventory.systems()) {
-            Optional<VmId> vm = HypervHypervisor.nameOf(each).filter(unused -> clustered.test(each));
+            Optional<VmId> vm = each.clusterName().filter(unused -> clustered.test(each));
             int action = actions.getOrDefault(each.guid(), 0);
             if (vm.isPresent() && action != VmPower.START_NOTHING && !each.isMigrating() && !each.isPassing()) {
                 findings.add(putRight(vm.get(), each, action));

@@ -127,7 +127,7 @@ public final class HypervHypervisor implements Hypervisor {
         Map<String, String> known = definitions.of(settled(systems));
         for (SystemFacts each : systems) {
             busy += each.load() / PERCENT * each.cpus();
-            nameOf(each).filter(vm -> isTold(vm, each)).ifPresent(vm -> {
+            each.clusterName().filter(vm -> isTold(vm, each)).ifPresent(vm -> {
                 guests.add(status(vm, each, known));
                 if (guids.getOrDefault(vm, "").equals(each.guid())) {
                     inventory.isKnownAs(each.guid(), vm.value());
@@ -151,7 +151,7 @@ public final class HypervHypervisor implements Hypervisor {
 
     @Override
     public List<HostFinding> inspect(HostAspect aspect, Set<VmId> clustered) {
-        Predicate<SystemFacts> isClustered = system -> nameOf(system)
+        Predicate<SystemFacts> isClustered = system -> system.clusterName()
                 .filter(vm -> clustered.contains(vm) && !isNamesake(vm, system))
                 .isPresent();
         return switch (aspect) {
@@ -175,15 +175,6 @@ public final class HypervHypervisor implements Hypervisor {
             forgotten.remove(vm);
         }
         return !forgotten.contains(vm);
-    }
-
-    /** Returns the VM's cluster name, or empty if its name is not a valid one. */
-    static Optional<VmId> nameOf(SystemFacts system) {
-        try {
-            return Optional.of(new VmId(system.name()));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
     }
 
     /** Returns the clustered VMs that run here and are not being moved. */
@@ -298,6 +289,10 @@ public final class HypervHypervisor implements Hypervisor {
         }
         SystemFacts here = find(vm).orElseThrow(() -> noSuchGuest("start", vm.id()));
         power.neverByItself(vm.id(), here);
+        if (vm.isResizePending()) {
+            new VmSizes(calls).apply(vm, here.guid());
+            inventory.forgetMemory(here.guid());
+        }
         power.change(vm.id(), here.guid(), VmPower.START, GuestState.RUNNING);
         forgotten.remove(vm.id());
         expected.arrived(vm.id());

@@ -252,6 +252,11 @@ final class Inventory {
         return found.stream().filter(each -> each.guid().equalsIgnoreCase(guid)).findFirst();
     }
 
+    /** Has a resized VM's configured memory read again. */
+    void forgetMemory(String guid) {
+        memoryByGuid.remove(guid);
+    }
+
     /** Reads each VM's configured memory once. This equals its usage unless memory is dynamic. */
     private void readMemory() {
         for (CimInstance row :

@@ -1,7 +1,9 @@
 package io.drover.hypervisor.hyperv;
 
 import io.drover.model.GuestState;
+import io.drover.model.VmId;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -99,5 +101,14 @@ record SystemFacts(
             return "its guest's heartbeat has stopped";
         }
         return "";
+    }
+
+    /** Returns the VM's cluster name, or empty if its name is not a valid one. */
+    Optional<VmId> clusterName() {
+        try {
+            return Optional.of(new VmId(name));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
     }
 }

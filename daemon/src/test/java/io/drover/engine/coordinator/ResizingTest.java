@@ -2,7 +2,11 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.agent.Duties;
+import io.drover.engine.agent.Duty;
 import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
+import io.drover.model.VmRecord;
 import org.junit.jupiter.api.Test;
 
 /** Changes of a VM's memory and processors. */
@@ -15,6 +19,7 @@ class ResizingTest {
         cluster.end(cluster.begin(Requests.stop("vm1")));
         cluster.ticks(1).ask(Requests.set("vm1", "memory", "8GB"));
         cluster.ask(Requests.set("vm1", "cpus", "2"));
+        assertThat(cluster.vm("vm1").spec().isResizePending()).isTrue();
         cluster.end(cluster.begin(Requests.start("vm1")));
 
         assertThat(cluster.host("hv1").memoryHeld()).isEqualTo(8L << 30);
@@ -40,11 +45,31 @@ class ResizingTest {
     }
 
     @Test
-    void onHypervTheRecordOnlyFollowsTheHost() {
+    void hypervTakesOnlyEvenMebibytes() {
+        cluster.off(Specs.of("vm2", 4).knownAs("5D1A1B7C-0000-4000-8000-000000000001", ""));
+
+        assertThat(cluster.refused(Requests.set("vm2", "memory", "1025MiB")).remedies())
+                .containsExactly("drover vm set vm2 memory=1026MiB");
+        cluster.ask(Requests.set("vm2", "memory", "1026MiB"));
+        assertThat(cluster.vm("vm2").spec().isResizePending()).isTrue();
+    }
+
+    @Test
+    void pendingSizeIsSettledOnceTheGuestRunsWithIt() {
+        VmRecord vm = cluster.vm("vm1");
+        VmRecord pending = vm.withSpec(vm.spec().withResizePending(true));
+        long memory = vm.spec().memory();
+
+        assertThat(Duties.identify(pending, new GuestStatus(vm.id(), GuestState.RUNNING, memory / 2, false, "")))
+                .isEmpty();
+        assertThat(Duties.identify(pending, new GuestStatus(vm.id(), GuestState.RUNNING, memory, false, "")))
+                .contains(new Duty.Store(pending.withSpec(vm.spec()), "has its definition recorded"));
+    }
+
+    @Test
+    void recordFollowsAChangeInTheHypervisor() {
         cluster.running(Specs.of("vm2", 4).knownAs("5D1A1B7C-0000-4000-8000-000000000001", ""), "hv2")
                 .ticks(1);
-        assertThat(cluster.refused(Requests.set("vm2", "memory", "8GiB")).remedies())
-                .contains("change them on its host with Set-VM");
 
         cluster.host("hv2").guest("vm2", GuestState.RUNNING, 8);
         cluster.hear();

@@ -14,6 +14,8 @@ import java.util.Optional;
  * the truth, so it must never differ from a guest that has memory.
  */
 final class Resizing {
+    private static final long HYPERV_STEP = 2L << 20;
+
     private Resizing() {}
 
     static boolean isResized(VmSpec before, VmSpec after) {
@@ -27,13 +29,11 @@ final class Resizing {
         }
         String what = "VM '" + vm.id() + "' is not changed";
         String name = vm.id().argument();
-        if (!vm.spec().hypervisorId().isEmpty()) {
+        if (!vm.spec().hypervisorId().isEmpty() && next.memory() % HYPERV_STEP != 0) {
             return Optional.of(Verdicts.refused(
                     what,
-                    "Hyper-V keeps its memory and processors, and Drover does not change them there",
-                    "change them on its host with Set-VM",
-                    "once it runs with the new memory, have Drover plan with it: drover vm set " + name
-                            + " memory=SIZE"));
+                    "Hyper-V takes memory in steps of 2 MiB",
+                    "drover vm set " + name + " memory=" + 2 * (next.memory() / HYPERV_STEP + 1) + "MiB"));
         }
         boolean hasMemory = view.nodes().values().stream()
                 .flatMap(node -> node.guest(vm.id()).stream())
@@ -52,12 +52,9 @@ final class Resizing {
 
     /** Says when an accepted size takes effect, to follow the list of changes. */
     static String effect(VmRecord vm) {
-        if (!(vm.phase() instanceof Phase.Stopped stopped)) {
-            return "; it runs with that memory already";
-        }
-        // Until a VM has run, nothing tells which kind of hypervisor has it.
-        return "; it gets that size at its next start"
-                + (stopped.lastOwner().isEmpty() ? " (on Hyper-V, only if you also use Set-VM)" : "");
+        return vm.phase() instanceof Phase.Stopped
+                ? "; it gets that size at its next start"
+                : "; it runs with that memory already";
     }
 
     /** Whether only the memory changes, to what the guest has: it was changed in the hypervisor. */

@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.scheduling.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.FailbackMode;
 import io.drover.model.NodeId;
+import io.drover.model.Phase;
 import io.drover.model.Priority;
 import io.drover.model.Problem;
 import io.drover.model.ProblemKind;
@@ -98,7 +99,10 @@ public final class VmSettings {
                         .collect(Collectors.joining(", ", "has new settings: ", ""))
                 + (Resizing.isResized(vm.spec(), next) ? Resizing.effect(vm) : "")
                 + Verdicts.because(request.context());
-        VmRecord changed = vm.withSpec(next);
+        VmRecord changed = vm.withSpec(
+                Resizing.isResized(vm.spec(), next)
+                        ? next.withResizePending(vm.phase() instanceof Phase.Stopped)
+                        : next);
         Round round = new Round(view);
         round.put(
                 changed,
