@@ -138,7 +138,7 @@ final class Reporting {
     }
 
     private void send(NodeReport report) {
-        Optional<NodeOrders> own = seat.heardSelf(report);
+        Optional<NodeOrders> own = seat.heard(report);
         if (own.isPresent()) {
             obey(own.get());
         } else {

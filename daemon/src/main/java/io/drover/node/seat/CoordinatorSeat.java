@@ -238,14 +238,9 @@ public final class CoordinatorSeat implements Election.Listener {
         return storing == 0 && requests.isEmpty();
     }
 
-    /** Like {@link #heard}, for this node's own report. */
-    public Optional<NodeOrders> heardSelf(NodeReport report) {
-        fencing.ownLeaseIs(report.lease());
-        return heard(report);
-    }
-
     /** Handles a node's report and returns its orders, or empty if this node is not the coordinator. */
     public Optional<NodeOrders> heard(NodeReport report) {
+        fencing.heard(report);
         if (epoch.isEmpty()) {
             return Optional.empty();
         }

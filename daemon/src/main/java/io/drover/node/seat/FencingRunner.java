@@ -7,6 +7,7 @@ import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
+import io.drover.model.NodeReport;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
@@ -86,12 +87,13 @@ public final class FencingRunner {
         notBefore.clear();
     }
 
-    /** Notes the state of this node's lease, because an outage often ends with its election. */
-    void ownLeaseIs(LeaseState state) {
-        if (state == LeaseState.HELD) {
-            hasHeldLease = true;
-        } else if (hasHeldLease) {
-            leaseLostAt = Optional.of(loop.instant());
+    /** Notes when this node lacks its lease, even between terms, because an outage often ends with an election. */
+    void heard(NodeReport report) {
+        if (report.node().equals(self)) {
+            hasHeldLease |= report.lease() == LeaseState.HELD;
+            if (hasHeldLease && report.lease() != LeaseState.HELD) {
+                leaseLostAt = Optional.of(loop.instant());
+            }
         }
     }
 
