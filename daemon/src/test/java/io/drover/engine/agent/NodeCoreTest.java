@@ -19,6 +19,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a node does with its own VMs. */
 class NodeCoreTest extends NodeCoreFixture {
@@ -62,6 +64,18 @@ class NodeCoreTest extends NodeCoreFixture {
         world.settle();
 
         assertThat(world.guest(VM)).contains(GuestState.RUNNING);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyAShutdownGivesTheGuestTime(boolean turnsOff) {
+        isRunningHere();
+        world.change(record().withStopRequest(StopRequest.of(OPERATION, turnsOff)));
+        while (!world.isAsked(NodeDecision.Stop.class)) {
+            world.give(world.act(world.asked.removeFirst()));
+        }
+
+        assertThat(world.next(NodeDecision.Stop.class).grace().isZero()).isEqualTo(turnsOff);
     }
 
     @Test
