@@ -184,11 +184,14 @@ final class NodeRemoval {
         });
     }
 
+    static List<CertificateStatus> certificates(ClusterClient client) {
+        return client.read(stub ->
+                        ClusterClient.access(stub).listCertificates(ListCertificatesRequest.getDefaultInstance()))
+                .getCertificatesList();
+    }
+
     List<CertificateStatus> certificatesOf(String holder, AccessRole role) {
-        return client
-                .read(stub -> ClusterClient.access(stub).listCertificates(ListCertificatesRequest.getDefaultInstance()))
-                .getCertificatesList()
-                .stream()
+        return certificates(client).stream()
                 .filter(each -> each.getName().equals(holder) && each.getRole().equals(role.toString()))
                 .toList();
     }

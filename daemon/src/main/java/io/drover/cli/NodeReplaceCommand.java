@@ -4,6 +4,7 @@ import io.drover.cli.client.ClusterClient;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.model.text.NameMatch;
+import io.drover.proto.v1.CertificateStatus;
 import io.drover.proto.v1.CreateJoinTokenRequest;
 import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.NodeStatus;
@@ -32,7 +33,15 @@ final class NodeReplaceCommand extends WriteCommand.OfNode {
 
     @Override
     ExitCode run(ClusterClient client) {
-        name = NameMatch.ofNode(name, Lookup.nodeNames(client.status())).orElse(name);
+        // After an interruption, only the certificates may still know the name.
+        name = NameMatch.ofNode(name, Lookup.nodeNames(client.status()))
+                .or(() -> NameMatch.ofNode(
+                        name,
+                        NodeRemoval.certificates(client).stream()
+                                .map(CertificateStatus::getName)
+                                .distinct()
+                                .toList()))
+                .orElse(name);
         NodeRemoval removal = new NodeRemoval(this, client, name, LIMIT);
         Optional<NodeStatus> node = removal.node();
         if (node.isPresent()) {

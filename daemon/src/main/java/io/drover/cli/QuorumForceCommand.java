@@ -34,8 +34,8 @@ final class QuorumForceCommand extends WriteCommand {
     ExitCode run(ClusterClient client) {
         requireReason("how you made sure that the silent hosts are off");
         requireAnswer("");
-        List<String> formerServers = List.of();
         ForceEnsembleResponse planned = forceEnsemble(client, true);
+        List<String> formerServers = planned.getFormerServersList();
         if (planned.getDroppedCount() > 0) {
             String title = "have ZooKeeper go on without " + String.join(", ", planned.getDroppedList())
                     + "\n  - changes that only those servers have stored are lost"

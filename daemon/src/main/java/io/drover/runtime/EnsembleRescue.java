@@ -18,8 +18,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 
 /** Carries out the first half of {@code drover quorum force}. Blocks; not thread-safe. */
@@ -33,6 +35,9 @@ final class EnsembleRescue {
     private final EnsembleStore store;
     private final InstantSource clock;
     private final Reasons reasons;
+
+    /** The members before this agent last forced the ensemble. */
+    private Set<Integer> formerIds = Set.of();
 
     EnsembleRescue(
             AgentConfig config,
@@ -70,7 +75,10 @@ final class EnsembleRescue {
         EnsembleForcing forcing = new EnsembleForcing(own, process.folder(), tls);
         Optional<EnsembleForcing.Shrinking> plan = forcing.plan();
         if (plan.isEmpty()) {
-            return ForceEnsembleResponse.getDefaultInstance();
+            // A command that was interrupted after this half is repeated, and has yet to record the former servers.
+            return ForceEnsembleResponse.newBuilder()
+                    .addAllFormerServers(formerServers())
+                    .build();
         } else if (!plan.get().after().servers().containsKey(own.id())) {
             throw notHere();
         }
@@ -88,14 +96,20 @@ final class EnsembleRescue {
             forcing.carryOut(plan.get());
             process.setRunning(true);
             store.follow(plan.get().after());
-            awaitOffers().forEach((id, offer) -> {
-                if (plan.get().before().servers().containsKey(id)
-                        && !offer.getNode().isEmpty()) {
-                    answer.addFormerServers(offer.getNode());
-                }
-            });
+            formerIds = plan.get().before().servers().keySet();
+            answer.addAllFormerServers(formerServers());
         }
         return answer.build();
+    }
+
+    private List<String> formerServers() {
+        return formerIds.isEmpty()
+                ? List.of()
+                : awaitOffers().entrySet().stream()
+                        .filter(each -> formerIds.contains(each.getKey()))
+                        .map(each -> each.getValue().getNode())
+                        .filter(node -> !node.isEmpty())
+                        .toList();
     }
 
     private ForceEnsembleResponse withoutServer() {
