@@ -43,6 +43,15 @@ function Register-AsAgent {
     if ($planned.Count -ne 1) {
         throw "Found $($planned.Count) planned VMs with ID $id after the import. Check Get-VM -Id and the latest records."
     }
+    # Without these folders, the host may copy the definition to its own.
+    $folder = $root.Replace('&', '&#38;')
+    $folders = @('ConfigurationDataRoot', 'SnapshotDataRoot', 'SwapFileDataRoot' | ForEach-Object {
+            "<PROPERTY NAME=""$_"" TYPE=""string""><VALUE>$folder</VALUE></PROPERTY>"
+        }) -join ''
+    $key = "<PROPERTY NAME=""InstanceID"" TYPE=""string""><VALUE>Microsoft:$id</VALUE></PROPERTY>"
+    $settings = "<INSTANCE CLASSNAME=""Msvm_VirtualSystemSettingData"">$key$folders</INSTANCE>"
+    $result = Invoke-Method -Instance $service -Method 'ModifySystemSettings' -Arguments @{ SystemSettings = $settings }
+    Watch-Job -Result $result | Out-Null
     foreach ($step in @('ValidatePlannedSystem', 'RealizePlannedSystem')) {
         $result = Invoke-Method -Instance $service -Method $step -Arguments @{ PlannedSystem = [ciminstance] $planned[0] }
         if (-not (Watch-Job -Result $result)) {

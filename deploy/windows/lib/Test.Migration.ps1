@@ -11,7 +11,10 @@ function Get-MoveSetting {
     }
     # 32768 moves the VM and leaves its files in place.
     $type = '<PROPERTY NAME="MigrationType" TYPE="uint16"><VALUE>32768</VALUE></PROPERTY>'
-    "<INSTANCE CLASSNAME=""Msvm_VirtualSystemMigrationSettingData"">$type$addresses</INSTANCE>"
+    # 5 is TCP.
+    $transport = '<PROPERTY NAME="TransportType" TYPE="uint16"><VALUE>5</VALUE></PROPERTY>' +
+        '<PROPERTY NAME="EnableCompression" TYPE="boolean"><VALUE>TRUE</VALUE></PROPERTY>'
+    "<INSTANCE CLASSNAME=""Msvm_VirtualSystemMigrationSettingData"">$type$transport$addresses</INSTANCE>"
 }
 
 function Get-MoveArgument {

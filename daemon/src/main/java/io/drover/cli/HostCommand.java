@@ -16,6 +16,7 @@ import io.drover.proto.v1.SmokeTestResult;
 import io.drover.proto.v1.SmokeTestStep;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -84,13 +85,24 @@ final class HostCommand {
                         + " other, and do nothing else.")
         private boolean isForScript;
 
+        @Option(
+                names = "--file-server",
+                paramLabel = "NAME",
+                description = "With --delegation-script: the full name of an SMB server that holds VMs. Repeatable.")
+        private List<String> fileServers = new ArrayList<>();
+
         @Override
         ExitCode run() {
             if (isForScript) {
-                String script = HostOptions.checked(() -> Drover.hostServices().delegationScript(access.hosts()));
+                String script =
+                        HostOptions.checked(() -> Drover.hostServices().delegationScript(access.hosts(), fileServers));
                 program().surroundings().out().print(script);
                 program().surroundings().out().flush();
                 return ExitCode.DONE;
+            }
+            if (!fileServers.isEmpty()) {
+                throw CommandException.of(
+                        ExitCode.USAGE, "--file-server needs --delegation-script", "", "drover host setup --help");
             }
             HostRequest request = HostOptions.request(program(), access, wanted);
             if (dryRun || program().asks()) {

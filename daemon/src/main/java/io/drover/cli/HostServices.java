@@ -38,5 +38,5 @@ public interface HostServices {
      *
      * @param hosts their full names, optionally with ports
      */
-    String delegationScript(List<String> hosts);
+    String delegationScript(List<String> hosts, List<String> fileServers);
 }

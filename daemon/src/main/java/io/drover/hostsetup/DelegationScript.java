@@ -1,11 +1,11 @@
 package io.drover.hostsetup;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Generates the PowerShell script that a domain administrator runs to let hosts migrate VMs to each other. It sets up
@@ -34,32 +34,38 @@ public final class DelegationScript {
      * endings. The text does not depend on the order of the hosts.
      *
      * @param hosts 2 to 64 distinct hosts, from any domains
+     * @param fileServers the SMB servers that hold VMs, which a host reaches on behalf of the agent that calls it
      * @throws IllegalArgumentException if there are too few or too many hosts, or a duplicate
      */
-    public static String of(List<HypervisorHost> hosts) {
+    public static String of(List<HypervisorHost> hosts, List<HypervisorHost> fileServers) {
         check(hosts);
         List<HypervisorHost> sorted = hosts.stream()
                 .sorted(Comparator.comparing(HypervisorHost::fullName))
                 .toList();
         StringBuilder script = new StringBuilder(HEAD);
         for (HypervisorHost source : sorted) {
-            List<String> services = sorted.stream()
-                    .filter(target -> !target.equals(source))
-                    .flatMap(target -> services(target).stream())
+            List<String> services = Stream.concat(
+                            sorted.stream()
+                                    .flatMap(target ->
+                                            target.equals(source) ? Stream.empty() : services(target).stream()),
+                            fileServers.stream()
+                                    .flatMap(server -> names(FILE_SERVICE, server))
+                                    .sorted())
+                    .distinct()
                     .toList();
             script.append(block(source, services));
         }
         return script.append(TAIL).toString();
     }
 
-    /** Returns a host's service names in both short and full form, because callers may request either. */
     static List<String> services(HypervisorHost target) {
-        List<String> services = new ArrayList<>();
-        for (String service : List.of(MIGRATION_SERVICE, FILE_SERVICE)) {
-            services.add(service + "/" + target.name());
-            services.add(service + "/" + target.fullName());
-        }
-        return services;
+        return Stream.concat(names(MIGRATION_SERVICE, target), names(FILE_SERVICE, target))
+                .toList();
+    }
+
+    /** Returns a service's name in both short and full form, because callers may request either. */
+    private static Stream<String> names(String service, HypervisorHost host) {
+        return Stream.of(service + "/" + host.name(), service + "/" + host.fullName());
     }
 
     private static void check(List<HypervisorHost> hosts) {

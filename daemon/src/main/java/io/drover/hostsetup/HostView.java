@@ -22,6 +22,7 @@ import java.util.Set;
  * @param vmVersions its VMs' configuration versions by name, omitting VMs that report none
  * @param clockAhead how far its clock is ahead; negative if it is behind
  * @param hasCredentialGuard whether Credential Guard is on; empty if not reported
+ * @param hasClusterService whether it is in a workgroup and runs the service of Windows' failover clustering
  * @param folders a description of each VM folder's problem; empty if there are none
  * @param startingVms the clustered VMs that it would start automatically
  */
@@ -40,6 +41,7 @@ public record HostView(
         Map<String, String> vmVersions,
         Duration clockAhead,
         Optional<Boolean> hasCredentialGuard,
+        boolean hasClusterService,
         List<String> folders,
         List<String> startingVms) {
     public HostView {

@@ -7,6 +7,7 @@ import java.util.List;
  * A host's live migration settings (Msvm_VirtualSystemMigrationServiceSettingData and its networks).
  *
  * @param isEnabled whether VMs may migrate in or out; storage-only moves are always allowed
+ * @param isInWorkgroup whether the host is in no domain, where {@code authentication} does not apply
  * @param performance how memory is transferred
  * @param migrations the limit of simultaneous migrations, in and out combined; Hyper-V's default is 2
  * @param storageMigrations the limit of simultaneous storage moves; Hyper-V's default is 2
@@ -15,6 +16,7 @@ import java.util.List;
 public record MigrationSettings(
         boolean isEnabled,
         Authentication authentication,
+        boolean isInWorkgroup,
         Performance performance,
         int migrations,
         int storageMigrations,

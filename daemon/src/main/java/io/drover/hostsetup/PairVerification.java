@@ -128,7 +128,9 @@ final class PairVerification {
 
     private void domains() {
         boolean isWorkgroup = source.domain().isEmpty() || target.domain().isEmpty();
-        if (!isWorkgroup && !source.domain().equals(target.domain())) {
+        if (isWorkgroup && !source.domain().equals(target.domain())) {
+            add("domain", State.BLOCKED, "only one of the two is in a domain", "join both hosts to one domain");
+        } else if (!isWorkgroup && !source.domain().equals(target.domain())) {
             add(
                     "domain",
                     State.WARNING,

@@ -18,6 +18,8 @@ public final class Verification {
     /** A skew that synchronised hosts never reach. */
     static final Duration CLOCK_NOTICED = Duration.ofSeconds(5);
 
+    private static final String SERVER_2025 = "10.0.26100";
+
     private final List<Finding> findings = new ArrayList<>();
 
     private Verification() {}
@@ -51,8 +53,12 @@ public final class Verification {
 
     private void host(HostView host) {
         enabled(host);
-        domain(host);
-        authentication(host);
+        if (host.domain().isEmpty()) {
+            workgroup(host);
+        } else {
+            ok("domain", host, "it is in domain '" + host.domain() + "'");
+            authentication(host);
+        }
         networks(host);
         settings(host);
         clock(host);
@@ -68,17 +74,24 @@ public final class Verification {
         }
     }
 
-    private void domain(HostView host) {
-        if (host.domain().isEmpty()) {
+    /** Without Kerberos, hosts authenticate only with the certificates of a Windows workgroup cluster. */
+    private void workgroup(HostView host) {
+        if (PairVerification.isOlder(host.version(), SERVER_2025)) {
             add(
                     "domain",
                     host,
                     State.BLOCKED,
-                    "it is in no domain: hosts of a workgroup cannot authenticate with Kerberos, and VMs"
-                            + " cannot move live",
-                    "join the host to the domain of the others");
+                    "it is in no domain, and before Windows Server 2025 VMs cannot move live in a workgroup",
+                    "join the host to the domain of the others, or upgrade it");
+        } else if (!host.hasClusterService()) {
+            add(
+                    "domain",
+                    host,
+                    State.BLOCKED,
+                    "it is in no domain and in no workgroup cluster, whose certificates would authenticate migrations",
+                    "give all hosts the same local account, then: New-Cluster -AdministrativeAccessPoint DNS; add no VMs to it");
         } else {
-            ok("domain", host, "it is in domain '" + host.domain() + "'");
+            ok("domain", host, "it is in a workgroup cluster; the agent's account must be the same on all hosts");
         }
     }
 

@@ -67,7 +67,9 @@ public record WantedSettings(
     public List<SettingDifference> differences(MigrationSettings is) {
         List<SettingDifference> differences = new ArrayList<>();
         compare(differences, "enabled", is.isEnabled(), true);
-        compare(differences, "authentication", word(is.authentication()), word(authentication));
+        if (!is.isInWorkgroup()) {
+            compare(differences, "authentication", word(is.authentication()), word(authentication));
+        }
         compare(differences, "performance", word(is.performance()), word(performance));
         compare(differences, "migrations", is.migrations(), migrations);
         compare(differences, "storageMigrations", is.storageMigrations(), storageMigrations);

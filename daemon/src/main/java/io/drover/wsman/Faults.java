@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * Classifies a host's faults. The WMI code takes precedence because it is closest to the cause, then the WS-Management
+ * Classifies a host's faults. The WMI code takes precedence because it is closest to the cause, then the CIM status, then the WS-Management
  * code (from {@code wsmerror.h}), then the SOAP fault name. Message text is never used.
  */
 final class Faults {
@@ -27,6 +27,14 @@ final class Faults {
             Map.entry(0x8004103AL, Kind.INVALID_SELECTORS), // invalid object path
             Map.entry(0x80041069L, Kind.TIMED_OUT),
             Map.entry(0x8004106CL, Kind.QUOTA_LIMIT));
+
+    /** The statuses of DSP0200 that are more specific than WinRM's own code, which is the same for a missing class and object. */
+    private static final Map<Long, Kind> CIM = Map.of(
+            2L, Kind.ACCESS_DENIED,
+            3L, Kind.INVALID_NAMESPACE,
+            5L, Kind.INVALID_NAMESPACE, // no such class
+            6L, Kind.NOT_FOUND,
+            27L, Kind.QUOTA_LIMIT);
 
     private static final Map<Long, Kind> WSMAN = codes(Map.ofEntries(
             Map.entry(Kind.ACCESS_DENIED, List.of(5L, 0x80070005L)),
@@ -122,17 +130,15 @@ final class Faults {
         Optional<XmlElement> detail = fault.child(WsmanNames.SOAP, "Detail");
         OptionalLong wsman =
                 detail.flatMap(Faults::wsmanCode).map(OptionalLong::of).orElseGet(OptionalLong::empty);
-        OptionalLong wmi = detail.flatMap(each -> each.anywhere("error_Code"))
-                .flatMap(each -> unsigned(each.text()))
-                .map(OptionalLong::of)
-                .orElseGet(OptionalLong::empty);
+        OptionalLong wmi =
+                number(detail.flatMap(each -> each.anywhere("error_Code").or(() -> each.anywhere("StatusCode"))));
         if (wsman.isEmpty() && wmi.isPresent() && WSMAN.containsKey(wmi.getAsLong())) {
             // Some faults have only a WMI error, which holds the WinRM code.
             wsman = wmi;
             wmi = OptionalLong.empty();
         }
         String subcode = subcode(fault);
-        Kind kind = kind(wmi, wsman, subcode);
+        Kind kind = kind(wmi, number(detail.flatMap(each -> each.anywhere("CIMStatusCode"))), wsman, subcode);
         CimException.Builder builder = CimException.of(kind, what + ": " + kind + faultName(subcode))
                 .outcomeUnknown(SAY_NOTHING_OF_THE_OUTCOME.contains(kind))
                 .evidence(evidence(fault));
@@ -142,13 +148,22 @@ final class Faults {
         return builder.build();
     }
 
+    private static OptionalLong number(Optional<XmlElement> element) {
+        return element.flatMap(each -> unsigned(each.text()))
+                .map(OptionalLong::of)
+                .orElseGet(OptionalLong::empty);
+    }
+
     private static String faultName(String subcode) {
         return subcode.isEmpty() ? "" : ", fault " + RemoteText.of(subcode);
     }
 
-    private static Kind kind(OptionalLong wmi, OptionalLong wsman, String subcode) {
+    private static Kind kind(OptionalLong wmi, OptionalLong cim, OptionalLong wsman, String subcode) {
         if (wmi.isPresent() && WMI.containsKey(wmi.getAsLong())) {
             return WMI.get(wmi.getAsLong());
+        }
+        if (cim.isPresent() && CIM.containsKey(cim.getAsLong())) {
+            return CIM.get(cim.getAsLong());
         }
         if (wsman.isPresent() && WSMAN.containsKey(wsman.getAsLong())) {
             return WSMAN.get(wsman.getAsLong());

@@ -1,9 +1,12 @@
 package io.drover.wsman;
 
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Writes {@code INSTANCE} texts. */
 final class InstanceTextWriter {
+    private static final Pattern MARKUP = Pattern.compile("[&<>\"\r]");
+
     private InstanceTextWriter() {}
 
     static String write(InstanceText instance) {
@@ -25,12 +28,17 @@ final class InstanceTextWriter {
             xml.append("<VALUE.ARRAY>");
         }
         for (String value : property.values()) {
-            XmlText.element(xml, "VALUE", value);
+            xml.append("<VALUE>").append(escaped(value)).append("</VALUE>");
         }
         if (property.array()) {
             xml.append("</VALUE.ARRAY>");
         }
         xml.append("</").append(element).append('>');
+    }
+
+    /** Uses character references, because a real host refused the named entity for an ampersand here. */
+    private static String escaped(String value) {
+        return MARKUP.matcher(value).replaceAll(found -> "&#" + found.group().codePointAt(0) + ";");
     }
 
     /** Rejects text that XML cannot represent. */

@@ -169,7 +169,7 @@ public final class FakeHosts implements HostServices {
     }
 
     @Override
-    public String delegationScript(List<String> hosts) {
+    public String delegationScript(List<String> hosts, List<String> fileServers) {
         return "# delegation between " + String.join(", ", hosts) + "\n";
     }
 }

@@ -22,17 +22,18 @@ class DelegationScriptTest {
 
     @Test
     void everyOrderedPairIsGrantedBothServicesByBothNames() throws IOException {
-        assertThat(DelegationScript.of(List.of(HV1, HV2, HV3))).isEqualTo(golden());
+        assertThat(DelegationScript.of(List.of(HV1, HV2, HV3), List.of())).isEqualTo(golden());
     }
 
     @Test
     void theOrderInWhichHostsAreNamedDoesNotShow() {
-        assertThat(DelegationScript.of(List.of(HV3, HV1, HV2))).isEqualTo(DelegationScript.of(List.of(HV1, HV2, HV3)));
+        assertThat(DelegationScript.of(List.of(HV3, HV1, HV2), List.of()))
+                .isEqualTo(DelegationScript.of(List.of(HV1, HV2, HV3), List.of()));
     }
 
     @Test
     void noHostIsGrantedItself() {
-        String script = DelegationScript.of(List.of(HV1, HV2));
+        String script = DelegationScript.of(List.of(HV1, HV2), List.of());
 
         assertThat(script.split("Grant-Delegation -Name 'hv1'", -1)[1].split("Grant-Delegation", -1)[0])
                 .contains("cifs/hv2.corp.example")
@@ -69,11 +70,13 @@ class DelegationScriptTest {
         List<HypervisorHost> many = new ArrayList<>();
         IntStream.rangeClosed(1, 65).forEach(i -> many.add(new HypervisorHost("hv" + i, "corp.example")));
 
-        assertThatThrownBy(() -> DelegationScript.of(List.of(HV1))).hasMessageContaining("1 (expected: 2 to 64)");
-        assertThatThrownBy(() -> DelegationScript.of(many)).hasMessageContaining("65 (expected: 2 to 64)");
-        assertThatThrownBy(() -> DelegationScript.of(List.of(HV1, HV2, HypervisorHost.ofFullName("HV1.corp.example"))))
+        assertThatThrownBy(() -> DelegationScript.of(List.of(HV1), List.of()))
+                .hasMessageContaining("1 (expected: 2 to 64)");
+        assertThatThrownBy(() -> DelegationScript.of(many, List.of())).hasMessageContaining("65 (expected: 2 to 64)");
+        assertThatThrownBy(() -> DelegationScript.of(
+                        List.of(HV1, HV2, HypervisorHost.ofFullName("HV1.corp.example")), List.of()))
                 .hasMessageContaining("hv1.corp.example is named twice");
-        assertThat(DelegationScript.of(many.subList(0, 64))).contains("Grant-Delegation -Name 'hv64'");
+        assertThat(DelegationScript.of(many.subList(0, 64), List.of())).contains("Grant-Delegation -Name 'hv64'");
     }
 
     private static String golden() throws IOException {
@@ -81,5 +84,13 @@ class DelegationScriptTest {
             return new String(
                     Objects.requireNonNull(in, "delegation.golden.ps1").readAllBytes(), StandardCharsets.UTF_8);
         }
+    }
+
+    @Test
+    void everyHostMayDelegateToTheFileServer() {
+        String script = DelegationScript.of(List.of(HV1, HV2), List.of(HypervisorHost.ofFullName("fs.corp.example")));
+
+        assertThat(script.lines().map(String::strip).filter(line -> line.contains("/fs")))
+                .containsExactly("'cifs/fs',", "'cifs/fs.corp.example'", "'cifs/fs',", "'cifs/fs.corp.example'");
     }
 }

@@ -20,6 +20,7 @@ class VerificationTest {
     private static final MigrationSettings RIGHT = new MigrationSettings(
             true,
             Authentication.KERBEROS,
+            false,
             Performance.COMPRESSION,
             2,
             2,
@@ -57,6 +58,7 @@ class VerificationTest {
                     vmVersions,
                     clockAhead,
                     hasCredentialGuard,
+                    false,
                     folders,
                     starting);
         }
@@ -78,7 +80,7 @@ class VerificationTest {
     void aHostIsBlockedByWhatKeepsItsVmsFromMoving() {
         assertThat(findings(host -> {
                     host.settings = new MigrationSettings(
-                            false, Authentication.CREDSSP, Performance.SMB, 2, 2, RIGHT.networks());
+                            false, Authentication.CREDSSP, false, Performance.SMB, 2, 2, RIGHT.networks());
                     host.hasCredentialGuard = Optional.of(true);
                     host.listeners = List.of();
                     host.clockAhead = Duration.ofMinutes(-6);
@@ -98,7 +100,7 @@ class VerificationTest {
     @Test
     void credSspIsToldApartWhereCredentialsAreGuarded() {
         MigrationSettings credSsp =
-                new MigrationSettings(true, Authentication.CREDSSP, Performance.SMB, 2, 2, RIGHT.networks());
+                new MigrationSettings(true, Authentication.CREDSSP, false, Performance.SMB, 2, 2, RIGHT.networks());
 
         assertThat(findings(host -> {
                     host.settings = credSsp;
@@ -144,6 +146,7 @@ class VerificationTest {
                     host.domain = "";
                     return host;
                 }))
+                .filteredOn(each -> each.target().isEmpty())
                 .singleElement()
                 .satisfies(each -> {
                     assertThat(each.check()).isEqualTo("domain");

@@ -14,7 +14,8 @@ class WantedSettingsTest {
     private static final MigrationNetwork SECOND = new MigrationNetwork("10.2.0.0/24", 7);
 
     private static MigrationSettings host(MigrationNetwork... networks) {
-        return new MigrationSettings(true, Authentication.KERBEROS, Performance.COMPRESSION, 2, 2, List.of(networks));
+        return new MigrationSettings(
+                true, Authentication.KERBEROS, false, Performance.COMPRESSION, 2, 2, List.of(networks));
     }
 
     private static WantedSettings wanted(MigrationNetwork... networks) {
@@ -31,7 +32,7 @@ class WantedSettingsTest {
     @Test
     void freshHostDiffersInWhatADocumentHasAnAdministratorSet() {
         MigrationSettings fresh =
-                new MigrationSettings(false, Authentication.CREDSSP, Performance.SMB, 1, 4, List.of());
+                new MigrationSettings(false, Authentication.CREDSSP, false, Performance.SMB, 1, 4, List.of());
 
         assertThat(wanted(FIRST).differences(fresh))
                 .extracting(SettingDifference::text)
@@ -69,5 +70,13 @@ class WantedSettingsTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new MigrationNetwork("10.1.0.0/24", -1))
                 .withMessageContaining("0 to 4294967295");
+    }
+
+    @Test
+    void kerberosIsNotWantedInAWorkgroup() {
+        MigrationSettings workgroup =
+                new MigrationSettings(true, Authentication.CREDSSP, true, Performance.COMPRESSION, 2, 2, List.of());
+
+        assertThat(WantedSettings.DEFAULTS.differences(workgroup)).isEmpty();
     }
 }

@@ -91,7 +91,7 @@ class FaultsTest {
     void errorOfWmiAloneMayHaveTheNumberAndTheWordsOfWinRm(long code, Kind kind) {
         host.thenFault("w:InternalError", """
                 <p:MSFT_WmiError xmlns:p="http://schemas.dmtf.org/wbem/wscim/1/cim-schema/2/MSFT_WmiError">
-                  <p:CIMStatusCode>27</p:CIMStatusCode><p:Message>WMI Message.</p:Message>
+                  <p:CIMStatusCode>1</p:CIMStatusCode><p:Message>WMI Message.</p:Message>
                   <p:error_Code>%d</p:error_Code>
                 </p:MSFT_WmiError>""".formatted(code));
         CimException failure = failure();
@@ -134,5 +134,22 @@ class FaultsTest {
         CimException failure = failure();
         assertThat(failure.kind()).isEqualTo(Kind.PROTOCOL);
         assertThat(failure.isOutcomeUnknown()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2,2150858752,ACCESS_DENIED",
+        "5,2150858752,INVALID_NAMESPACE",
+        "6,2150858778,NOT_FOUND",
+        "27,1,QUOTA_LIMIT",
+        "1,2150858793,TIMED_OUT"
+    })
+    void cimStatusIsBelievedBeforeTheCodeOfWinRm(int status, long code, Kind kind) {
+        host.thenFault(
+                "w:InternalError",
+                "<p:MSFT_WmiError xmlns:p=\"urn:error\"><p:CIMStatusCode>" + status + "</p:CIMStatusCode><p:error_Code>"
+                        + code + "</p:error_Code></p:MSFT_WmiError>");
+
+        assertThat(failure().kind()).isEqualTo(kind);
     }
 }

@@ -37,7 +37,7 @@ class InstanceTextTest {
                         .build()
                         .text())
                 .isEqualTo("<INSTANCE CLASSNAME=\"Msvm_X\">"
-                        + "<PROPERTY NAME=\"Text\" TYPE=\"string\"><VALUE>a&lt;b&gt;&amp;&quot;c&quot;</VALUE></PROPERTY>"
+                        + "<PROPERTY NAME=\"Text\" TYPE=\"string\"><VALUE>a&#60;b&#62;&#38;&#34;c&#34;</VALUE></PROPERTY>"
                         + "<PROPERTY NAME=\"Yes\" TYPE=\"boolean\"><VALUE>TRUE</VALUE></PROPERTY>"
                         + "<PROPERTY NAME=\"No\" TYPE=\"boolean\"><VALUE>FALSE</VALUE></PROPERTY>"
                         + "<PROPERTY NAME=\"U8\" TYPE=\"uint8\"><VALUE>255</VALUE></PROPERTY>"

@@ -2,6 +2,7 @@ package io.drover.sim.hyperv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -101,6 +102,10 @@ class OsWinStatementsTest extends HostsFixture {
                 + "</VALUE></PROPERTY><PROPERTY NAME=\"Description\" TYPE=\"string\"></PROPERTY>"
                 + "<PROPERTY NAME=\"Caption\" TYPE=\"string\" xml:lang=\"en-US\"><VALUE>a &amp; b\n&#x41;</VALUE></PROPERTY>"
                 + "</INSTANCE>";
+        assertThat(write(Caller.escape(text)))
+                .as("with the entity that a real host refused")
+                .isEqualTo(32768);
+        misbehave(Misbehaviour.AMPERSAND_ENTITY_ACCEPTED);
         assertThat(write(Caller.escape(text))).isZero();
         assertThat(Caller.text(hv1.query("SELECT * FROM " + SETTINGS).get(0), "Caption"))
                 .isEqualTo("a & b\nA");

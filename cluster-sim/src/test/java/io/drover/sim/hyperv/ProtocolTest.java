@@ -127,9 +127,9 @@ class ProtocolTest extends HostsFixture {
 
     @Test
     void unknownClassNamespaceAndPropertyAreRefused() {
-        assertThat(hv1.refused("SELECT * FROM Msvm_Nothing").text()).contains(String.valueOf(0x80041010L));
-        assertThat(hv1.refused("SELECT Colour FROM Msvm_ComputerSystem").text()).contains(String.valueOf(0x80041017L));
-        assertThat(hv1.refused(ALL_VMS + " WHERE Colour=1").text()).contains(String.valueOf(0x80041017L));
+        assertThat(hv1.refused("SELECT * FROM Msvm_Nothing").text()).contains("CIMStatusCode>5<");
+        assertThat(hv1.refused("SELECT Colour FROM Msvm_ComputerSystem").text()).contains("CIMStatusCode>4<");
+        assertThat(hv1.refused(ALL_VMS + " WHERE Colour=1").text()).contains("CIMStatusCode>4<");
         assertThat(hv1.enumerate(Caller.WMI + "root/nothing/*", Caller.filter(ALL_VMS))
                         .text())
                 .contains("2150858778");
@@ -149,7 +149,7 @@ class ProtocolTest extends HostsFixture {
                 .isEqualTo("w:InvalidSelectors");
         assertThat(hv1.get("Msvm_ComputerSystem", Caller.selectors("Msvm_ComputerSystem", "nobody"))
                         .text())
-                .contains("a:DestinationUnreachable", String.valueOf(0x80041002L));
+                .contains("a:DestinationUnreachable", "CIMStatusCode>6<");
     }
 
     @Test
@@ -158,7 +158,7 @@ class ProtocolTest extends HostsFixture {
         String codes = "<p:RequestedInformation>1</p:RequestedInformation>";
         assertThat(hv1.management("GetSummaryInformation", codes).returnValue()).isZero();
         assertThat(hv1.invoke(service, Map.of(), "GetSummaryInformation", codes).text())
-                .contains("w:InternalError", String.valueOf(0x8004102FL));
+                .contains("w:InternalError", "CIMStatusCode>4<");
         assertThat(hv1.invoke(
                                 service,
                                 Map.of("CreationClassName", service, "Name", "vmms"),

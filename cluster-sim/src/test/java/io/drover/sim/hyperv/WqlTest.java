@@ -2,6 +2,7 @@ package io.drover.sim.hyperv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -170,12 +171,15 @@ class WqlTest extends HostsFixture {
                 "REFERENCES OF {Msvm_ComputerSystem.Name='x',Colour='y'}"
             })
     void pathWithOtherKeysIsNone(String wql) {
-        assertThat(hv1.refused(wql).first("error_Code")).contains(Long.toString(0x8004103AL));
+        assertThat(hv1.refused(wql).first("CIMStatusCode")).contains("4");
     }
 
     @Test
     void unknownClassesHaveTheirOwnFault() {
-        assertThat(hv1.refused("SELECT * FROM Msvm_Nothing").first("error_Code"))
+        assertThat(hv1.refused("SELECT * FROM Msvm_Nothing").first("CIMStatusCode"))
+                .contains("5");
+        misbehave(Misbehaviour.FAULTS_WITH_EXTENDED_STATUS);
+        assertThat(hv1.refused("SELECT * FROM Msvm_Nothing").first("StatusCode"))
                 .contains(Long.toString(0x80041010L));
     }
 

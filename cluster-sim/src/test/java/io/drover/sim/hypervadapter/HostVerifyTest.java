@@ -14,6 +14,7 @@ import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.EmulatedHostsSettings;
 import io.drover.sim.hyperv.host.NextFailures.Work;
 import io.drover.sim.hyperv.host.VmTemplate;
+import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.wsman.CimInvocation;
 import io.drover.wsman.CimNamespace;
 import io.drover.wsman.CimSession;
@@ -93,6 +94,22 @@ class HostVerifyTest {
 
     private void vm(String guid, String name) {
         vm(guid, name, EmulatedHosts.SWITCH, EmulatedHosts.SHARE);
+    }
+
+    @Test
+    void workgroupHostsMoveVmsOnlyInAWorkgroupClusterOfServer2025() {
+        vm(GUID, "web");
+        hosts.hostNames().forEach(host -> hosts.misbehave(host, Misbehaviour.WORKGROUP, true));
+        assertThat(findings("domain", "hv1")).extracting(HostFinding::getState).containsExactly(BLOCKED);
+        assertThat(findings("trial move", "hv1"))
+                .extracting(HostFinding::getState)
+                .containsExactly(BLOCKED);
+
+        hosts.hostNames().forEach(host -> hosts.misbehave(host, Misbehaviour.CLUSTER_SERVICE, true));
+
+        assertThat(findings(address -> true))
+                .noneMatch(each -> each.getState() == BLOCKED || each.getCheck().equals("authentication"))
+                .anyMatch(each -> each.getCheck().equals("trial move") && each.getState() == OK);
     }
 
     @Test

@@ -6,11 +6,17 @@ import static io.drover.sim.hypervadapter.TwoHosts.spec;
 import static io.drover.sim.hypervadapter.TwoHosts.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.drover.hypervisor.HypervisorException;
+import io.drover.hypervisor.hyperv.HypervHypervisor;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
+import io.drover.model.VmId;
+import io.drover.model.VmSpec;
 import io.drover.sim.hyperv.EmulatedHosts;
+import io.drover.sim.hyperv.EmulatedHostsSettings;
+import io.drover.sim.hyperv.host.VmTemplate;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.wsman.CimInstance;
 import io.drover.wsman.CimNamespace;
@@ -91,6 +97,36 @@ class InPlaceTest {
                             "InstanceID",
                             "Microsoft:" + GUID),
                     Duration.ofSeconds(10));
+        }
+    }
+
+    /** Each failover needs a host without a stale registration of the VM. */
+    @Test
+    void definitionStaysOnTheShareThroughThreeFailoversAndRestarts() throws IOException {
+        Path more = folder.resolve("four");
+        try (EmulatedHosts hosts =
+                EmulatedHosts.start(EmulatedHostsSettings.usual(more).of(4, 1).faster(10))) {
+            VmTemplate first = EmulatedHosts.spec(1);
+            String definition = first.folder() + "\\Virtual Machines\\" + first.id() + ".vmcx";
+            VmSpec vm = Emulated.spec(new VmId(first.name()), first.memoryMib() << 20, first.id());
+            for (int next = 2; next <= 4; next++) {
+                hosts.hostNames().forEach(hosts::powerOff);
+                String survivor = "HV" + next;
+                hosts.powerOn(survivor);
+                hosts.misbehave(survivor, Misbehaviour.IMPORT_COPIES_DEFINITION, true);
+                try (HypervHypervisor host = HypervHypervisor.of(Emulated.config(hosts, survivor, more))) {
+                    host.start(vm);
+                    for (String other : hosts.hostNames()) {
+                        if (!other.equals(survivor)) {
+                            hosts.powerOn(other);
+                        }
+                    }
+                    assertThat(host.guests())
+                            .extracting(GuestStatus::state, GuestStatus::definition)
+                            .containsExactly(tuple(GuestState.RUNNING, definition));
+                }
+            }
+            assertThat(hosts.truth().doubles()).isEmpty();
         }
     }
 }

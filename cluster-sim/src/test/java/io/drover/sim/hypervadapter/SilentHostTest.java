@@ -81,7 +81,7 @@ class SilentHostTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SERVICE_ENDED", "LISTS_EMPTY", "FAULTS_WITHOUT_WORDS"})
+    @EnumSource(names = {"SERVICE_ENDED", "LISTS_EMPTY", "FAULTS_WITHOUT_WORDS", "VMS_HIDDEN"})
     void hostThatFindsNothingSaysNothingOfItsVms(Misbehaviour how) {
         assertThat(state(host)).contains(GuestState.RUNNING);
         site.hosts.misbehave("HV1", how, true);
@@ -98,7 +98,7 @@ class SilentHostTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SERVICE_ENDED", "FAULTS_WITHOUT_WORDS"})
+    @EnumSource(names = {"SERVICE_ENDED", "FAULTS_WITHOUT_WORDS", "VMS_HIDDEN"})
     void vmOfAKnownIdentifierIsNotOffBecauseItIsNotFound(Misbehaviour how) {
         host.learn(spec());
         site.hosts.misbehave("HV1", how, true);

@@ -37,6 +37,9 @@ final class HostExamination {
             CimNamespace.VIRTUALIZATION,
             "SELECT InstanceID,ElementName,Version,VirtualSystemType FROM Msvm_VirtualSystemSettingData");
 
+    private static final CimQuery CLUSTER_SERVICE =
+            CimQuery.of(CimNamespace.CIMV2, "SELECT * FROM Win32_Service WHERE Name = 'ClusSvc'");
+
     private final HostCalls calls;
     private final HypervisorConfig.Hyperv config;
 
@@ -78,6 +81,7 @@ final class HostExamination {
                 versions(vms),
                 clockAhead(clock),
                 hasCredentialGuard(),
+                !isInDomain && hasClusterService(calls),
                 config.folders().stream()
                         .map(this::trouble)
                         .flatMap(Optional::stream)
@@ -117,6 +121,11 @@ final class HostExamination {
         Duration took = Duration.between(asked, clock.instant());
         return told.map(each -> Duration.between(asked.plus(took.dividedBy(2)), each))
                 .orElse(Duration.ZERO);
+    }
+
+    static boolean hasClusterService(HostCalls calls) {
+        return calls.list("the cluster service", CLUSTER_SERVICE).stream()
+                .anyMatch(each -> each.bool("Started").orElse(false));
     }
 
     private Optional<Boolean> hasCredentialGuard() {

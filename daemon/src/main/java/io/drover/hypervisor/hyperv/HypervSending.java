@@ -51,7 +51,8 @@ final class HypervSending extends HostMove {
 
     @Override
     MoveRequest request() {
-        return MoveRequest.of(source.registration(), vm, before.guid(), Optional.of(target), options.storage());
+        return MoveRequest.of(
+                source.calls(), source.registration(), vm, before.guid(), Optional.of(target), options.storage());
     }
 
     @Override

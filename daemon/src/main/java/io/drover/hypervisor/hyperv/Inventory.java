@@ -47,6 +47,8 @@ final class Inventory {
                             + " FROM Msvm_ComputerSystem")
             .withBatch(200);
 
+    private static final CimQuery SERVICE = CimQuery.all(HostCalls.management().cimClass());
+
     private static final Set<CimException.Kind> NO_SUCH_CLASS = EnumSet.of(
             CimException.Kind.NOT_FOUND, CimException.Kind.INVALID_NAMESPACE, CimException.Kind.SCHEMA_VALIDATION);
 
@@ -222,6 +224,15 @@ final class Inventory {
                     Kind.UNREACHABLE,
                     WHAT + ": it does not find itself either, as when its service vmms has ended; its VMs may run on",
                     "start the service on the host: Start-Service vmms");
+        }
+        // An account without rights in Hyper-V gets no error: it sees the host alone.
+        if (names.stream().noneMatch(Inventory::isGuid)
+                && calls.list("the management service", SERVICE).isEmpty()) {
+            throw new HypervisorException(
+                    Kind.UNREACHABLE,
+                    WHAT
+                            + ": it shows neither VMs nor its management service, as to an account without rights; its VMs may run on",
+                    "add the agent's account to the host's group Administrators");
         }
         return rows;
     }

@@ -10,6 +10,7 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.wsman.CimClass;
 import io.drover.wsman.CimInstance;
 import io.drover.wsman.CimInvocation;
+import io.drover.wsman.CimNamespace;
 import io.drover.wsman.CimQuery;
 import io.drover.wsman.CimReference;
 import io.drover.wsman.InstanceText;
@@ -33,6 +34,8 @@ final class MigrationServiceSettings {
     private static final String WHAT = "the settings of live migration";
     private static final Duration CHANGE = Duration.ofMinutes(1);
 
+    private static final CimQuery COMPUTER = CimQuery.all(CimNamespace.CIMV2.cimClass("Win32_ComputerSystem"));
+
     private final HostCalls calls;
 
     MigrationServiceSettings(HostCalls calls) {
@@ -49,10 +52,13 @@ final class MigrationServiceSettings {
         return settings(settings, networks(settings));
     }
 
-    private static MigrationSettings settings(CimInstance settings, List<CimInstance> networks) {
+    private MigrationSettings settings(CimInstance settings, List<CimInstance> networks) {
+        boolean isInWorkgroup = calls.list("the domain of the host", COMPUTER).stream()
+                .anyMatch(each -> !each.bool("PartOfDomain").orElse(true));
         return new MigrationSettings(
                 settings.bool("EnableVirtualSystemMigration").orElse(false),
                 settings.uint32("AuthenticationType").orElse(0) == 0 ? Authentication.CREDSSP : Authentication.KERBEROS,
+                isInWorkgroup,
                 performance(settings),
                 (int) settings.uint32("MaximumActiveVirtualSystemMigration").orElse(0),
                 (int) settings.uint32("MaximumActiveStorageMigration").orElse(0),
@@ -64,6 +70,11 @@ final class MigrationServiceSettings {
                 .findFirst()
                 .orElseThrow(() -> ErrorCodes.exception(
                         "cannot read " + WHAT, HypervProblem.NOT_HYPERV, "there is no " + SETTINGS.name()));
+    }
+
+    /** Returns how the host is set to transfer memory. */
+    Performance performance() {
+        return performance(instance());
     }
 
     /** SMB overrides the compression setting. */
@@ -102,13 +113,14 @@ final class MigrationServiceSettings {
     void write(WantedSettings wanted) {
         CimInstance now = instance();
         List<CimInstance> networks = networks(now);
-        boolean isOther = wanted.differences(settings(now, networks)).stream()
-                .anyMatch(each -> !each.setting().startsWith("network "));
+        MigrationSettings is = settings(now, networks);
+        boolean isOther =
+                wanted.differences(is).stream().anyMatch(each -> !each.setting().startsWith("network "));
         if (isOther) {
             calls.run(
                     "cannot change " + WHAT,
                     CimInvocation.of(HostCalls.migrations(), "ModifyServiceSettings")
-                            .instance("ServiceSettingData", text(now.requiredText("InstanceID"), wanted))
+                            .instance("ServiceSettingData", text(now.requiredText("InstanceID"), wanted, is))
                             .build(),
                     CHANGE);
         }
@@ -152,9 +164,10 @@ final class MigrationServiceSettings {
                 CHANGE);
     }
 
-    private static InstanceText text(String instanceId, WantedSettings wanted) {
+    private static InstanceText text(String instanceId, WantedSettings wanted, MigrationSettings is) {
+        Authentication authentication = is.isInWorkgroup() ? is.authentication() : wanted.authentication();
         return InstanceText.of(SETTINGS.name())
-                .uint32("AuthenticationType", wanted.authentication() == Authentication.KERBEROS ? 1 : 0)
+                .uint32("AuthenticationType", authentication == Authentication.KERBEROS ? 1 : 0)
                 .bool("EnableCompression", wanted.performance() == Performance.COMPRESSION)
                 .bool("EnableSmbTransport", wanted.performance() == Performance.SMB)
                 .bool("EnableVirtualSystemMigration", true)

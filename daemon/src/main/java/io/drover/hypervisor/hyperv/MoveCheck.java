@@ -97,7 +97,7 @@ final class MoveCheck {
         String guid = now.get().guid();
         MoveRequest request;
         try {
-            request = MoveRequest.of(source.registration(), vm.id(), guid, target, plan);
+            request = MoveRequest.of(source.calls(), source.registration(), vm.id(), guid, target, plan);
         } catch (HypervisorException e) {
             return List.of(unfit(e));
         }

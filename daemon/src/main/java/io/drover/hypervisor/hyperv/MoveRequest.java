@@ -1,5 +1,6 @@
 package io.drover.hypervisor.hyperv;
 
+import io.drover.hostsetup.MigrationSettings.Performance;
 import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
 import io.drover.wsman.CimInstance;
@@ -15,12 +16,18 @@ import java.util.Optional;
  *
  * @param guid the VM's identifier
  * @param target empty if only the files move
+ * @param performance how the source host is set to transfer memory
  * @param system the new VM settings; empty if unchanged
  * @param disks the new disk settings; empty if unchanged
  * @param stage whether the target first gets a planned VM, which can be changed before the move
  */
 record MoveRequest(
-        String guid, Optional<Endpoint> target, Optional<InstanceText> system, List<InstanceText> disks, Stage stage) {
+        String guid,
+        Optional<Endpoint> target,
+        Performance performance,
+        Optional<InstanceText> system,
+        List<InstanceText> disks,
+        Stage stage) {
     /** How the planned VM on the target is handled. */
     enum Stage {
         /** The host creates and uses one automatically. */
@@ -32,22 +39,30 @@ record MoveRequest(
     }
 
     /** Creates a move request that includes the files if the plan says so. */
-    static MoveRequest of(Registration settings, VmId vm, String guid, Optional<Endpoint> target, StoragePlan plan) {
+    static MoveRequest of(
+            HostCalls calls, Registration settings, VmId vm, String guid, Optional<Endpoint> target, StoragePlan plan) {
+        MoveRequest plain = plain(calls, guid, target);
         if (plan.isEmpty()) {
-            return plain(guid, target);
+            return plain;
         }
         Optional<InstanceText> system = settings.systemSettings(guid).flatMap(each -> MoveSettings.folders(each, plan));
         List<InstanceText> disks = MoveSettings.placed(vm, settings.disks(guid), plan);
-        return new MoveRequest(guid, target, system, disks, Stage.NONE);
+        return new MoveRequest(guid, target, plain.performance, system, disks, Stage.NONE);
     }
 
     /** Creates a move request that leaves the files in place. */
-    static MoveRequest plain(String guid, Optional<Endpoint> target) {
-        return new MoveRequest(guid, target, Optional.empty(), List.of(), Stage.NONE);
+    static MoveRequest plain(HostCalls calls, String guid, Optional<Endpoint> target) {
+        return new MoveRequest(
+                guid,
+                target,
+                new MigrationServiceSettings(calls).performance(),
+                Optional.empty(),
+                List.of(),
+                Stage.NONE);
     }
 
     MoveRequest at(Stage wanted) {
-        return new MoveRequest(guid, target, system, disks, wanted);
+        return new MoveRequest(guid, target, performance, system, disks, wanted);
     }
 
     private int type() {
@@ -68,7 +83,10 @@ record MoveRequest(
         call.instance(
                 "MigrationSettingData",
                 MoveSettings.move(
-                        type(), target.map(Endpoint::addresses).orElse(List.of()), stage == Stage.USED ? guid : ""));
+                        type(),
+                        performance,
+                        target.map(Endpoint::addresses).orElse(List.of()),
+                        stage == Stage.USED ? guid : ""));
         system.ifPresent(each -> call.instance("NewSystemSettingData", each));
         if (!disks.isEmpty()) {
             call.instances("NewResourceSettingData", disks);

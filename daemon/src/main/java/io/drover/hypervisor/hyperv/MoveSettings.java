@@ -1,5 +1,6 @@
 package io.drover.hypervisor.hyperv;
 
+import io.drover.hostsetup.MigrationSettings.Performance;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
@@ -26,19 +27,24 @@ final class MoveSettings {
     /** The VM and its files. */
     static final int SHARED_NOTHING = 32771;
 
+    private static final int TCP = 5;
+    private static final int SMB = 32768;
     private static final int START_NOTHING = 2;
     private static final int RESOURCE_DISK = 31;
 
     private MoveSettings() {}
 
     /**
-     * Builds the migration settings. The host's own settings determine the transport.
+     * Builds the migration settings. Like Microsoft's samples, they always name the transport.
      *
+     * @param performance the source host's own setting
      * @param planned the identifier of the target's planned VM to use; empty to create one
      */
-    static InstanceText move(int type, List<String> addresses, String planned) {
-        InstanceText.Builder text =
-                InstanceText.of("Msvm_VirtualSystemMigrationSettingData").uint16("MigrationType", type);
+    static InstanceText move(int type, Performance performance, List<String> addresses, String planned) {
+        InstanceText.Builder text = InstanceText.of("Msvm_VirtualSystemMigrationSettingData")
+                .uint16("MigrationType", type)
+                .uint16("TransportType", performance == Performance.SMB && type != STORAGE_ONLY ? SMB : TCP)
+                .bool("EnableCompression", performance == Performance.COMPRESSION && type != STORAGE_ONLY);
         if (!addresses.isEmpty()) {
             text.strings("DestinationIPAddressList", addresses);
         }
@@ -56,11 +62,11 @@ final class MoveSettings {
     }
 
     /** Makes a planned VM use its files in place; otherwise the host copies them to its own folder. */
-    static InstanceText inPlace(String guid, String folder) {
+    static InstanceText inPlace(String guid, String folder, String checkpoints) {
         return InstanceText.of("Msvm_VirtualSystemSettingData")
                 .string("ConfigurationDataRoot", folder)
                 .string("InstanceID", "Microsoft:" + guid)
-                .string("SnapshotDataRoot", folder)
+                .string("SnapshotDataRoot", checkpoints)
                 .string("SwapFileDataRoot", folder)
                 .build();
     }
@@ -71,6 +77,8 @@ final class MoveSettings {
             return Optional.empty();
         }
         return Optional.of(SettingTypes.whole(settings)
+                // Its references name the source host, and an absent property stays unchanged.
+                .without("BootSourceOrder")
                 .string("ConfigurationDataRoot", plan.folder())
                 .string("SnapshotDataRoot", plan.folder())
                 .string("SwapFileDataRoot", plan.folder())

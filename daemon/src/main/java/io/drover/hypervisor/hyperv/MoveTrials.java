@@ -89,7 +89,8 @@ final class MoveTrials {
     }
 
     private MoveTrial trial(SystemFacts vm) {
-        MoveRequest request = MoveRequest.plain(vm.guid(), Optional.of(new Endpoint(target.fullName(), List.of())));
+        MoveRequest request =
+                MoveRequest.plain(calls, vm.guid(), Optional.of(new Endpoint(target.fullName(), List.of())));
         HostVerdict verdict = HostVerdict.of(
                 calls,
                 "VM '" + vm.name() + "' could not move to " + target.fullName(),

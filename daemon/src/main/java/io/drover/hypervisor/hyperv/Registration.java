@@ -27,10 +27,12 @@ import org.slf4j.LoggerFactory;
 final class Registration {
     private static final Logger LOG = LoggerFactory.getLogger(Registration.class);
     private static final Duration STEP = Duration.ofMinutes(2);
+    private static final String MISSING_FILE = "40010";
 
     private final HostCalls calls;
     private final List<String> folders;
     private final Connections connections;
+    private final PlannedFiles files;
 
     /**
      * Creates an instance for one host.
@@ -42,6 +44,7 @@ final class Registration {
         this.calls = calls;
         this.folders = List.copyOf(folders);
         this.connections = connections;
+        this.files = new PlannedFiles(calls);
     }
 
     /** Returns the possible paths of a VM's definition, most likely first. */
@@ -85,7 +88,7 @@ final class Registration {
         try {
             place = importFirst(vm);
             keepInPlace(vm, place);
-            validate(vm.id(), vm.hypervisorId());
+            validate(vm);
         } catch (HypervisorException e) {
             clean(vm);
             throw e;
@@ -97,10 +100,18 @@ final class Registration {
 
     /** Works like Import-VM -Register. Otherwise the next host would find a stale definition. */
     private void keepInPlace(VmSpec vm, String place) {
+        String folder = parent(parent(place));
+        String checkpoints = systemSettings(vm.hypervisorId())
+                .flatMap(settings -> settings.text("SnapshotDataRoot"))
+                .filter(PlannedFiles::isShared)
+                .orElse(folder);
+        if (!checkpoints.equalsIgnoreCase(folder)) {
+            files.importCheckpoints(vm, checkpoints);
+        }
         calls.run(
                 "cannot register VM '" + vm.id() + "' where its files are",
                 CimInvocation.of(HostCalls.management(), "ModifySystemSettings")
-                        .instance("SystemSettings", MoveSettings.inPlace(vm.hypervisorId(), parent(parent(place))))
+                        .instance("SystemSettings", MoveSettings.inPlace(vm.hypervisorId(), folder, checkpoints))
                         .build(),
                 STEP);
         checkPlace(vm, place);
@@ -187,16 +198,32 @@ final class Registration {
         throw last;
     }
 
-    /** Repairs the network connections, then checks for anything else that would prevent realizing the VM. */
-    private void validate(VmId vm, String guid) {
-        connections.mend(vm, guid);
+    /** Repairs the network connections, and ejects DVD images if files are missing. A VM should not stay down for those. */
+    private void validate(VmSpec vm) {
+        connections.mend(vm.id(), vm.hypervisorId());
+        try {
+            if (check(vm).stream().noneMatch(each -> each.messageId().equals(MISSING_FILE))
+                    || !files.ejectLocalImages(vm)) {
+                return;
+            }
+        } catch (HypervisorException e) {
+            if (e.kind() != Kind.STORAGE_UNREACHABLE || !files.ejectLocalImages(vm)) {
+                throw e;
+            }
+        }
+        check(vm);
+    }
+
+    /** Checks for anything that would prevent realizing the VM, and returns the host's warnings. */
+    private List<HostError> check(VmSpec vm) {
         HostCalls.JobEnd end = calls.run(
-                "VM '" + vm + "' cannot be registered",
-                onPlanned("ValidatePlannedSystem", "PlannedSystem", guid),
+                "VM '" + vm.id() + "' cannot be registered",
+                onPlanned("ValidatePlannedSystem", "PlannedSystem", vm.hypervisorId()),
                 STEP);
         for (HostError each : end.warnings()) {
-            LOG.warn("vm {}: the host says of its registration: {} ({})", vm, each.text(), each.messageId());
+            LOG.warn("vm {}: the host says of its registration: {} ({})", vm.id(), each.text(), each.messageId());
         }
+        return end.warnings();
     }
 
     /** Returns the VM's own current settings, or empty if it is not here. */

@@ -106,7 +106,7 @@ final class RegistrationMove {
     }
 
     private void move(String guid, Reception there) {
-        MoveRequest request = MoveRequest.plain(guid, Optional.of(endpoint(there)));
+        MoveRequest request = MoveRequest.plain(source.calls(), guid, Optional.of(endpoint(there)));
         String what = "cannot hand VM '" + vm.id() + "' over " + request.where();
         MoveRequest checked = new MovePreparation(source.calls(), what, BEGINNING)
                 .prepare(request, this::left, () -> refuseIfUnfit(tell()));

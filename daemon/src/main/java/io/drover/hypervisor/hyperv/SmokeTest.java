@@ -109,6 +109,7 @@ public final class SmokeTest implements AutoCloseable {
     public void run(boolean changesSettings) {
         ask("A", "Identify", this::identify);
         SYSTEM_CLASSES.forEach(each -> ask("A", each, () -> count(CimNamespace.CIMV2, each)));
+        ask("A", "the cluster service", () -> HostExamination.hasClusterService(calls) ? "runs" : "does not run");
         CLASSES.forEach(each -> ask("C", each, () -> count(CimNamespace.VIRTUALIZATION, each)));
         ask("C", "GetSummaryInformation", () -> new Inventory(calls).systems().size() + " VMs");
         ask("C", "migration networks", () -> settings.read().networks().size() + " networks");

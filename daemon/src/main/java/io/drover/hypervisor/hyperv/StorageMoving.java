@@ -30,7 +30,7 @@ final class StorageMoving extends HostMove {
 
     @Override
     MoveRequest request() {
-        return MoveRequest.of(source.registration(), vm, before.guid(), Optional.empty(), plan);
+        return MoveRequest.of(source.calls(), source.registration(), vm, before.guid(), Optional.empty(), plan);
     }
 
     @Override

@@ -54,7 +54,8 @@ record SystemFacts(
 
     /** Returns the bytes the guest needs: the host's figure for dynamic memory, otherwise the assigned memory. */
     long demand() {
-        long unused = Math.min(PERCENT, Math.max(-PERCENT, available.orElse(0)));
+        // The share is not valid without dynamic memory.
+        long unused = available.orElse(0) > PERCENT ? 0 : Math.max(-PERCENT, available.orElse(0));
         return memory / PERCENT * (PERCENT - unused) + (unused == 0 ? memory % PERCENT : 0);
     }
 

@@ -218,10 +218,12 @@ public final class DroverHostServices implements HostServices {
     }
 
     @Override
-    public String delegationScript(List<String> hosts) {
-        return DelegationScript.of(hosts.stream()
-                .map(each -> each.replaceFirst("^https://", "").replaceFirst(":\\d+$", ""))
-                .map(HypervisorHost::ofFullName)
-                .toList());
+    public String delegationScript(List<String> hosts, List<String> fileServers) {
+        return DelegationScript.of(
+                hosts.stream()
+                        .map(each -> each.replaceFirst("^https://", "").replaceFirst(":\\d+$", ""))
+                        .map(HypervisorHost::ofFullName)
+                        .toList(),
+                fileServers.stream().map(HypervisorHost::ofFullName).toList());
     }
 }

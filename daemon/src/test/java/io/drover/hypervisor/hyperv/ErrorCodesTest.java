@@ -3,6 +3,7 @@ package io.drover.hypervisor.hyperv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.drover.hostsetup.MigrationSettings;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.hyperv.CompatibilityVectors.Vector;
 import io.drover.hypervisor.hyperv.ErrorCodes.HostError;
@@ -191,10 +192,16 @@ class ErrorCodesTest {
 
     @Test
     void settingsOfAMoveAreWhatTheMethodTakes() {
-        assertThat(MoveSettings.move(MoveSettings.SHARED_STORAGE, List.of("192.0.2.12"), "")
+        assertThat(MoveSettings.move(
+                                MoveSettings.SHARED_STORAGE,
+                                MigrationSettings.Performance.SMB,
+                                List.of("192.0.2.12"),
+                                "")
                         .text())
                 .contains("CLASSNAME=\"Msvm_VirtualSystemMigrationSettingData\"")
                 .contains("<PROPERTY NAME=\"MigrationType\" TYPE=\"uint16\"><VALUE>32768</VALUE></PROPERTY>")
+                .contains("<PROPERTY NAME=\"TransportType\" TYPE=\"uint16\"><VALUE>32768</VALUE></PROPERTY>")
+                .contains("<PROPERTY NAME=\"EnableCompression\" TYPE=\"boolean\"><VALUE>FALSE</VALUE></PROPERTY>")
                 .contains("<VALUE>192.0.2.12</VALUE>");
     }
 }

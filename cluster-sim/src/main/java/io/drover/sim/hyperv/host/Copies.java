@@ -32,6 +32,7 @@ final class Copies {
     static Vm planned(Vm vm, EmulatedHost target) {
         Vm copy = new Vm(vm.id(), vm.settings.copy());
         vm.resources.forEach(each -> copy.resources.add(moved(each, target)));
+        copy.checkpoints.addAll(vm.checkpoints);
         copy.isPlanned = true;
         copy.configuredAt = target.now();
         copy.stateSince = target.now();

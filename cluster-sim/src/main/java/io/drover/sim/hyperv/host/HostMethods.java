@@ -33,6 +33,7 @@ final class HostMethods {
         new PowerMethods(host).addTo(this);
         new ManagementMethods(host).addTo(this);
         new ImportMethods(host).addTo(this);
+        new Checkpoints(host).addTo(this);
         new ImageMethods(host).addTo(this);
         new GuestDevices(host, new VmObjects(host)).addTo(this);
         new MigrationMethods(host).addTo(this);
@@ -55,6 +56,12 @@ final class HostMethods {
         Optional<Long> told = host.nextFailures().takeAnswer(method.name());
         if (told.isPresent()) {
             return MethodResult.of(told.get());
+        }
+        boolean hasEntity = inputs.values().stream()
+                .map(Object::toString)
+                .anyMatch(text -> text.contains("<INSTANCE") && text.contains("&amp;"));
+        if (hasEntity && !host.misbehaviours().has(Misbehaviour.AMPERSAND_ENTITY_ACCEPTED)) {
+            return MethodResult.of(ReturnCode.FAILED);
         }
         try {
             return handler.invoke(target, inputs);

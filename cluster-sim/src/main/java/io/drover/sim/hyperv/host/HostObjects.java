@@ -14,12 +14,13 @@ import java.util.stream.Stream;
 final class HostObjects {
     private final Map<String, Function<SchemaClass, List<CimObject>>> virtualization = new TreeMap<>();
     private final SystemObjects system;
+    private final VmObjects vms;
     private final EmulatedHost host;
 
     HostObjects(EmulatedHost host) {
         this.host = host;
         system = new SystemObjects(host);
-        VmObjects vms = new VmObjects(host);
+        vms = new VmObjects(host);
         ServiceObjects services = new ServiceObjects(host);
         Associations associations = new Associations(host);
         virtualization.put("Msvm_ComputerSystem", type -> vms.systems(type, false));
@@ -53,6 +54,8 @@ final class HostObjects {
         boolean isOfService = type.namespace().equals(Schema.VIRTUALIZATION);
         if (isOfService && host.misbehaviours().has(Misbehaviour.SERVICE_ENDED)) {
             return List.of();
+        } else if (isOfService && host.misbehaviours().has(Misbehaviour.VMS_HIDDEN)) {
+            return type.name().equals("Msvm_ComputerSystem") ? List.of(vms.hostSystem(type)) : List.of();
         }
         Function<SchemaClass, List<CimObject>> source =
                 isOfService ? virtualization.get(type.name()) : system.source(type.name());

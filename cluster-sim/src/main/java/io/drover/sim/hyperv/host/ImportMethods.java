@@ -29,7 +29,6 @@ final class ImportMethods {
 
     void addTo(HostMethods methods) {
         methods.add(SERVICE, "ImportSystemDefinition", this::importSystem);
-        methods.add(SERVICE, "ImportSnapshotDefinitions", this::importSnapshots);
         methods.add(SERVICE, "ValidatePlannedSystem", this::validate);
         methods.add(SERVICE, "RealizePlannedSystem", this::realize);
     }
@@ -56,7 +55,7 @@ final class ImportMethods {
         Job job = host.jobs.begin("Msvm_ConcreteJob", 61, LENGTH, Map.of());
         Optional<MsvmError> early = problem(path, isNew);
         if (early.isEmpty()) {
-            plan(path, file, isNew, job);
+            new Checkpoints(host).find(plan(path, file, isNew, job), HostMethods.text(inputs, "SnapshotFolder"));
         }
         host.timeline().after(LENGTH, () -> {
             if (early.isPresent()) {
@@ -98,12 +97,13 @@ final class ImportMethods {
         return folder != null && Files.isDirectory(folder);
     }
 
-    private void plan(String path, Path file, boolean isNew, Job job) {
+    private Vm plan(String path, Path file, boolean isNew, Job job) {
         Vm read = vmIn(host, path).orElseThrow();
         Vm planned = Copies.planned(isNew ? Copies.renamed(host, read, VmForms.newGuid()) : read, host);
         planned.state = read.state;
         planned.guest = read.guest;
         planned.importedFrom = path;
+        planned.checkpoints.forEach(each -> planned.missingCheckpoints.add(each.text("ConfigurationID")));
         if (host.misbehaviours().has(Misbehaviour.IMPORT_COPIES_DEFINITION)) {
             String root = host.settings.management.text("DefaultExternalDataRoot");
             DATA_ROOTS.forEach(each -> planned.settings.with(each, root));
@@ -113,16 +113,11 @@ final class ImportMethods {
         host.storage().lock(host.shape().name(), file);
         host.add(planned);
         job.created.add(HostMethods.ref(host, planned));
+        return planned;
     }
 
     private static String parent(String path) {
         return path.substring(0, Math.max(0, path.lastIndexOf('\\')));
-    }
-
-    private Map<String, Object> importSnapshots(CimObject target, Map<String, Object> inputs) {
-        return HostMethods.vmOf(host, inputs.get("PlannedSystem")).isPresent()
-                ? MethodResult.of(ReturnCode.DONE)
-                : MethodResult.of(ReturnCode.INVALID_PARAMETER);
     }
 
     private Optional<Vm> plannedIn(Map<String, Object> inputs) {
@@ -163,6 +158,14 @@ final class ImportMethods {
             if (host.storage().read(host.file(disk)).isEmpty()) {
                 all.add(MsvmError.of("40010", 0x80070002L, "Could not find the virtual hard disk '" + disk + "'"));
             }
+        }
+        for (String iso : vm.isoPaths()) {
+            if (host.storage().read(host.file(iso)).isEmpty()) {
+                all.add(MsvmError.of("40010", 0x80070002L, "Could not find the DVD image '" + iso + "'"));
+            }
+        }
+        for (String id : vm.missingCheckpoints) {
+            all.add(MsvmError.of("", MsvmError.FILE_NOT_FOUND, "Could not find the checkpoint " + id));
         }
         if (vm.state == EnabledState.SAVED
                 && !Compatibility.fits(vm.features, host.shape().features())) {

@@ -6,6 +6,7 @@ import io.drover.sim.hyperv.storage.SharedStorage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds the reasons a migration cannot succeed, before it begins. */
 final class MigrationChecks {
@@ -67,7 +68,11 @@ final class MigrationChecks {
                                 + each.hostName() + "'.");
             }
         }
-        if (source.settings.migration.number("AuthenticationType") != 1) {
+        boolean isAuthenticated = source.misbehaviours().has(Misbehaviour.WORKGROUP)
+                ? Stream.of(source, target)
+                        .allMatch(each -> each.misbehaviours().has(Misbehaviour.CLUSTER_SERVICE))
+                : source.settings.migration.number("AuthenticationType") == 1;
+        if (!isAuthenticated) {
             add("21501", MsvmError.NO_CREDENTIALS, "no credentials are available in the security package");
         }
         List<String> listeners = target.settings.listeners();

@@ -1,5 +1,6 @@
 package io.drover.sim.hyperv.host;
 
+import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.sim.hyperv.repository.CimObject;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,8 @@ record MigrationRequest(
     static final long STAGED = 32770;
     static final long VM_AND_STORAGE = 32771;
     static final long STORAGE_DEEP_CHECK = 32772;
+    private static final long TCP = 5;
+    private static final long SMB = 32768;
 
     /**
      * Parses a method's inputs.
@@ -34,6 +37,11 @@ record MigrationRequest(
         long type = settings.number("MigrationType");
         if (type < VM_ONLY || type > STORAGE_DEEP_CHECK) {
             throw new IllegalArgumentException("MigrationType " + type);
+        }
+        long transport = settings.number("TransportType");
+        boolean isLeftOut = transport == 0 && !host.misbehaviours().has(Misbehaviour.TRANSPORT_REQUIRED);
+        if (!isLeftOut && transport != TCP && transport != SMB) {
+            throw new IllegalArgumentException("TransportType " + transport);
         }
         String destination = HostMethods.text(inputs, "DestinationHost");
         if (destination.isEmpty() && type != STORAGE_ONLY && type != STORAGE_DEEP_CHECK) {

@@ -141,7 +141,13 @@ final class PowerMethods {
                 return Optional.of(MsvmError.of(
                         "12010", 0x80070002L, "'" + vm.name() + "': the attachment '" + disk + "' cannot be found"));
             }
-            if (!host.storage().isFree(host.shape().name(), host.file(disk))) {
+            boolean isUsedHere = host.vms().stream()
+                    .anyMatch(other -> other != vm
+                            && !other.isPlanned
+                            && other.guest.isPresent()
+                            && other.state.isInMemory()
+                            && other.diskPaths().stream().anyMatch(disk::equalsIgnoreCase));
+            if (isUsedHere || !host.storage().isFree(host.shape().name(), host.file(disk))) {
                 return Optional.of(MsvmError.of(
                         "12010",
                         MsvmError.SHARING_VIOLATION,

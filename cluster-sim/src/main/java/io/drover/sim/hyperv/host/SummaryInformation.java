@@ -110,9 +110,9 @@ final class SummaryInformation {
                     .with("ApplicationHealth", 2L);
             boolean isDynamic = vm.resources("Msvm_MemorySettingData").stream()
                     .anyMatch(each -> each.truth("DynamicMemoryEnabled"));
-            if (isDynamic) {
-                all.with("MemoryAvailable", 35L).with("AvailableMemoryBuffer", 80L);
-            }
+            // Without dynamic memory these are not valid, so they get a value that no caller can use.
+            all.with("MemoryAvailable", isDynamic ? 35L : Integer.MAX_VALUE)
+                    .with("AvailableMemoryBuffer", isDynamic ? 80L : Integer.MAX_VALUE);
         }
         return all;
     }

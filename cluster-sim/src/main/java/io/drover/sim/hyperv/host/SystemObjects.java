@@ -16,6 +16,7 @@ final class SystemObjects {
     /** Windows Server 2022. */
     static final String VERSION = "10.0.20348";
 
+    private static final String SERVER_2025 = "10.0.26100";
     private static final long TICKS_PER_SECOND = 10_000_000;
 
     private final EmulatedHost host;
@@ -59,6 +60,7 @@ final class SystemObjects {
     }
 
     private List<CimObject> computer(SchemaClass type) {
+        boolean isInDomain = !host.misbehaviours().has(Misbehaviour.WORKGROUP);
         HostShape shape = host.shape();
         return List.of(new CimObject(type)
                 .with("AutomaticManagedPagefile", true)
@@ -68,15 +70,15 @@ final class SystemObjects {
                 .with("CurrentTimeZone", 0L)
                 .with("DNSHostName", shape.name().toLowerCase(java.util.Locale.ROOT))
                 .with("Description", "AT/AT COMPATIBLE")
-                .with("Domain", shape.domain())
-                .with("DomainRole", 3L)
+                .with("Domain", isInDomain ? shape.domain() : "WORKGROUP")
+                .with("DomainRole", isInDomain ? 3L : 2L)
                 .with("HypervisorPresent", true)
                 .with("Manufacturer", "Drover")
                 .with("Model", "Emulated host")
                 .with("Name", shape.name())
                 .with("NumberOfLogicalProcessors", (long) shape.logicalProcessors())
                 .with("NumberOfProcessors", (long) shape.numaNodes())
-                .with("PartOfDomain", true)
+                .with("PartOfDomain", isInDomain)
                 .with("Status", "OK")
                 .with("SystemType", "x64-based PC")
                 .with("TotalPhysicalMemory", shape.memoryMib() << 20));
@@ -108,7 +110,7 @@ final class SystemObjects {
                 .with("SystemDrive", "C:")
                 .with("TotalVirtualMemorySize", shape.memoryMib() << 10)
                 .with("TotalVisibleMemorySize", shape.memoryMib() << 10)
-                .with("Version", VERSION)
+                .with("Version", host.misbehaviours().has(Misbehaviour.CLUSTER_SERVICE) ? SERVER_2025 : VERSION)
                 .with("WindowsDirectory", "C:\\Windows"));
     }
 

@@ -1,11 +1,13 @@
 package io.drover.sim.hyperv.host;
 
+import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.sim.hyperv.repository.CimObject;
 import io.drover.sim.hyperv.schema.SchemaClass;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -82,13 +84,17 @@ final class SystemParts {
     }
 
     private List<CimObject> services(SchemaClass type) {
-        return List.of(
+        List<CimObject> all = new ArrayList<>(List.of(
                 service(type, "vmms", "Hyper-V Virtual Machine Management", "C:\\Windows\\system32\\vmms.exe"),
                 service(
                         type,
                         "WinRM",
                         "Windows Remote Management (WS-Management)",
-                        "C:\\Windows\\System32\\svchost.exe -k NetworkService -p"));
+                        "C:\\Windows\\System32\\svchost.exe -k NetworkService -p")));
+        if (host.misbehaviours().has(Misbehaviour.CLUSTER_SERVICE)) {
+            all.add(service(type, "ClusSvc", "Cluster Service", "C:\\Windows\\Cluster\\clussvc.exe -s"));
+        }
+        return all;
     }
 
     private CimObject service(SchemaClass type, String name, String displayName, String path) {

@@ -17,6 +17,11 @@ public final class Vm {
     private final String id;
     CimObject settings;
     final List<CimObject> resources = new ArrayList<>();
+    final List<CimObject> checkpoints = new ArrayList<>();
+
+    /** The IDs of the checkpoints whose files an import has not found. */
+    final List<String> missingCheckpoints = new ArrayList<>();
+
     boolean isPlanned;
     EnabledState state = EnabledState.OFF;
     Instant stateSince = Instant.EPOCH;
@@ -72,6 +77,13 @@ public final class Vm {
     List<CimObject> disks() {
         return resources("Msvm_StorageAllocationSettingData").stream()
                 .filter(each -> each.text("ResourceSubType").equals(DISK))
+                .toList();
+    }
+
+    List<String> isoPaths() {
+        return resources("Msvm_StorageAllocationSettingData").stream()
+                .filter(each -> each.text("ResourceSubType").equals(ISO))
+                .flatMap(each -> each.texts("HostResource").stream())
                 .toList();
     }
 

@@ -88,7 +88,7 @@ final class VmObjects {
         return all;
     }
 
-    private CimObject hostSystem(SchemaClass type) {
+    CimObject hostSystem(SchemaClass type) {
         Texts texts = host.site().texts();
         return new CimObject(type)
                 .with("Caption", texts.text("host"))
@@ -157,13 +157,13 @@ final class VmObjects {
     }
 
     List<CimObject> settings() {
-        return host.vms().stream()
-                .map(each -> each.settings
-                        .copy()
-                        .with(
-                                "VirtualSystemType",
-                                "Microsoft:Hyper-V:System:" + (each.isPlanned ? "Planned" : "Realized")))
-                .toList();
+        List<CimObject> all = new ArrayList<>();
+        for (Vm vm : host.vms()) {
+            vm.checkpoints.forEach(each -> all.add(each.copy()));
+            String kind = vm.isPlanned ? "Planned" : "Realized";
+            all.add(vm.settings.copy().with("VirtualSystemType", "Microsoft:Hyper-V:System:" + kind));
+        }
+        return all;
     }
 
     /** Returns the VMs' resources and the host's definitions for each kind. */

@@ -26,6 +26,7 @@ final class VmcxFile {
                         : "none");
         text.append('\n').append(line(vm.settings));
         vm.resources.forEach(each -> text.append(line(each)));
+        vm.checkpoints.forEach(each -> text.append(line(each)));
         return text.toString();
     }
 
@@ -41,7 +42,10 @@ final class VmcxFile {
         }
         CimObject settings = object(schema, lines.get(2));
         Vm vm = new Vm(settings.text("VirtualSystemIdentifier"), settings);
-        lines.stream().skip(3).forEach(each -> vm.resources.add(object(schema, each)));
+        lines.stream()
+                .skip(3)
+                .map(each -> object(schema, each))
+                .forEach(each -> (each.type().equals(settings.type()) ? vm.checkpoints : vm.resources).add(each));
         String[] guest = lines.get(1).split(" ", -1);
         if (guest.length == 4) {
             GuestMemory saved = new GuestMemory(Long.parseLong(guest[1]), java.time.Instant.parse(guest[3]));

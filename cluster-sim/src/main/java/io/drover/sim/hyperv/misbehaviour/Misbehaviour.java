@@ -77,7 +77,21 @@ public enum Misbehaviour {
     /** A query for one VM returns another with the same name. */
     NAMESAKE_ANSWERS,
     /** Importing a VM without specifying folders copies its definition to the host's default folder. */
-    IMPORT_COPIES_DEFINITION;
+    IMPORT_COPIES_DEFINITION,
+    /** WMI's errors come as an extended status inside a WSManFault, instead of as an MSFT_WmiError. */
+    FAULTS_WITH_EXTENDED_STATUS,
+    /** The text of an instance may have the named entity for an ampersand, which one real host refused. */
+    AMPERSAND_ENTITY_ACCEPTED,
+    /** A migration must name its transport, as Microsoft's samples do. */
+    TRANSPORT_REQUIRED,
+    /** The caller may query WMI, but not manage Hyper-V. It sees the host itself, and neither VMs nor services. */
+    VMS_HIDDEN,
+    /** The caller has no rights in Hyper-V's namespace. */
+    ACCESS_DENIED,
+    /** The host is in no domain. */
+    WORKGROUP,
+    /** The host runs Windows Server 2025 and the cluster service, whose certificates authenticate migrations in a workgroup. */
+    CLUSTER_SERVICE;
 
     /** Returns the command-line name: lower case, with dashes. */
     public String commandName() {

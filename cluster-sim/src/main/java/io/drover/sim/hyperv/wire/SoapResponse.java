@@ -23,15 +23,35 @@ record SoapResponse(int status, String envelope) {
                         + "</wsmid:IdentifyResponse></s:Body></s:Envelope>");
     }
 
+    /** Reports a fault of WinRM itself. */
     static SoapResponse fault(WsmanFault fault, String relatesTo, String language) {
-        String detail = "<f:WSManFault xmlns:f=\"" + WsmanUris.FAULT + "\" Code=\"" + fault.code()
-                + "\" Machine=\"emulated\"><f:Message>" + Xml.escape(fault.reason())
-                + "</f:Message></f:WSManFault>";
-        if (fault.wmiError() != 0) {
-            detail += "<p:MSFT_WmiError xmlns:p=\"" + WsmanUris.WMI_ERROR + "\" xmlns:xsi=\"" + WsmanUris.XSI
-                    + "\" xsi:type=\"p:MSFT_WmiError_Type\"><p:error_Category>0</p:error_Category><p:error_Code>"
-                    + fault.wmiError() + "</p:error_Code><p:error_Type>HRESULT</p:error_Type></p:MSFT_WmiError>";
-        }
+        return fault(fault, wsmanFault(fault, Xml.escape(fault.reason())), relatesTo, language);
+    }
+
+    /** Reports an error of WMI as recorded from real hosts: WMI's own code is lost, and WinRM's stands in its place. */
+    static SoapResponse wmiError(WsmanFault fault, String relatesTo, String language) {
+        String detail = "<p:MSFT_WmiError xmlns:p=\"" + WsmanUris.WMI_ERROR + "\" xmlns:xsi=\"" + WsmanUris.XSI
+                + "\" xsi:type=\"p:MSFT_WmiError_Type\"><p:CIMStatusCode>" + fault.cimStatus()
+                + "</p:CIMStatusCode><p:Message>"
+                + Xml.escape(fault.reason()) + "</p:Message><p:error_Category>0</p:error_Category><p:error_Code>"
+                + fault.code() + "</p:error_Code><p:error_Type>HRESULT</p:error_Type></p:MSFT_WmiError>";
+        return fault(fault, detail, relatesTo, language);
+    }
+
+    /** Reports an error of WMI in the other form that clients have met. */
+    static SoapResponse extendedStatus(WsmanFault fault, String relatesTo, String language) {
+        String status = "<f:ProviderFault><f:ExtendedError><p:__ExtendedStatus xmlns:p=\"" + WsmanUris.WMI_ERROR
+                + "\"><p:StatusCode>" + fault.wmiError()
+                + "</p:StatusCode></p:__ExtendedStatus></f:ExtendedError></f:ProviderFault>";
+        return fault(fault, wsmanFault(fault, status), relatesTo, language);
+    }
+
+    private static String wsmanFault(WsmanFault fault, String message) {
+        return "<f:WSManFault xmlns:f=\"" + WsmanUris.FAULT + "\" Code=\"" + fault.code()
+                + "\" Machine=\"emulated\"><f:Message>" + message + "</f:Message></f:WSManFault>";
+    }
+
+    private static SoapResponse fault(WsmanFault fault, String detail, String relatesTo, String language) {
         String body = "<s:Fault><s:Code><s:Value>s:" + (fault.isSenders() ? "Sender" : "Receiver") + "</s:Value>"
                 + "<s:Subcode><s:Value>" + fault.subcode()
                 + "</s:Value></s:Subcode></s:Code><s:Reason><s:Text xml:lang=\""

@@ -1,5 +1,7 @@
 package io.drover.sim.hyperv.wire;
 
+import java.util.Map;
+
 /**
  * An error that is returned as a SOAP fault.
  *
@@ -14,6 +16,23 @@ public final class WsmanFault extends RuntimeException {
 
     /** WBEM_E_INVALID_METHOD_PARAMETERS. */
     static final long INVALID_METHOD_PARAMETERS = 0x8004102FL;
+
+    /** The statuses of DSP0200 by WMI code. */
+    private static final Map<Long, Integer> CIM_STATUSES = Map.of(
+            0x80041003L,
+            2,
+            0x8004100EL,
+            3,
+            0x80041017L,
+            4,
+            0x8004103AL,
+            4,
+            INVALID_METHOD_PARAMETERS,
+            4,
+            0x80041010L,
+            5,
+            NOT_FOUND,
+            6);
 
     /** Clients that probe for Hyper-V's older namespace check for this code. */
     private static final long INVALID_NAMESPACE = 2150858778L;
@@ -56,14 +75,19 @@ public final class WsmanFault extends RuntimeException {
         return new WsmanFault("w:InvalidSelectors", true, 2150858843L, 0, message);
     }
 
-    /** No such class or namespace. WMI is not asked about namespaces, so that error repeats the WinRM code. */
+    /** No such class or namespace. */
     static WsmanFault noClass(String message, boolean hasNamespace) {
         return new WsmanFault(
                 "a:DestinationUnreachable",
                 true,
                 hasNamespace ? 2150858752L : INVALID_NAMESPACE,
-                hasNamespace ? 0x80041010L : INVALID_NAMESPACE,
+                hasNamespace ? 0x80041010L : 0x8004100EL,
                 message);
+    }
+
+    /** The caller has no rights in the namespace. */
+    static WsmanFault accessDenied() {
+        return new WsmanFault("w:InternalError", false, 2150858819L, 0x80041003L, "Access denied");
     }
 
     /** No such object. */
@@ -104,5 +128,10 @@ public final class WsmanFault extends RuntimeException {
 
     long wmiError() {
         return wmiError;
+    }
+
+    /** Returns the CIM status for the WMI code; 1 is a general failure. */
+    int cimStatus() {
+        return CIM_STATUSES.getOrDefault(wmiError, 1);
     }
 }

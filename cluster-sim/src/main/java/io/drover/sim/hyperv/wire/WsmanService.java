@@ -110,12 +110,21 @@ public final class WsmanService {
             checkSize(request, response.envelope());
             return now(response);
         } catch (WsmanFault fault) {
-            return now(SoapResponse.fault(fault, messageId, language));
+            return now(refusal(fault, messageId));
         } catch (RuntimeException | StackOverflowError e) {
             LOG.log(Level.ERROR, "an emulated host failed to answer", e);
             WsmanFault fault = new WsmanFault("w:InternalError", false, 2150858819L, 0, "The emulation failed: " + e);
             return now(SoapResponse.fault(fault, messageId, language));
         }
+    }
+
+    private SoapResponse refusal(WsmanFault fault, String messageId) {
+        if (fault.wmiError() == 0) {
+            return SoapResponse.fault(fault, messageId, language);
+        }
+        return misbehaviours.has(Misbehaviour.FAULTS_WITH_EXTENDED_STATUS)
+                ? SoapResponse.extendedStatus(fault, messageId, language)
+                : SoapResponse.wmiError(fault, messageId, language);
     }
 
     private static Answer now(SoapResponse response) {
@@ -145,6 +154,9 @@ public final class WsmanService {
     private SoapResponse handle(SoapRequest request) {
         if (misbehaviours.has(Misbehaviour.FAULTS_WITHOUT_WORDS)) {
             throw new WsmanFault("", false, 0, 0, "");
+        } else if (misbehaviours.has(Misbehaviour.ACCESS_DENIED)
+                && request.resourceUri().contains(Schema.VIRTUALIZATION)) {
+            throw WsmanFault.accessDenied();
         }
         return switch (request.action()) {
             case WsmanUris.TRANSFER + "/Get" -> get(request);

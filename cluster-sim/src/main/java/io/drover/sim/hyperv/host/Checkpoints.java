@@ -1,0 +1,50 @@
+package io.drover.sim.hyperv.host;
+
+import io.drover.sim.hyperv.repository.CimObject;
+import io.drover.sim.hyperv.repository.CimXml;
+import java.util.Map;
+
+/** Creates checkpoints and finds their files for an import. A checkpoint holds settings only, and no disks or memory. */
+final class Checkpoints {
+    private final EmulatedHost host;
+
+    Checkpoints(EmulatedHost host) {
+        this.host = host;
+    }
+
+    void addTo(HostMethods methods) {
+        methods.add("Msvm_VirtualSystemSnapshotService", "CreateSnapshot", this::create);
+        methods.add("Msvm_VirtualSystemManagementService", "ImportSnapshotDefinitions", this::importAll);
+    }
+
+    private Map<String, Object> create(CimObject target, Map<String, Object> inputs) {
+        Vm vm = HostMethods.vmOf(host, inputs.get("AffectedSystem"))
+                .orElseThrow(() -> new IllegalArgumentException("no such VM"));
+        String id = VmForms.newGuid();
+        CimObject checkpoint = vm.settings
+                .copy()
+                .with("ConfigurationFile", "Snapshots\\" + id + ".vmcx")
+                .with("ConfigurationID", id)
+                .with("ElementName", vm.name() + " - (" + host.now() + ")")
+                .with("InstanceID", "Microsoft:" + id)
+                .with("VirtualSystemType", "Microsoft:Hyper-V:Snapshot:Realized");
+        String file = vm.settings.text("SnapshotDataRoot") + "\\" + checkpoint.text("ConfigurationFile");
+        host.storage().write(host.file(file), CimXml.format(checkpoint));
+        vm.checkpoints.add(checkpoint);
+        host.save(vm);
+        return MethodResult.done("ResultingSnapshot", checkpoint.ref());
+    }
+
+    private Map<String, Object> importAll(CimObject target, Map<String, Object> inputs) {
+        Vm planned = HostMethods.vmOf(host, inputs.get("PlannedSystem"))
+                .orElseThrow(() -> new IllegalArgumentException("no such VM"));
+        find(planned, HostMethods.text(inputs, "SnapshotFolder"));
+        return MethodResult.of(ReturnCode.DONE);
+    }
+
+    /** Strikes the checkpoints that a folder holds from those that a planned VM lacks. */
+    void find(Vm planned, String folder) {
+        planned.missingCheckpoints.removeIf(id -> !folder.isEmpty()
+                && host.storage().read(host.file(folder + "\\" + id + ".vmcx")).isPresent());
+    }
+}

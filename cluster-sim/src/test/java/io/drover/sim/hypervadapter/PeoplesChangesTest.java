@@ -1,0 +1,187 @@
+package io.drover.sim.hypervadapter;
+
+import static io.drover.sim.hypervadapter.TwoHosts.GUID;
+import static io.drover.sim.hypervadapter.TwoHosts.VM;
+import static io.drover.sim.hypervadapter.TwoHosts.spec;
+import static io.drover.sim.hypervadapter.TwoHosts.state;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.drover.hypervisor.HypervisorException;
+import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
+import io.drover.model.VmSpec;
+import io.drover.sim.hyperv.EmulatedHosts;
+import io.drover.sim.hyperv.host.EnabledState;
+import io.drover.sim.hyperv.host.Vm;
+import io.drover.sim.hyperv.host.VmTemplate;
+import io.drover.wsman.CimInvocation;
+import io.drover.wsman.CimNamespace;
+import io.drover.wsman.CimQuery;
+import io.drover.wsman.CimReference;
+import io.drover.wsman.CimSession;
+import io.drover.wsman.InstanceText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What people do to a clustered VM in Hyper-V, and what becomes of it in a failover. */
+@Tag("integration")
+class PeoplesChangesTest {
+    private static final String PLACE = EmulatedHosts.SHARE + "\\R&D";
+    private static final String COPY = "0D0C0B0A-0C5C-4C8B-9C3D-0123456789AB";
+    private static final Duration CALL = Duration.ofSeconds(10);
+    private static final VmSpec KNOWN = spec().knownAs(GUID, PLACE + "\\Virtual Machines\\" + GUID + ".vmcx");
+    private static final CimReference SYSTEM = CimReference.of(
+            CimNamespace.VIRTUALIZATION.cimClass("Msvm_ComputerSystem"),
+            Map.of("CreationClassName", "Msvm_ComputerSystem", "Name", GUID));
+
+    @TempDir
+    Path folder;
+
+    private TwoHosts site;
+
+    @BeforeEach
+    void start() throws IOException {
+        site = TwoHosts.fast(folder);
+        site.runningVmIn(PLACE);
+        site.one.learn(KNOWN);
+        site.two.learn(KNOWN);
+    }
+
+    @AfterEach
+    void end() {
+        site.close();
+        assertThat(site.hosts.truth().doubles()).isEmpty();
+    }
+
+    private static CimInvocation.Builder call(String service, String method) {
+        return CimInvocation.of(CimNamespace.VIRTUALIZATION.cimClass(service).singleton(), method);
+    }
+
+    private static CimInvocation.Builder manage(String method) {
+        return call("Msvm_VirtualSystemManagementService", method);
+    }
+
+    private void byHand(CimInvocation.Builder call) {
+        try (CimSession session = site.session("HV1")) {
+            assertThat(session.invoke(call.build(), CALL).returnValue()).isZero();
+        }
+    }
+
+    private void set(String property, String value) {
+        byHand(manage("ModifySystemSettings")
+                .instance(
+                        "SystemSettings",
+                        InstanceText.of("Msvm_VirtualSystemSettingData")
+                                .string("InstanceID", "Microsoft:" + GUID)
+                                .string(property, value)
+                                .build()));
+    }
+
+    private void insert(int drive, String image) {
+        String parent = "\\\\HV1\\root\\virtualization\\v2:Msvm_ResourceAllocationSettingData.InstanceID=\"Microsoft:"
+                + GUID + "\\\\" + drive + "\"";
+        byHand(manage("AddResourceSettings")
+                .reference("AffectedConfiguration", SYSTEM)
+                .instances(
+                        "ResourceSettings",
+                        List.of(InstanceText.of("Msvm_StorageAllocationSettingData")
+                                .uint16("ResourceType", 31)
+                                .string("Parent", parent)
+                                .string("ResourceSubType", "Microsoft:Hyper-V:Virtual CD/DVD Disk")
+                                .strings("HostResource", List.of(image))
+                                .build())));
+    }
+
+    private List<String> onSurvivor(String type, String property) {
+        try (CimSession session = site.session("HV2")) {
+            return session.enumerate(CimQuery.all(CimNamespace.VIRTUALIZATION.cimClass(type)), CALL).stream()
+                    .flatMap(each -> each.texts(property).stream())
+                    .toList();
+        }
+    }
+
+    private void failOver() {
+        site.hosts.powerOff("HV1");
+        site.two.start(KNOWN);
+        assertThat(state(site.two)).contains(GuestState.RUNNING);
+    }
+
+    @Test
+    void renamedVmKeepsItsNameInTheCluster() {
+        set("ElementName", "Tom & Jerry <old>");
+        assertThat(state(site.one)).contains(GuestState.RUNNING);
+
+        failOver();
+
+        assertThat(onSurvivor("Msvm_ComputerSystem", "ElementName")).contains("Tom & Jerry <old>");
+    }
+
+    @Test
+    void importedCopyWithTheSameNameIsNotStartedInItsPlace() {
+        Vm copy = site.hosts
+                .host("HV2")
+                .create(new VmTemplate(
+                        COPY, VM.value(), 64, 1, EmulatedHosts.SHARE + "\\export", EmulatedHosts.SWITCH, true));
+        site.hosts.powerOff("HV1");
+
+        site.two.start(KNOWN);
+
+        assertThat(copy.state()).isEqualTo(EnabledState.OFF);
+        assertThat(site.hosts.host("HV2").vm(GUID).orElseThrow().state()).isEqualTo(EnabledState.RUNNING);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {PLACE, EmulatedHosts.SHARE + "\\checkpoints"})
+    void checkpointsSurviveAFailover(String checkpoints) {
+        set("SnapshotDataRoot", checkpoints);
+        byHand(call("Msvm_VirtualSystemSnapshotService", "CreateSnapshot").reference("AffectedSystem", SYSTEM));
+        assertThat(site.one.guests()).extracting(GuestStatus::definition).containsExactly(KNOWN.definition());
+
+        failOver();
+
+        assertThat(onSurvivor("Msvm_VirtualSystemSettingData", "VirtualSystemType"))
+                .contains("Microsoft:Hyper-V:Snapshot:Realized");
+        assertThat(onSurvivor("Msvm_VirtualSystemSettingData", "SnapshotDataRoot"))
+                .containsOnly(checkpoints);
+    }
+
+    @Test
+    void imageOnTheDeadHostIsEjectedAndOneOnTheShareIsNot() throws IOException {
+        Files.writeString(site.hosts.resolve("HV1", PLACE + "\\tools.iso"), "");
+        insert(0, PLACE + "\\tools.iso");
+        insert(1, "D:\\setup.iso");
+
+        failOver();
+
+        assertThat(onSurvivor("Msvm_StorageAllocationSettingData", "HostResource"))
+                .filteredOn(file -> file.endsWith(".iso"))
+                .containsExactly(PLACE + "\\tools.iso");
+    }
+
+    @Test
+    void vmWhoseDiskAnotherVmOfTheHostUsesDoesNotStart() {
+        site.one.stop(VM, Duration.ZERO);
+        site.hosts
+                .host("HV1")
+                .startNow(site.hosts
+                        .host("HV1")
+                        .create(new VmTemplate(COPY, VM.value(), 64, 1, PLACE, EmulatedHosts.SWITCH, true)));
+
+        assertThatExceptionOfType(HypervisorException.class)
+                .isThrownBy(() -> site.one.start(KNOWN))
+                .withMessageContaining("is used by another process")
+                .satisfies(refusal -> assertThat(refusal.kind()).isEqualTo(HypervisorException.Kind.STORAGE_LOCKED));
+    }
+}
