@@ -17,8 +17,8 @@ Safe to run again: anything already set up stays that way. In order, the script:
 The service starts only with -Start. -WhatIf changes nothing.
 
 A workgroup host needs -ClientCertificateIssuer and -ClientCertificateSubject. WinRM then maps the agent's client
-certificate to its account, a local user with -ServicePassword. Workgroups have no Kerberos and therefore no live
-migration, so steps 5 and 8 are skipped.
+certificate to its account, a local user with -ServicePassword. Workgroups have no Kerberos, so steps 5 and 8 are
+skipped; on Windows Server 2025, "drover host setup" enables live migration there.
 
 .PARAMETER ServiceAccount
 The account the agent runs as: a group managed service account (CORP\drover$), or a domain user with -ServicePassword.
@@ -102,13 +102,19 @@ if (-not $JavaHome) {
     $runtime = Join-Path -Path $root -ChildPath 'runtime'
     $JavaHome = if (Test-Path -LiteralPath $runtime) { $runtime } else { $env:JAVA_HOME }
 }
-$javaMajor = Get-JavaMajor
+if (-not $JavaHome) {
+    throw 'JAVA_HOME is not set. Install a 64-bit Java 17 or newer and pass its folder with -JavaHome.'
+}
+# Windows PowerShell quotes a trailing backslash wrongly, and Temurin's installer puts one into JAVA_HOME.
+$JavaHome = $JavaHome.TrimEnd('\')
+$env:JAVA_HOME = $JavaHome
 $accountSid = Get-AccountSid
 Assert-Certificate -FullName $fullName
 if (-not (Test-Path -LiteralPath $ConfigPath -PathType 'Leaf')) {
     throw "Configuration file $ConfigPath was not found. Copy $(Join-Path -Path $root -ChildPath 'conf\agent.example.yaml') there and edit it."
 }
 $ConfigPath = (Get-Item -LiteralPath $ConfigPath).FullName
+Invoke-ServiceInstall -Option '--dry-run'
 
 Enable-WinRm
 Set-Listener -FullName $fullName
@@ -125,7 +131,7 @@ if ($isInDomain) {
 }
 Protect-DataFolder -Sid $accountSid
 Register-EventSource
-Install-AgentService -JavaMajor $javaMajor
+Install-AgentService
 if ($OtherHosts.Count -gt 0 -and $isInDomain) {
     Test-Delegation -FullName $fullName
 }

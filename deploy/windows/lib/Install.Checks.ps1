@@ -17,7 +17,7 @@ function Assert-Login {
         return
     }
     if (-not $ClientCertificateIssuer -or -not $ClientCertificateSubject) {
-        throw "This host is not in a domain. Live migration needs Kerberos, so join it to the other hosts' domain first. To install without live migration, pass -ClientCertificateIssuer and -ClientCertificateSubject for the agent's client certificate."
+        throw "This host is not in a domain. Join it to the other hosts' domain first. To install in a workgroup, pass -ClientCertificateIssuer and -ClientCertificateSubject for the agent's client certificate."
     }
     if ($null -eq $ServicePassword) {
         throw "WinRM needs a local user's password to map a client certificate to that user. Pass the password of $ServiceAccount with -ServicePassword."
@@ -39,22 +39,6 @@ function Assert-System {
     if ($null -eq (Get-Command -Name 'Get-VMHost' -ErrorAction SilentlyContinue)) {
         throw 'The Hyper-V PowerShell module is missing. Install it (Install-WindowsFeature Hyper-V-PowerShell), then run this script again.'
     }
-}
-
-function Get-JavaMajor {
-    if (-not $JavaHome) {
-        throw 'JAVA_HOME is not set. Install a 64-bit Java 17 or newer and pass its folder with -JavaHome.'
-    }
-    $release = Join-Path -Path $JavaHome -ChildPath 'release'
-    if (-not (Test-Path -LiteralPath (Join-Path -Path $JavaHome -ChildPath 'bin\server\jvm.dll')) -or
-        -not (Test-Path -LiteralPath $release)) {
-        throw "No Java found in ${JavaHome}: bin\server\jvm.dll or the release file is missing. Pass the folder of a 64-bit Java 17 or newer with -JavaHome."
-    }
-    $found = [regex]::Match((Get-Content -LiteralPath $release -Raw), 'JAVA_VERSION="(?:1\.)?(\d+)')
-    if (-not $found.Success -or [int] $found.Groups[1].Value -lt 17) {
-        throw "The Java in $JavaHome is too old or its version is unknown. Pass the folder of a 64-bit Java 17 or newer with -JavaHome."
-    }
-    [int] $found.Groups[1].Value
 }
 
 function Get-AccountSid {

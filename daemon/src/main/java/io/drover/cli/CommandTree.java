@@ -48,6 +48,7 @@ final class CommandTree {
         commands.put("backup", BackupCommand::new);
         commands.put("restore", RestoreCommand::new);
         commands.put("upgrade", UpgradeCommand::new);
+        commands.put("service", ServiceCommand::new);
         commands.put("local", LocalCommand::new);
         commands.put("completion", CompletionCommand::new);
         commands.put("agent", AgentCommand::new);

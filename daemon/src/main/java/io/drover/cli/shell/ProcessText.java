@@ -1,15 +1,20 @@
 package io.drover.cli.shell;
 
+import com.sun.jna.NativeLibrary;
+import com.sun.jna.platform.win32.Shell32Util;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Comparator;
 
 /**
  * Keeps names such as Büro-PC whole under the C locale, which cron jobs and containers have. Java then reads arguments
- * and writes output as ASCII, although such systems use UTF-8.
+ * and writes output as ASCII, although such systems use UTF-8. On Windows it reads arguments in the system's code
+ * page, and puts a question mark for each character outside it.
  */
 public final class ProcessText {
     /** Linux. */
@@ -17,9 +22,11 @@ public final class ProcessText {
 
     private ProcessText() {}
 
-    /** Returns the arguments of {@code main}, decoded as UTF-8 if Java could not decode them and the system has them. */
+    /** Returns the arguments of {@code main}, decoded anew if Java could not decode them and the system has them. */
     public static String[] arguments(String[] decoded) {
-        if (!isAscii() || Arrays.stream(decoded).noneMatch(argument -> argument.contains("\ufffd"))) {
+        if (File.separatorChar == '\\' && Arrays.stream(decoded).anyMatch(argument -> argument.contains("?"))) {
+            return fromWindows(decoded);
+        } else if (!isAscii() || Arrays.stream(decoded).noneMatch(argument -> argument.contains("\ufffd"))) {
             return decoded;
         }
         try {
@@ -27,6 +34,21 @@ public final class ProcessText {
             int end = all.length - 1;
             return end > decoded.length ? Arrays.copyOfRange(all, end - decoded.length, end) : decoded;
         } catch (IOException e) {
+            return decoded;
+        }
+    }
+
+    private static String[] fromWindows(String[] decoded) {
+        try {
+            String line = NativeLibrary.getInstance("kernel32")
+                    .getFunction("GetCommandLineW")
+                    .invokeString(new Object[0], true);
+            String[] all = Shell32Util.CommandLineToArgv(line);
+            String[] own = Arrays.copyOfRange(all, Math.max(0, all.length - decoded.length), all.length);
+            // Java's launcher also expands wildcards, which may shift the arguments.
+            return Arrays.equals(own, decoded, Comparator.comparingInt(String::length)) ? own : decoded;
+        } catch (LinkageError e) {
+            // A policy may forbid the native library.
             return decoded;
         }
     }
