@@ -81,6 +81,7 @@ final class Samples {
                 "/mnt/boot.img",
                 "5a1c",
                 "\\\\fs\\vms\\sql1\\5a1c.vmcx",
+                true,
                 true);
     }
 
