@@ -11,6 +11,7 @@ import io.drover.model.FencingState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
+import io.drover.model.TimeOrder;
 import io.drover.node.lease.PlannedAbsence;
 import io.drover.node.port.Loop;
 import java.time.Duration;
@@ -28,8 +29,13 @@ import java.util.function.UnaryOperator;
  * Runs on the node's loop.
  */
 final class Departure {
-    /** Allows for two voter changes and the lease that must pass between them. */
-    private static final Duration VOTE_LIMIT = Duration.ofSeconds(20);
+    /** Allows for an election and several voter changes, with the lease that must pass after each. */
+    private static final int VOTE_LEASES = 5;
+
+    private static final Duration VOTE_LEAST = Duration.ofSeconds(20);
+
+    /** Leaves the next agent time to start within the announced absence. */
+    private static final Duration VOTE_MOST = Duration.ofSeconds(45);
 
     private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
 
@@ -69,9 +75,10 @@ final class Departure {
     }
 
     /** Completes once this node's vote is no longer needed or the time limit has passed. */
-    CompletionStage<Void> awaitOthers() {
+    CompletionStage<Void> awaitOthers(Duration lease) {
+        Duration limit = TimeOrder.shorter(VOTE_MOST, TimeOrder.longer(VOTE_LEAST, lease.multipliedBy(VOTE_LEASES)));
         CompletableFuture<Void> ready = new CompletableFuture<>();
-        awaitOthers(loop.instant().plus(VOTE_LIMIT), ready);
+        awaitOthers(loop.instant().plus(limit), ready);
         return ready;
     }
 

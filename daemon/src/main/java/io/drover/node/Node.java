@@ -298,7 +298,9 @@ public final class Node {
         CompletionStage<Boolean> announced =
                 isComingBack ? departure.announce(incarnation) : CompletableFuture.completedStage(false);
         return announced
-                .thenCompose(unused -> isMember ? departure.awaitOthers() : CompletableFuture.completedStage(null))
+                .thenCompose(unused -> isMember
+                        ? departure.awaitOthers(lease.keeper().terms().duration())
+                        : CompletableFuture.completedStage(null))
                 .thenCompose(unused -> promised)
                 .thenCompose(unused -> departure.othersStay())
                 .thenCompose(othersStay -> end().thenApply(isOnRecord -> new Stopped(isOnRecord, othersStay)));

@@ -6,6 +6,7 @@ import io.drover.coordination.RecordKey;
 import io.drover.model.Assignments;
 import io.drover.model.DesiredState;
 import io.drover.model.FencingState;
+import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.VmId;
@@ -15,6 +16,8 @@ import io.drover.node.lease.PlannedAbsence;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DepartureTest {
     private static final NodeId SELF = new NodeId("a");
@@ -42,7 +45,7 @@ class DepartureTest {
     @Test
     void nodeStaysUntilTheOthersCanDoWithoutItsVoteButNotForEver() {
         isVoteNeeded = true;
-        CompletionStage<Void> first = departure.awaitOthers();
+        CompletionStage<Void> first = departure.awaitOthers(LeaseTerms.DEFAULTS.duration());
         loop.pass(Duration.ofSeconds(5));
         assertThat(first.toCompletableFuture()).isNotDone();
         isVoteNeeded = false;
@@ -50,7 +53,7 @@ class DepartureTest {
         assertThat(first).isCompleted();
 
         isVoteNeeded = true;
-        CompletionStage<Void> second = departure.awaitOthers();
+        CompletionStage<Void> second = departure.awaitOthers(LeaseTerms.DEFAULTS.duration());
         loop.pass(Duration.ofSeconds(21));
         assertThat(second).isCompleted();
     }
@@ -114,5 +117,17 @@ class DepartureTest {
         assertThat(departure.leave(INCARNATION)).isCompletedWithValue(false);
 
         assertThat(fencing()).isEqualTo(FencingState.CLEAR);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2,20", "7,35", "60,45"})
+    void waitForTheVoteGrowsWithTheLease(int lease, int limit) {
+        isVoteNeeded = true;
+        CompletionStage<Void> ready = departure.awaitOthers(Duration.ofSeconds(lease));
+
+        loop.pass(Duration.ofSeconds(limit - 1));
+        assertThat(ready).isNotDone();
+        loop.pass(Duration.ofSeconds(1));
+        assertThat(ready).isCompleted();
     }
 }

@@ -207,7 +207,7 @@ public final class LeaseHolder {
     }
 
     /**
-     * Whether the live voters would fall short of a majority without the given one.
+     * Whether the live voters would fall short of a majority without the given one. A sole voter has none to wait for.
      *
      * @param since a voter counts as live only if it granted a request sent after this time
      */
@@ -219,7 +219,7 @@ public final class LeaseHolder {
                 others++;
             }
         }
-        return voters.members().contains(voter) && others > 0 && others < voters.majority();
+        return voters.members().contains(voter) && voters.members().size() > 1 && others < voters.majority();
     }
 
     /** Whether a majority of the voters has ever promised. The times below are meaningful only if so. */

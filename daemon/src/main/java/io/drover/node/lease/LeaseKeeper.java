@@ -32,6 +32,9 @@ public final class LeaseKeeper {
 
     private static final Duration TIDY = Duration.ofSeconds(30);
 
+    /** A node that has missed fewer renewals may only be stalled, and still relies on this voter. */
+    private static final int STALL_RENEWALS = 10;
+
     private final Loop loop;
     private final LocalVoter desk;
     private final VoterAccess access;
@@ -299,12 +302,8 @@ public final class LeaseKeeper {
     }
 
     private void judgeOwnVote() {
-        long since = loop.nanos() - lately(holder.terms()).toNanos();
+        long since = loop.nanos() - holder.terms().renewEvery().multipliedBy(3).toNanos();
         completesMajority = holder.needs(access.self(), since);
-    }
-
-    private static Duration lately(LeaseTerms terms) {
-        return terms.renewEvery().multipliedBy(3);
     }
 
     /** Handles a voter's answer, unless the lease has been replaced since the request. */
@@ -376,7 +375,8 @@ public final class LeaseKeeper {
     /** Returns whether the live voters need this node for a majority that another node relies on. */
     public boolean isVoteNeeded() {
         // Ask the local voter now: another node may have renewed there since this node last did.
-        return completesMajority && desk.isNeeded(lately(terms), PlannedAbsence.ABSENCE_LEFT);
+        return completesMajority
+                && desk.isNeeded(terms.renewEvery().multipliedBy(STALL_RENEWALS), PlannedAbsence.ABSENCE_LEFT);
     }
 
     /**

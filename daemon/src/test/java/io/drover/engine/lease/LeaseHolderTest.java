@@ -151,7 +151,7 @@ class LeaseHolderTest {
     void aVoterIsNeededWhereThoseThatPromisedLatelyAreNoMajorityWithoutIt() {
         long since = seconds(5);
         holder.granted(A, seconds(10));
-        assertThat(holder.needs(A, since)).as("nobody else lives").isFalse();
+        assertThat(holder.needs(A, since)).as("the others may only be stalled").isTrue();
         holder.granted(B, seconds(10));
         assertThat(holder.needs(A, since)).isTrue();
         assertThat(holder.needs(D, since)).as("it does not vote").isFalse();

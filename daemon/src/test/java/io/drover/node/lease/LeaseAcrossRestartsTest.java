@@ -110,6 +110,18 @@ class LeaseAcrossRestartsTest extends LeaseKeeperFixture {
                 .isTrue();
     }
 
+    @Test
+    void voteIsStillNeededWhileTheOthersStallForAMoment() {
+        LeaseKeeper keeper = held(1);
+        askAs(C, Duration.ZERO);
+        silent.addAll(List.of(B, C));
+
+        loop.pass(TERMS.renewEvery().multipliedBy(8));
+        assertThat(keeper.isVoteNeeded()).isTrue();
+        loop.pass(TERMS.renewEvery());
+        assertThat(keeper.isVoteNeeded()).isFalse();
+    }
+
     /** All agents are stopped at once: each goes as soon as the others have what they need from it. */
     @Test
     void voteIsNotNeededByANodeThatWasPromisedEnoughToBeWithoutIt() {
