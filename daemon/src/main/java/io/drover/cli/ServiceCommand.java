@@ -64,7 +64,7 @@ final class ServiceCommand {
                     if (failure.isPresent()) {
                         throw CommandException.of(
                                 ExitCode.FAILED,
-                                NOT_INSTALLED + " completely",
+                                "the service is not fully installed",
                                 failure.get(),
                                 "run this as an administrator",
                                 "read the log in " + service.logs());

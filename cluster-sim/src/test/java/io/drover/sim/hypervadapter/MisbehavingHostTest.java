@@ -31,6 +31,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * What comes of a host that lets its caller down, by the adapter's word and by what the guests wrote: the right failure or
@@ -149,6 +150,14 @@ class MisbehavingHostTest {
         assertThat(send(USUAL).kind()).isEqualTo("unclear");
         executesOn(target);
         assertThat(state(source)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FAULTS_WITH_EXTENDED_STATUS", "TRANSPORT_REQUIRED"})
+    void moveSucceedsInTheOtherFormWhereSourcesDisagree(Misbehaviour form) throws Exception {
+        hosts.hostNames().forEach(host -> hosts.misbehave(host, form, true));
+        assertThat(send(USUAL).kind()).isEqualTo("departed");
+        executesOn(target);
     }
 
     @Test

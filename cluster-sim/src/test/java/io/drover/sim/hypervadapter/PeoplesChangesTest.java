@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What people do to a clustered VM in Hyper-V, and what becomes of it in a failover. */
+/** Changes that people make to a clustered VM in Hyper-V, and their effect on a failover. */
 @Tag("integration")
 class PeoplesChangesTest {
     private static final String PLACE = EmulatedHosts.SHARE + "\\R&D";

@@ -42,7 +42,7 @@ final class Checkpoints {
         return MethodResult.of(ReturnCode.DONE);
     }
 
-    /** Strikes the checkpoints that a folder holds from those that a planned VM lacks. */
+    /** Marks the missing checkpoints of a planned VM as found if the folder holds them. */
     void find(Vm planned, String folder) {
         planned.missingCheckpoints.removeIf(id -> !folder.isEmpty()
                 && host.storage().read(host.file(folder + "\\" + id + ".vmcx")).isPresent());
