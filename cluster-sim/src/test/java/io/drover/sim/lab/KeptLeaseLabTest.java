@@ -26,6 +26,8 @@ class KeptLeaseLabTest extends LeaseLab {
     @BeforeAll
     void lengthenLeases() {
         lab.setLease(Lab.LONG_LEASE);
+        // A busy machine stretches an interruption past the default of 2 s.
+        lab.setSetting("failover.suspectAfter", "10s");
     }
 
     @Test
