@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.failover.EvidenceCollector;
 import io.drover.engine.coordinator.status.VmStates;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.SignsOfLife;
 import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.model.ClusterSettings;
 import io.drover.model.FailoverPolicyBuilder;
@@ -177,5 +178,17 @@ class SuspicionTest {
 
         collector.wasCutOff(view.now().minusSeconds(7));
         assertThat(Suspicion.hindrance(collector.seen(view))).isEmpty();
+    }
+
+    @Test
+    void coordinatorIsCutOffOnceItHearsNoMajorityEvenIfItsLeaseHolds() {
+        ClusterView view = ClusterModel.of(3).ticks(3).view();
+        NodeId self = new NodeId("hv1");
+        assertThat(SignsOfLife.isCutOff(self, view)).isFalse();
+
+        ClusterView later = view.with()
+                .now(view.now().plus(view.settings().failover().suspectAfter()))
+                .build();
+        assertThat(SignsOfLife.isCutOff(self, later)).isTrue();
     }
 }

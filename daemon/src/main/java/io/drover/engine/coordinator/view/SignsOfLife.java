@@ -92,14 +92,18 @@ public final class SignsOfLife {
         return silence.isNegative() ? Duration.ZERO : silence;
     }
 
-    /** Returns whether the coordinator's own node has no lease, and a majority of the voters has not reported lately. */
+    /**
+     * Returns whether the coordinator has not heard a majority of the voters lately. A new one has heard nobody yet,
+     * so it goes by its own node's lease.
+     */
     public static boolean isCutOff(NodeId self, ClusterView view) {
         Instant lately = view.now().minus(view.settings().failover().suspectAfter());
-        return view.node(self)
+        return horizon(view)
+                .map(at -> !at.isAfter(lately))
+                .orElseGet(() -> view.node(self)
                         .flatMap(NodeView::report)
                         .filter(report -> report.lease() != LeaseState.HELD)
-                        .isPresent()
-                && horizon(view).filter(lately::isBefore).isEmpty();
+                        .isPresent());
     }
 
     /** Returns the voters that have reported recently. */
