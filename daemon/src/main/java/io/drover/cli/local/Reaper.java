@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 final class Reaper {
     private static final Duration GRACE = Duration.ofSeconds(15);
     private static final Duration HARD = Duration.ofSeconds(5);
+    private static final Duration LOOK = Duration.ofMillis(50);
 
     private final Path directory;
 
@@ -34,21 +35,25 @@ final class Reaper {
      */
     List<ProcessHandle> end(List<ProcessHandle> agents, List<ProcessHandle> known) {
         Set<ProcessHandle> others = new LinkedHashSet<>(known);
-        for (ProcessHandle agent : agents) {
-            agent.descendants().forEach(others::add);
-        }
-        List<ProcessHandle> left = new ArrayList<>(end(agents, GRACE));
+        // An agent that is still starting may launch a server after it was told to stop.
+        Runnable noteDescendants =
+                () -> alive(agents).forEach(agent -> agent.descendants().forEach(others::add));
+        noteDescendants.run();
+        List<ProcessHandle> left = new ArrayList<>(end(agents, GRACE, noteDescendants));
         leftovers().forEach(others::add);
         agents.forEach(others::remove);
-        left.addAll(end(others, HARD));
+        left.addAll(end(others, HARD, () -> {}));
         return left;
     }
 
     /** Stops processes, forcibly after the grace period, and returns the survivors. */
-    private static List<ProcessHandle> end(Collection<ProcessHandle> processes, Duration grace) {
+    private static List<ProcessHandle> end(Collection<ProcessHandle> processes, Duration grace, Runnable meanwhile) {
         List<ProcessHandle> left = alive(processes);
         left.forEach(ProcessHandle::destroy);
-        await(left, grace);
+        for (long looks = grace.dividedBy(LOOK); looks > 0 && !alive(left).isEmpty(); looks--) {
+            meanwhile.run();
+            await(left, LOOK);
+        }
         left = alive(left);
         left.forEach(ProcessHandle::destroyForcibly);
         await(left, HARD);
