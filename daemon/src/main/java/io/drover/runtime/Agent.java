@@ -56,8 +56,11 @@ import org.slf4j.LoggerFactory;
 
 /** An agent and all its components. */
 final class Agent implements AutoCloseable {
-    /** A guard only reads a page of memory and controls its guests when needed. */
-    private static final List<String> GUARD_FLAGS = List.of("-Xms4m", "-Xmx16m", "-Xmn1m");
+    /**
+     * An idle guard only reads a page of memory. Its heap must be free to grow: pausing 100 Hyper-V guests at once fills 13 MB,
+     * and a guard that runs out of memory leaves them running.
+     */
+    private static final List<String> GUARD_FLAGS = List.of("-Xms4m");
 
     /** Transaction logs are kept back to the third snapshot, and by default 4 GiB of them may lie between two. */
     private static final List<String> ZOOKEEPER_FLAGS = List.of("-Dzookeeper.snapSizeLimitInKb=262144");

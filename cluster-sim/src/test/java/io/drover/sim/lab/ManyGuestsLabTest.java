@@ -36,7 +36,7 @@ class ManyGuestsLabTest {
     private Path home;
 
     @ParameterizedTest
-    @ValueSource(ints = {25, 100})
+    @ValueSource(ints = {25, 100, 200})
     void whenItsAgentHangs(int guests) throws IOException {
         try (HypervCluster cluster = new HypervCluster(home)) {
             List<String> vms = fill(cluster, guests);
@@ -111,7 +111,9 @@ class ManyGuestsLabTest {
         await("no guest on HV1")
                 .atMost(Lab.LIMIT)
                 .pollInterval(Duration.ofSeconds(1))
-                .until(() -> running(cluster).isEmpty());
+                .untilAsserted(() -> assertThat(running(cluster))
+                        .as(cluster.log("node1/guard/server"))
+                        .isEmpty());
         GuestTicks truth = cluster.truth();
         assertThat(vms).allSatisfy(vm -> assertThat(lastTick(truth, vm)).as(vm).isBefore(moment));
         assertThat(truth.doubles()).isEmpty();
