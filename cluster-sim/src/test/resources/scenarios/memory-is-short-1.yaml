@@ -2,7 +2,7 @@ name: what does not fit waits, the more important VM does not
 nodes: {count: 3, memory: 16GiB, cpus: 16}
 vms:
   - {name: here1, memory: 10GiB, owner: node1, state: running}
-  - {name: here2, memory: 4GiB, owner: node2, state: running}
+  - {name: here2, memory: 8GiB, owner: node2, state: running}
   - {name: low, memory: 10GiB, owner: node3, state: running, priority: low}
   - {name: high, memory: 5GiB, owner: node3, state: running, priority: high}
 timeline:

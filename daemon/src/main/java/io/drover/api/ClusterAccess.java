@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.scheduling.Plan;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.proto.v1.ExplainVmResponse;
+import io.drover.proto.v1.GetCapacityResponse;
 import io.drover.proto.v1.GetConfigResponse;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.OperationRecord;
@@ -46,6 +47,9 @@ public interface ClusterAccess {
 
     /** Returns the cluster's settings, its rules and the status of each rule. */
     CompletionStage<GetConfigResponse> config();
+
+    /** Returns how many hosts may fail, and the worst failures. */
+    CompletionStage<GetCapacityResponse> capacity();
 
     /** Returns all retained operations, newest first. */
     CompletionStage<List<OperationRecord>> operations();

@@ -27,18 +27,26 @@ import io.drover.proto.v1.FenceNodeRequest;
 import io.drover.proto.v1.FenceNodeResponse;
 import io.drover.proto.v1.ForceQuorumRequest;
 import io.drover.proto.v1.ForceQuorumResponse;
+import io.drover.proto.v1.GetCapacityRequest;
+import io.drover.proto.v1.GetCapacityResponse;
 import io.drover.proto.v1.GetConfigRequest;
 import io.drover.proto.v1.GetConfigResponse;
 import io.drover.proto.v1.GetQuorumRequest;
 import io.drover.proto.v1.GetQuorumResponse;
 import io.drover.proto.v1.RemoveNodeRequest;
 import io.drover.proto.v1.RemoveNodeResponse;
+import io.drover.proto.v1.RemoveRackRequest;
+import io.drover.proto.v1.RemoveRackResponse;
 import io.drover.proto.v1.RemoveRuleRequest;
 import io.drover.proto.v1.RemoveRuleResponse;
 import io.drover.proto.v1.RemoveVoterRequest;
 import io.drover.proto.v1.RemoveVoterResponse;
 import io.drover.proto.v1.SetConfigRequest;
 import io.drover.proto.v1.SetConfigResponse;
+import io.drover.proto.v1.SetMaintenanceRequest;
+import io.drover.proto.v1.SetMaintenanceResponse;
+import io.drover.proto.v1.SetRackRequest;
+import io.drover.proto.v1.SetRackResponse;
 import io.drover.proto.v1.SetVmRequest;
 import io.drover.proto.v1.SetVmResponse;
 import io.grpc.Channel;
@@ -205,6 +213,42 @@ abstract class ClusterAdministration extends ClusterServiceGrpc.ClusterServiceIm
                         .addAllEffects(submitted.effects())
                         .build(),
                 (stub, to) -> stub.removeRule(request, to));
+    }
+
+    @Override
+    public void setRack(SetRackRequest request, StreamObserver<SetRackResponse> out) {
+        decide(
+                out,
+                () -> RequestCodec.setRack(request),
+                submitted -> SetRackResponse.newBuilder()
+                        .addAllEffects(submitted.effects())
+                        .build(),
+                (stub, to) -> stub.setRack(request, to));
+    }
+
+    @Override
+    public void removeRack(RemoveRackRequest request, StreamObserver<RemoveRackResponse> out) {
+        decide(
+                out,
+                () -> RequestCodec.removeRack(request),
+                submitted -> RemoveRackResponse.newBuilder()
+                        .addAllEffects(submitted.effects())
+                        .build(),
+                (stub, to) -> stub.removeRack(request, to));
+    }
+
+    @Override
+    public void setMaintenance(SetMaintenanceRequest request, StreamObserver<SetMaintenanceResponse> out) {
+        decide(
+                out,
+                () -> RequestCodec.setMaintenance(request),
+                submitted -> SetMaintenanceResponse.getDefaultInstance(),
+                (stub, to) -> stub.setMaintenance(request, to));
+    }
+
+    @Override
+    public void getCapacity(GetCapacityRequest request, StreamObserver<GetCapacityResponse> out) {
+        coordinate(out, cluster::capacity, (stub, to) -> stub.getCapacity(request, to));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.drover.api;
 
+import io.drover.coordination.codec.PlacementCodec;
 import io.drover.coordination.codec.PolicyCodec;
 import io.drover.engine.coordinator.status.RuleStates;
 import io.drover.engine.coordinator.view.ClusterView;
@@ -17,8 +18,10 @@ public final class ConfigResponses {
     public static GetConfigResponse of(ClusterView view) {
         Map<String, RuleStates.Broken> broken = RuleStates.broken(view).stream()
                 .collect(Collectors.toMap(each -> each.rule().name(), Function.identity(), (one, same) -> one));
-        GetConfigResponse.Builder answer =
-                GetConfigResponse.newBuilder().addAllSettings(SettingNames.of(view.settings()));
+        GetConfigResponse.Builder answer = GetConfigResponse.newBuilder()
+                .addAllSettings(SettingNames.of(view.settings()))
+                .addAllRacks(PlacementCodec.toProto(view.settings().placement().racks()));
+        view.settings().maintenance().map(PlacementCodec::toProto).ifPresent(answer::setMaintenance);
         for (AffinityRule rule : view.settings().rules()) {
             RuleStatus.Builder status = RuleStatus.newBuilder().setRule(PolicyCodec.toProto(rule));
             RuleStates.Broken state = broken.get(rule.name());

@@ -1,6 +1,7 @@
 package io.drover.api;
 
 import io.drover.coordination.codec.Enums;
+import io.drover.coordination.codec.PlacementCodec;
 import io.drover.coordination.codec.PolicyCodec;
 import io.drover.coordination.codec.StorageCodec;
 import io.drover.coordination.codec.Times;
@@ -16,6 +17,8 @@ import io.drover.model.OperationId;
 import io.drover.model.Problem;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
+import io.drover.model.Rack;
+import io.drover.model.Racks;
 import io.drover.model.VmId;
 import io.drover.model.text.NameMatch;
 import io.drover.model.text.NearMiss;
@@ -39,12 +42,15 @@ import io.drover.proto.v1.ForceQuorumRequest;
 import io.drover.proto.v1.MigrateVmRequest;
 import io.drover.proto.v1.PlannedMove;
 import io.drover.proto.v1.RemoveNodeRequest;
+import io.drover.proto.v1.RemoveRackRequest;
 import io.drover.proto.v1.RemoveRuleRequest;
 import io.drover.proto.v1.RemoveVmRequest;
 import io.drover.proto.v1.RemoveVoterRequest;
 import io.drover.proto.v1.RequestContext;
 import io.drover.proto.v1.ResumeNodeRequest;
 import io.drover.proto.v1.SetConfigRequest;
+import io.drover.proto.v1.SetMaintenanceRequest;
+import io.drover.proto.v1.SetRackRequest;
 import io.drover.proto.v1.SetVmRequest;
 import io.drover.proto.v1.StartVmRequest;
 import io.drover.proto.v1.StopVmRequest;
@@ -221,7 +227,8 @@ final class RequestCodec {
             return new Request.Configure(
                     context(message.getContext()),
                     settings -> settings.withRules(replaced(settings.rules(), rule)),
-                    "rule " + rule.name() + ": " + kind + " " + rule.vms() + (rule.enforced() ? ", enforced" : ""));
+                    "rule " + rule.name() + ": " + kind + " " + rule.vms() + rule.scopeText()
+                            + (rule.enforced() ? ", enforced" : ""));
         });
     }
 
@@ -237,16 +244,50 @@ final class RequestCodec {
         return checked(() -> new Request.Configure(
                 context(message.getContext()),
                 settings -> {
-                    List<String> known =
-                            settings.rules().stream().map(AffinityRule::name).toList();
-                    String found = NameMatch.of(name, known)
-                            .orElseThrow(() -> new IllegalArgumentException("rule '" + name + "': there is none"
-                                    + NearMiss.hint(name, known) + " (expected: one of " + known + ")"));
+                    String found = existing(
+                            "rule",
+                            name,
+                            settings.rules().stream().map(AffinityRule::name).toList());
                     return settings.withRules(settings.rules().stream()
                             .filter(rule -> !rule.name().equals(found))
                             .toList());
                 },
                 "rule " + name + " is removed"));
+    }
+
+    static Request setRack(SetRackRequest message) {
+        return checked(() -> {
+            Rack rack = PlacementCodec.fromProto(message.getRack());
+            return racks(message.getContext(), racks -> racks.with(rack), "rack " + rack.name() + ": " + rack.nodes());
+        });
+    }
+
+    static Request removeRack(RemoveRackRequest message) {
+        String name = message.getName();
+        return racks(
+                message.getContext(),
+                racks -> racks.without(existing(
+                        "rack", name, racks.list().stream().map(Rack::name).toList())),
+                "rack " + name + " is removed");
+    }
+
+    private static Request racks(RequestContext context, UnaryOperator<Racks> change, String what) {
+        return new Request.Configure(
+                context(context),
+                settings -> settings.withPlacement(settings.placement()
+                        .withRacks(change.apply(settings.placement().racks()))),
+                what);
+    }
+
+    private static String existing(String kind, String name, List<String> known) {
+        return NameMatch.of(name, known)
+                .orElseThrow(() -> new IllegalArgumentException(kind + " '" + name + "': there is none"
+                        + NearMiss.hint(name, known) + " (expected: one of " + known + ")"));
+    }
+
+    static Request setMaintenance(SetMaintenanceRequest message) {
+        return checked(() -> new Request.SetMaintenance(
+                context(message.getContext()), PlacementCodec.fromProto(message.getMaintenance())));
     }
 
     static Request cancel(CancelVmRequest message) {

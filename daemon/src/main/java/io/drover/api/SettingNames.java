@@ -9,6 +9,7 @@ import io.drover.coordination.codec.Times;
 import io.drover.model.ClusterSettings;
 import io.drover.model.text.DurationText;
 import io.drover.model.text.NearMiss;
+import io.drover.model.text.RateText;
 import io.drover.model.text.SizeText;
 import io.drover.model.text.Words;
 import io.drover.proto.v1.ClusterSettingsRecord;
@@ -116,6 +117,16 @@ public final class SettingNames {
         all.put("failover.quarantineAfter", "departures within the window that put a node into quarantine; 0: never");
         all.put("failover.quarantineWindow", "how far back departures count");
         all.put("failover.quarantineDuration", "how long a quarantine lasts");
+        all.put("placement.vmsPerNode", "the most VMs that one node is given; 1 to 1024");
+        all.put("placement.cpuRatio", "the most virtual processors for each logical processor of a host; 0: no limit");
+        all.put("placement.spareHosts", "host failures for which room is kept by refusing starts; 0 to 4");
+        all.put(
+                "placement.preempt",
+                "whether VMs of lower priority are shut down for a VM that finds no room: true or false");
+        all.put("placement.balance", "when memory use is evened out: off, manual or automatic");
+        all.put(
+                "placement.link",
+                "rate of a host's migration network, such as 10Gbit, unless its rack has one; 0: unknown");
         return all;
     }
 
@@ -146,7 +157,8 @@ public final class SettingNames {
                 switch (field.getJavaType()) {
                     case MESSAGE -> Times.toProto(DurationText.parse(text));
                     case ENUM -> word(field.getEnumType().getValues(), text);
-                    case LONG -> SizeText.parse(text);
+                    case LONG -> RateText.parse(text);
+                    case BOOLEAN -> Words.truth(text);
                     default -> number(text);
                 });
     }

@@ -6,6 +6,7 @@ import io.drover.proto.v1.Disk;
 import io.drover.proto.v1.DiskPlace;
 import io.drover.proto.v1.FailbackMode;
 import io.drover.proto.v1.MoveKind;
+import io.drover.proto.v1.RuleScope;
 import io.drover.proto.v1.VmPriority;
 import java.util.Iterator;
 import java.util.List;
@@ -127,6 +128,28 @@ final class Choices {
     static final class RuleKinds extends Words {
         RuleKinds() {
             super("together", "separate");
+        }
+    }
+
+    /** What a rule is about. Hosts are the default, which older agents accept only if it is left out. */
+    static final class Scope implements ITypeConverter<RuleScope> {
+
+        @Override
+        public RuleScope convert(String text) {
+            return switch (word(text, "host", "rack", "site")) {
+                case "host" -> RuleScope.RULE_SCOPE_UNSPECIFIED;
+                case "rack" -> RuleScope.RULE_SCOPE_RACK;
+                case "site" -> RuleScope.RULE_SCOPE_SITE;
+                default -> throw new TypeConversionException("scope '" + text + "' (expected: host, rack or site)");
+            };
+        }
+    }
+
+    /** Completions for {@link Scope}. */
+    static final class Scopes extends Words {
+
+        Scopes() {
+            super("host", "rack", "site");
         }
     }
 

@@ -35,9 +35,12 @@ final class CommandTree {
         commands.put("node", NodeCommand::new);
         commands.put("vm", VmCommand::new);
         commands.put("balance", BalanceCommand::new);
+        commands.put("capacity", CapacityCommand::new);
+        commands.put("maintenance", MaintenanceCommand::new);
         commands.put("op", OpCommand::new);
         commands.put("quorum", QuorumCommand::new);
         commands.put("rules", RulesCommand::new);
+        commands.put("rack", RackCommand::new);
         commands.put("config", ConfigCommand::new);
         commands.put("certs", CertsCommand::new);
         commands.put("host", HostCommand::new);

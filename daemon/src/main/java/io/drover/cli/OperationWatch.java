@@ -93,7 +93,7 @@ final class OperationWatch {
                 + "\n  stop it:        drover op cancel " + operation.getId());
     }
 
-    private static void removeHook(Thread hook) {
+    static void removeHook(Thread hook) {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException shuttingDown) {

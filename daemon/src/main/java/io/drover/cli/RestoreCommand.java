@@ -16,8 +16,10 @@ import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeStatus;
+import io.drover.proto.v1.Rack;
 import io.drover.proto.v1.RequestContext;
 import io.drover.proto.v1.SetConfigRequest;
+import io.drover.proto.v1.SetRackRequest;
 import io.drover.proto.v1.VmPriority;
 import io.drover.proto.v1.VmSpec;
 import java.io.IOException;
@@ -127,6 +129,8 @@ final class RestoreCommand extends WriteCommand {
                 .clearNodes()
                 .clearVms()
                 .clearRules()
+                .clearRacks()
+                .addAllRacks(without(backup.getRacksList(), now.getRacksList(), Rack::getName))
                 .addAllVms(without(backup.getVmsList(), now.getVmsList(), VmSpec::getName))
                 .addAllRules(without(backup.getRulesList(), now.getRulesList(), AffinityRule::getName));
         now.getSettingsMap().keySet().forEach(missing::removeSettings);
@@ -151,6 +155,16 @@ final class RestoreCommand extends WriteCommand {
                             client,
                             (stub, context) ->
                                     stub.setConfig(request.setContext(context).build()))));
+        }
+        for (Rack rack : missing.getRacksList()) {
+            SetRackRequest.Builder request = SetRackRequest.newBuilder().setRack(rack);
+            steps.add(new Step(
+                    "add rack " + rack.getName(),
+                    true,
+                    call(
+                            client,
+                            (stub, context) ->
+                                    stub.setRack(request.setContext(context).build()))));
         }
         for (AffinityRule rule : missing.getRulesList()) {
             AddRuleRequest.Builder request = AddRuleRequest.newBuilder().setRule(rule);

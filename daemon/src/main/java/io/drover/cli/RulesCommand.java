@@ -13,6 +13,7 @@ import io.drover.proto.v1.AffinityRule;
 import io.drover.proto.v1.GetConfigRequest;
 import io.drover.proto.v1.RemoveRuleRequest;
 import io.drover.proto.v1.RemoveRuleResponse;
+import io.drover.proto.v1.RuleScope;
 import io.drover.proto.v1.RuleStatus;
 import io.drover.proto.v1.VmStatus;
 import java.util.List;
@@ -46,7 +47,7 @@ final class RulesCommand {
                 "Adds a rule, or replaces the rule with that name.",
                 "An enforced rule always holds: VMs are moved for it, and one that cannot run without"
                         + " breaking it waits. Any other is kept where possible when a VM is placed, and moves"
-                        + " nothing."
+                        + " nothing. Enforced rules that contradict each other are refused."
             })
     static final class Add extends WriteCommand {
         @Parameters(
@@ -69,6 +70,14 @@ final class RulesCommand {
         @Option(names = "--enforced", description = "Enforce the rule.")
         private boolean enforced;
 
+        @Option(
+                names = "--by",
+                paramLabel = "SCOPE",
+                converter = Choices.Scope.class,
+                completionCandidates = Choices.Scopes.class,
+                description = "What the VMs share or do not share: host, rack or site. Default: host.")
+        private RuleScope scope = RuleScope.RULE_SCOPE_UNSPECIFIED;
+
         @Override
         ExitCode run(ClusterClient client) {
             AffinityRule rule = AffinityRule.newBuilder()
@@ -76,6 +85,7 @@ final class RulesCommand {
                     .setKind(kind)
                     .addAllVms(vms)
                     .setEnforced(enforced)
+                    .setScope(scope)
                     .build();
             // Retry for as long as the write below does, because a coordinator election may be in progress.
             String replaced =

@@ -22,7 +22,9 @@ import picocli.CommandLine.Parameters;
             "possibleOwners: comma-separated nodes, empty for any.",
             "preferredOwners: comma-separated nodes, best first.",
             "priority: high, medium, low or no-auto-start.",
-            "restartAfterShutdown: true or false. Unless it is true, a VM that is shut down from inside stays off."
+            "readyAfter: how long it must have run before the VMs that start after it do; at most 1h.",
+            "restartAfterShutdown: true or false. Unless it is true, a VM that is shut down from inside stays off.",
+            "startAfter: comma-separated VMs that must be ready first, if they are starting too."
         })
 final class VmSetCommand extends WriteCommand {
     /** The supported settings. */
@@ -36,7 +38,9 @@ final class VmSetCommand extends WriteCommand {
             "possibleOwners",
             "preferredOwners",
             "priority",
-            "restartAfterShutdown");
+            "readyAfter",
+            "restartAfterShutdown",
+            "startAfter");
 
     @Parameters(index = "0", paramLabel = "VM", description = "Name of the VM.")
     private String name = "";

@@ -1,6 +1,7 @@
 package io.drover.model;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -9,14 +10,15 @@ import java.util.Set;
  * @param name unique in the cluster
  * @param vms at least two, without duplicates; VMs that are not clustered are ignored
  * @param enforced if true, a VM waits rather than break the rule; otherwise the rule is best effort
+ * @param scope whether it is about hosts, racks or sites
  */
-public record AffinityRule(String name, Kind kind, List<VmId> vms, boolean enforced) {
+public record AffinityRule(String name, Kind kind, List<VmId> vms, boolean enforced, RuleScope scope) {
     /** What a rule asks for. */
     public enum Kind {
-        /** All on one node. */
+        /** All on one host, or in one rack or site. */
         TOGETHER,
 
-        /** No two on one node. */
+        /** No two on one host, or in one rack or site. */
         SEPARATE
     }
 
@@ -31,5 +33,19 @@ public record AffinityRule(String name, Kind kind, List<VmId> vms, boolean enfor
             throw new IllegalArgumentException(
                     "vms of rule '" + name + "': " + vms + " (expected: at least two, each once)");
         }
+    }
+
+    /** Creates a rule about hosts. */
+    public AffinityRule(String name, Kind kind, List<VmId> vms, boolean enforced) {
+        this(name, kind, vms, enforced, RuleScope.HOST);
+    }
+
+    public AffinityRule withVms(List<VmId> others) {
+        return new AffinityRule(name, kind, others, enforced, scope);
+    }
+
+    /** Returns the scope for a message, such as " by rack"; empty for hosts. */
+    public String scopeText() {
+        return scope == RuleScope.HOST ? "" : " by " + scope.name().toLowerCase(Locale.ROOT);
     }
 }

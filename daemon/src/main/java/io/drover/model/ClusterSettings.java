@@ -24,6 +24,7 @@ import java.util.Optional;
  *     than {@code lease}
  * @param featureLevel the cluster's {@link FeatureLevel}; may exceed what this version knows
  * @param forcedQuorum present from a forced quorum until a majority is back
+ * @param maintenance the current or last maintenance run
  */
 @RecordBuilder
 public record ClusterSettings(
@@ -41,7 +42,9 @@ public record ClusterSettings(
         List<AffinityRule> rules,
         LeaseTerms longestLease,
         int featureLevel,
-        Optional<ForcedQuorum> forcedQuorum) {
+        Optional<ForcedQuorum> forcedQuorum,
+        PlacementPolicy placement,
+        Optional<Maintenance> maintenance) {
 
     /**
      * The defaults. Two migrations per host is Hyper-V's own default (Set-VMHost, MaximumVirtualMachineMigrations);
@@ -90,6 +93,8 @@ public record ClusterSettings(
                 rules,
                 lease,
                 FeatureLevel.FIRST,
+                Optional.empty(),
+                PlacementPolicy.DEFAULTS,
                 Optional.empty());
     }
 
@@ -130,6 +135,14 @@ public record ClusterSettings(
         return ClusterSettingsBuilder.builder(this).forcedQuorum(forced).build();
     }
 
+    public ClusterSettings withPlacement(PlacementPolicy placement) {
+        return ClusterSettingsBuilder.builder(this).placement(placement).build();
+    }
+
+    public ClusterSettings withMaintenance(Maintenance maintenance) {
+        return ClusterSettingsBuilder.builder(this).maintenance(maintenance).build();
+    }
+
     public ClusterSettings withRules(List<AffinityRule> rules) {
         return ClusterSettingsBuilder.builder(this).rules(rules).build();
     }
@@ -139,7 +152,7 @@ public record ClusterSettings(
         return new BackOff(retryDelay, Duration.ofMinutes(1)).after(attempts);
     }
 
-    private static void range(String name, int value, int least, int most) {
+    static void range(String name, int value, int least, int most) {
         if (value < least || value > most) {
             throw new IllegalArgumentException(name + ": " + value + " (expected: " + least + " to " + most + ")");
         }

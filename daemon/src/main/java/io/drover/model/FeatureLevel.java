@@ -17,8 +17,11 @@ public final class FeatureLevel {
     /** A VM's failures include its failovers. Earlier versions would count them against the VM. */
     public static final int FAILOVER_HISTORY = 3;
 
+    /** Rules may be about racks and sites. Earlier versions would apply them to hosts. */
+    public static final int RULE_SCOPES = 4;
+
     /** The highest level that this version knows. */
-    public static final int NEWEST = FREE_NAMES;
+    public static final int NEWEST = RULE_SCOPES;
 
     private FeatureLevel() {}
 }

@@ -1,6 +1,7 @@
 package io.drover.model;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 
@@ -23,6 +24,8 @@ import java.util.List;
  * @param definition the host path of the file to import it from after its host is lost; empty if unknown or not needed
  * @param restartAfterShutdown whether it is restarted after a shutdown from inside, rather than left off
  * @param isResizePending whether it has not run yet with the memory and processors that an operator set
+ * @param startAfter the VMs that must be ready before it starts, if they are starting or waiting to start
+ * @param readyAfter how long it must have run to count as ready
  */
 @RecordBuilder
 public record VmSpec(
@@ -42,7 +45,9 @@ public record VmSpec(
         String hypervisorId,
         String definition,
         boolean restartAfterShutdown,
-        boolean isResizePending) {
+        boolean isResizePending,
+        List<VmId> startAfter,
+        Duration readyAfter) {
 
     /** Orders VMs by priority, then largest memory first, then by name. */
     public static final Comparator<VmSpec> MOST_IMPORTANT_FIRST = Comparator.comparing(VmSpec::priority)
@@ -76,6 +81,7 @@ public record VmSpec(
                     "maxRelocates of VM '" + id + "': " + maxRelocates + " (expected: at least 0)");
         }
         disks = List.copyOf(disks);
+        startAfter = List.copyOf(startAfter);
         networks = List.copyOf(networks);
         preferredOwners = List.copyOf(preferredOwners);
         possibleOwners = List.copyOf(possibleOwners);
@@ -114,7 +120,9 @@ public record VmSpec(
                 hypervisorId,
                 "",
                 false,
-                false);
+                false,
+                List.of(),
+                Duration.ZERO);
     }
 
     /** A VM with one processor, no disks and the default policies. */

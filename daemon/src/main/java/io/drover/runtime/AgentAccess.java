@@ -1,5 +1,6 @@
 package io.drover.runtime;
 
+import io.drover.api.CapacityResponses;
 import io.drover.api.ClusterAccess;
 import io.drover.api.ConfigResponses;
 import io.drover.api.StatusResponses;
@@ -33,6 +34,7 @@ import io.drover.node.seat.AcceptedRequest;
 import io.drover.node.seat.CoordinatorSeat;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.ExplainVmResponse;
+import io.drover.proto.v1.GetCapacityResponse;
 import io.drover.proto.v1.GetConfigResponse;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.OperationRecord;
@@ -302,6 +304,11 @@ final class AgentAccess implements ClusterAccess {
     @Override
     public CompletionStage<GetConfigResponse> config() {
         return here(ConfigResponses::of);
+    }
+
+    @Override
+    public CompletionStage<GetCapacityResponse> capacity() {
+        return here(CapacityResponses::of);
     }
 
     @Override

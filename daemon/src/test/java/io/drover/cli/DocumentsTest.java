@@ -13,6 +13,7 @@ import io.drover.proto.v1.CertificateStatus;
 import io.drover.proto.v1.DrainNodeResponse;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.ExplainVmResponse;
+import io.drover.proto.v1.GetCapacityResponse;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.HostFinding;
 import io.drover.proto.v1.HostState;
@@ -86,6 +87,7 @@ class DocumentsTest {
                 Setting.getDescriptor(),
                 RuleStatus.getDescriptor(),
                 ExplainVmResponse.getDescriptor(),
+                GetCapacityResponse.getDescriptor(),
                 CertificateStatus.getDescriptor(),
                 HostState.getDescriptor(),
                 HostFinding.getDescriptor(),
@@ -158,7 +160,7 @@ class DocumentsTest {
                 .contains("Register-ArgumentCompleter -Native -CommandName drover")
                 .contains("'node drain' = '--agents --deadline --dry-run --force")
                 .contains("'quorum' = '--agents", " add-voter force remove-voter show'")
-                .contains(" separate together'", " priority= restartAfterShutdown='");
+                .contains(" separate together'", " priority= readyAfter= restartAfterShutdown= startAfter='");
         assertThat(new Run(home).drover("completion", "fish").exit()).isEqualTo(2);
     }
 

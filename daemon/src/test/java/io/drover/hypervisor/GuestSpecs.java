@@ -42,6 +42,8 @@ public final class GuestSpecs {
                 plain.hypervisorId(),
                 plain.definition(),
                 plain.restartAfterShutdown(),
-                plain.isResizePending());
+                plain.isResizePending(),
+                plain.startAfter(),
+                plain.readyAfter());
     }
 }

@@ -21,7 +21,7 @@ public final class RulesView {
             AffinityRule rule = status.getRule();
             table.row(
                     rule.getName(),
-                    StateLabels.of(rule.getKind()),
+                    StateLabels.of(rule.getKind()) + scope(rule),
                     String.join(", ", rule.getVmsList()),
                     rule.getEnforced() ? "yes" : "no",
                     status.getHolds() ? new Table.Cell("yes", Colour.GREEN) : new Table.Cell("no", Colour.RED),
@@ -39,7 +39,13 @@ public final class RulesView {
 
     /** A rule in a few words. */
     public static String text(AffinityRule rule) {
-        return StateLabels.lower(rule.getKind()) + " " + String.join(", ", rule.getVmsList())
+        return StateLabels.lower(rule.getKind()) + " " + String.join(", ", rule.getVmsList()) + scope(rule)
                 + (rule.getEnforced() ? ", enforced" : ", where possible");
+    }
+
+    private static String scope(AffinityRule rule) {
+        return rule.getScopeValue() > io.drover.proto.v1.RuleScope.RULE_SCOPE_HOST_VALUE
+                ? " by " + StateLabels.lower(rule.getScope())
+                : "";
     }
 }

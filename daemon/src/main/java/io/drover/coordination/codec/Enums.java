@@ -2,6 +2,7 @@ package io.drover.coordination.codec;
 
 import io.drover.model.AffinityRule;
 import io.drover.model.AssignmentRole;
+import io.drover.model.BalanceMode;
 import io.drover.model.DesiredState;
 import io.drover.model.DrainStatus;
 import io.drover.model.FailbackMode;
@@ -9,6 +10,7 @@ import io.drover.model.FencingState;
 import io.drover.model.GuestState;
 import io.drover.model.HealthLevel;
 import io.drover.model.LeaseState;
+import io.drover.model.Maintenance;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeMode;
 import io.drover.model.NodeState;
@@ -16,6 +18,7 @@ import io.drover.model.OperationKind;
 import io.drover.model.OperationState;
 import io.drover.model.Priority;
 import io.drover.model.ProblemKind;
+import io.drover.model.RuleScope;
 import io.drover.model.Severity;
 import io.drover.model.ShutdownPolicy;
 import io.drover.model.StepState;
@@ -30,6 +33,12 @@ public final class Enums {
             new EnumMapping<>(ShutdownPolicy.class, io.drover.proto.v1.ShutdownPolicy.class);
     public static final EnumMapping<AffinityRule.Kind, io.drover.proto.v1.AffinityKind> AFFINITY_KIND =
             new EnumMapping<>(AffinityRule.Kind.class, io.drover.proto.v1.AffinityKind.class);
+    public static final EnumMapping<RuleScope, io.drover.proto.v1.RuleScope> RULE_SCOPE =
+            new EnumMapping<>(RuleScope.class, io.drover.proto.v1.RuleScope.class);
+    public static final EnumMapping<BalanceMode, io.drover.proto.v1.BalanceMode> BALANCE_MODE =
+            new EnumMapping<>(BalanceMode.class, io.drover.proto.v1.BalanceMode.class);
+    public static final EnumMapping<Maintenance.Stage, io.drover.proto.v1.MaintenanceStage> MAINTENANCE_STAGE =
+            new EnumMapping<>(Maintenance.Stage.class, io.drover.proto.v1.MaintenanceStage.class);
     public static final EnumMapping<NodeMode, io.drover.proto.v1.NodeMode> NODE_MODE =
             new EnumMapping<>(NodeMode.class, io.drover.proto.v1.NodeMode.class);
     public static final EnumMapping<DrainStatus, io.drover.proto.v1.DrainStatus> DRAIN_STATUS =

@@ -4,6 +4,7 @@ import io.drover.model.AffinityRule;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
+import io.drover.model.RuleScope;
 import io.drover.model.VmId;
 import io.drover.model.VoterSet;
 import io.drover.proto.v1.FailbackMode;
@@ -97,6 +98,11 @@ public final class PolicyCodec {
                 .setKind(Enums.AFFINITY_KIND.toProto(rule.kind()))
                 .addAllVms(rule.vms().stream().map(VmId::value).toList())
                 .setEnforced(rule.enforced())
+                // Older agents refuse a request with a scope, and a restore sends stored rules back.
+                .setScopeValue(
+                        rule.scope() == RuleScope.HOST
+                                ? 0
+                                : Enums.RULE_SCOPE.toProto(rule.scope()).getNumber())
                 .build();
     }
 
@@ -105,7 +111,8 @@ public final class PolicyCodec {
                 message.getName(),
                 Enums.AFFINITY_KIND.fromProto(message.getKind()),
                 message.getVmsList().stream().map(VmId::new).toList(),
-                message.getEnforced());
+                message.getEnforced(),
+                message.getScopeValue() == 0 ? RuleScope.HOST : Enums.RULE_SCOPE.fromProto(message.getScope()));
     }
 
     /** Encodes the voters for storage. */

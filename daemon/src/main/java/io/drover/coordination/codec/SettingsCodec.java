@@ -22,6 +22,7 @@ public final class SettingsCodec {
     public static ClusterSettingsRecord toProto(ClusterSettings settings) {
         ClusterSettingsRecord.Builder message = ClusterSettingsRecord.newBuilder();
         settings.forcedQuorum().map(SettingsCodec::toProto).ifPresent(message::setForcedQuorum);
+        settings.maintenance().map(PlacementCodec::toProto).ifPresent(message::setMaintenance);
         return message.setMigrationsPerNode(settings.migrationsPerNode())
                 .setMigrationsPerCluster(settings.migrationsPerCluster())
                 .setAttemptsPerStep(settings.attemptsPerStep())
@@ -35,6 +36,8 @@ public final class SettingsCodec {
                 .setFailover(PolicyCodec.toProto(settings.failover()))
                 .setLongestLease(PolicyCodec.toProto(settings.longestLease()))
                 .setFeatureLevel(settings.featureLevel())
+                .setPlacement(PlacementCodec.toProto(settings.placement()))
+                .addAllRacks(PlacementCodec.toProto(settings.placement().racks()))
                 .addAllRules(settings.rules().stream().map(PolicyCodec::toProto).toList())
                 .build();
     }
@@ -65,7 +68,11 @@ public final class SettingsCodec {
                 message.getRulesList().stream().map(PolicyCodec::fromProto).toList(),
                 PolicyCodec.fromProto(message.hasLongestLease() ? message.getLongestLease() : message.getLease()),
                 Math.max(FeatureLevel.FIRST, message.getFeatureLevel()),
-                message.hasForcedQuorum() ? Optional.of(fromProto(message.getForcedQuorum())) : Optional.empty());
+                message.hasForcedQuorum() ? Optional.of(fromProto(message.getForcedQuorum())) : Optional.empty(),
+                PlacementCodec.fromProto(message.getPlacement(), message.getRacksList()),
+                message.hasMaintenance()
+                        ? Optional.of(PlacementCodec.fromProto(message.getMaintenance()))
+                        : Optional.empty());
     }
 
     private static ForcedQuorumRecord toProto(ForcedQuorum forced) {

@@ -79,7 +79,11 @@ public final class VmCodec {
                 .setHypervisorId(spec.hypervisorId())
                 .setDefinition(spec.definition())
                 .setRestartAfterShutdown(spec.restartAfterShutdown())
-                .setResizePending(spec.isResizePending());
+                .setResizePending(spec.isResizePending())
+                .addAllStartAfter(spec.startAfter().stream().map(VmId::value).toList());
+        if (!spec.readyAfter().isZero()) {
+            message.setReadyAfter(Times.toProto(spec.readyAfter()));
+        }
         for (DiskSpec disk : spec.disks()) {
             message.addDisks(Disk.newBuilder().setPath(disk.path()).setFormat(disk.format()));
         }
@@ -106,7 +110,9 @@ public final class VmCodec {
                 message.getHypervisorId(),
                 message.getDefinition(),
                 message.getRestartAfterShutdown(),
-                message.getResizePending());
+                message.getResizePending(),
+                message.getStartAfterList().stream().map(VmId::new).toList(),
+                Times.fromProto(message.getReadyAfter()));
     }
 
     public static io.drover.proto.v1.MigrationResult toProto(MigrationResult result) {

@@ -13,8 +13,10 @@ import io.drover.engine.coordinator.requests.Upgrades;
 import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.BalancePlanner;
 import io.drover.engine.coordinator.scheduling.Evacuations;
 import io.drover.engine.coordinator.scheduling.Failback;
+import io.drover.engine.coordinator.scheduling.JointPlan;
 import io.drover.engine.coordinator.scheduling.MoveFigures;
 import io.drover.engine.coordinator.scheduling.Operations;
 import io.drover.engine.coordinator.scheduling.RebootFailback;
@@ -48,7 +50,10 @@ public final class Coordinator {
         Voters.advance(round);
         Quarantine.advance(round);
         Failover.release(round);
-        round.running().forEach(operation -> Operations.advance(round, operation));
+        // The moves that make room begin before that room is reserved.
+        Operations.advanceOthers(round);
+        JointPlan.advance(round);
+        Operations.advanceLeaving(round);
         MoveFigures.amend(round);
         Operations.closeDrains(round);
         // The drain's first moves come next round: an operation is stored before anything is done for it.
@@ -61,6 +66,7 @@ public final class Coordinator {
         StopFailures.advance(round);
         RuleRepair.advance(round);
         Failback.advance(round);
+        BalancePlanner.advance(round);
         Arming.advance(round);
         LeaseChanges.advance(round);
         Upgrades.advance(round);

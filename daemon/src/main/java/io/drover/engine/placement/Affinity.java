@@ -1,6 +1,9 @@
 package io.drover.engine.placement;
 
 import io.drover.model.AffinityRule;
+import io.drover.model.NodeId;
+import io.drover.model.Racks;
+import io.drover.model.RuleScope;
 import io.drover.model.VmId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,6 +17,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The cluster's rules, indexed for placement: the VMs that each VM must, or would prefer to, be with or apart from.
@@ -21,13 +25,19 @@ import java.util.TreeSet;
  */
 public final class Affinity {
     /** No rules. */
-    public static final Affinity NONE = new Affinity(List.of());
+    public static final Affinity NONE = new Affinity(List.of(), Racks.NONE);
 
     private final Map<VmId, SortedSet<VmId>> groups = new HashMap<>();
     private final Partners apart = new Partners();
     private final Partners together = new Partners();
     private final Partners ratherApart = new Partners();
     private final Partners ratherTogether = new Partners();
+    private final Partners wide = new Partners();
+
+    /** The enforced rules that bind VMs in pairs: all but those that form groups. */
+    private final Partners paired = new Partners();
+
+    private final Racks racks;
 
     /** Each VM's partners under one kind of rule. Computed on demand, because a large rule has very many pairs. */
     private static final class Partners {
@@ -38,6 +48,10 @@ public final class Affinity {
             rule.vms()
                     .forEach(vm -> rules.computeIfAbsent(vm, unused -> new ArrayList<>())
                             .add(rule));
+        }
+
+        List<AffinityRule> naming(VmId vm) {
+            return rules.getOrDefault(vm, List.of());
         }
 
         /** Returns each partner with the name of a rule that names both. */
@@ -55,22 +69,36 @@ public final class Affinity {
         }
     }
 
-    private Affinity(List<AffinityRule> rules) {
+    private Affinity(List<AffinityRule> rules, Racks racks) {
+        this.racks = racks;
         for (AffinityRule rule : rules) {
             boolean joins = rule.kind() == AffinityRule.Kind.TOGETHER;
-            if (rule.enforced() && joins) {
+            boolean isWide = rule.scope() != RuleScope.HOST;
+            if (isWide) {
+                wide.add(rule);
+            }
+            if (rule.enforced() && (isWide || !joins)) {
+                paired.add(rule);
+            }
+            // VMs in different racks are on different hosts too, but those in one rack need not share a host.
+            if (!joins) {
+                (rule.enforced() ? apart : ratherApart).add(rule);
+            } else if (!isWide && rule.enforced()) {
                 merge(rule);
                 together.add(rule);
-            } else if (rule.enforced()) {
-                apart.add(rule);
-            } else {
-                (joins ? ratherTogether : ratherApart).add(rule);
+            } else if (!isWide) {
+                ratherTogether.add(rule);
             }
         }
     }
 
+    /** Indexes rules for a cluster without racks. */
     public static Affinity of(List<AffinityRule> rules) {
-        return rules.isEmpty() ? NONE : new Affinity(rules);
+        return of(rules, Racks.NONE);
+    }
+
+    public static Affinity of(List<AffinityRule> rules, Racks racks) {
+        return rules.isEmpty() ? NONE : new Affinity(rules, racks);
     }
 
     private void merge(AffinityRule rule) {
@@ -86,7 +114,7 @@ public final class Affinity {
 
     /** Whether no rule is enforced. */
     public boolean isFree() {
-        return groups.isEmpty() && apart.rules.isEmpty();
+        return groups.isEmpty() && paired.rules.isEmpty();
     }
 
     /** Returns the VMs that must share a node with a VM, including the VM itself. */
@@ -112,9 +140,46 @@ public final class Affinity {
         return apart.of(vm);
     }
 
-    /** Returns the VMs that must be kept apart from some other VM. */
-    public Set<VmId> separated() {
-        return Collections.unmodifiableSet(apart.rules.keySet());
+    /** Returns the VMs that an enforced rule names, other than one that forms a group. */
+    public Set<VmId> paired() {
+        return Collections.unmodifiableSet(paired.rules.keySet());
+    }
+
+    /** Returns the VMs that such rules name beside a VM. */
+    Set<VmId> pairedWith(VmId vm) {
+        return paired.of(vm).keySet();
+    }
+
+    /** Returns the kind of such a rule that two VMs break on these nodes, or empty if they break none. */
+    Optional<AffinityRule.Kind> broken(VmId one, NodeId here, VmId other, NodeId there) {
+        for (AffinityRule rule : paired.naming(one)) {
+            boolean separates = rule.kind() == AffinityRule.Kind.SEPARATE;
+            if (racks.share(rule.scope(), here, there) == separates
+                    && paired.naming(other).contains(rule)) {
+                return Optional.of(rule.kind());
+            }
+        }
+        return Optional.empty();
+    }
+
+    Racks racks() {
+        return racks;
+    }
+
+    boolean hasWideRules() {
+        return !wide.rules.isEmpty();
+    }
+
+    /** Returns the rules about racks and sites that name a VM. */
+    List<AffinityRule> wideRules(VmId vm) {
+        return wide.naming(vm);
+    }
+
+    /** Whether a rule that is not enforced names the VM. */
+    boolean hasWishes(VmId vm) {
+        return ratherApart.rules.containsKey(vm)
+                || ratherTogether.rules.containsKey(vm)
+                || (hasWideRules() && wide.naming(vm).stream().anyMatch(rule -> !rule.enforced()));
     }
 
     /** Returns the name of a rule that groups two VMs: one that names both, or else one that names the first. */
@@ -125,17 +190,35 @@ public final class Affinity {
     }
 
     /** Describes the pairs that must be both together and apart, which no placement can satisfy. */
-    public List<String> contradictions() {
+    public static List<String> contradictions(List<AffinityRule> rules) {
         List<String> found = new ArrayList<>();
-        separated().stream()
-                .filter(this::isGrouped)
-                .sorted()
-                .forEach(vm -> apartFrom(vm).forEach((other, rule) -> {
-                    if (vm.compareTo(other) < 0 && group(vm).contains(other)) {
-                        found.add("rule '" + rule + "' keeps " + vm + " and " + other + " apart, and rule '"
-                                + groupRule(vm, other) + "' keeps them together");
-                    }
-                }));
+        for (RuleScope scope : RuleScope.values()) {
+            // VMs that share a host share its rack and its site too.
+            Affinity joined = of(enforced(rules, AffinityRule.Kind.TOGETHER)
+                    .filter(rule -> rule.scope().compareTo(scope) <= 0)
+                    .map(rule -> new AffinityRule(rule.name(), rule.kind(), rule.vms(), true))
+                    .toList());
+            enforced(rules, AffinityRule.Kind.SEPARATE)
+                    .filter(rule -> rule.scope() == scope)
+                    .forEach(rule -> found.addAll(joined.contradictions(rule)));
+        }
+        return found;
+    }
+
+    private static Stream<AffinityRule> enforced(List<AffinityRule> rules, AffinityRule.Kind kind) {
+        return rules.stream().filter(rule -> rule.enforced() && rule.kind() == kind);
+    }
+
+    private List<String> contradictions(AffinityRule separating) {
+        List<String> found = new ArrayList<>();
+        Map<VmId, VmId> firstOfGroup = new HashMap<>();
+        for (VmId vm : new TreeSet<>(separating.vms())) {
+            VmId other = firstOfGroup.putIfAbsent(group(vm).first(), vm);
+            if (other != null) {
+                found.add("rule '" + separating.name() + "' keeps " + other + " and " + vm + " apart, and rule '"
+                        + groupRule(other, vm) + "' keeps them together");
+            }
+        }
         return found;
     }
 

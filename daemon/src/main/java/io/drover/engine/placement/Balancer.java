@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /**
  * Finds a few moves that even out the share of memory in use. Each takes a VM from the fullest host to the emptiest that
@@ -31,6 +32,7 @@ public final class Balancer {
             Comparator.comparingDouble(Balancer::use).thenComparing(Host::id);
 
     private final List<Host> hosts = new ArrayList<>();
+    private final List<Host> closed;
     private final Affinity affinity;
     private final Function<NodeId, List<VmSpec>> movable;
     private final List<Shift> shifts = new ArrayList<>();
@@ -53,6 +55,7 @@ public final class Balancer {
                 .filter(host -> host.closed().isEmpty())
                 .sorted(EMPTIEST_FIRST)
                 .forEach(hosts::add);
+        this.closed = all.stream().filter(host -> host.closed().isPresent()).toList();
         this.affinity = affinity;
         this.movable = movable;
     }
@@ -76,7 +79,12 @@ public final class Balancer {
 
     /** Whether the hosts are even, after the moves planned so far. */
     public boolean isEven() {
-        return hosts.isEmpty() || use(hosts.get(hosts.size() - 1)) - use(hosts.get(0)) <= TOLERANCE;
+        return gap() <= TOLERANCE;
+    }
+
+    /** Returns the difference between the greatest and the least share in use, after the moves planned so far. */
+    public double gap() {
+        return hosts.isEmpty() ? 0 : use(hosts.get(hosts.size() - 1)) - use(hosts.get(0));
     }
 
     /** Returns the least and the greatest share in use, after the moves planned so far. */
@@ -113,9 +121,17 @@ public final class Balancer {
     }
 
     private boolean suits(VmSpec vm, Host source, Host target) {
+        Wishes wishes = new Wishes(Party.of(vm), all(), affinity);
         return Placement.preferenceRank(vm, target.id()) <= Placement.preferenceRank(vm, source.id())
-                && affinity.displeasure(vm.id(), target.vms()) <= affinity.displeasure(vm.id(), source.vms())
-                && Placement.objection(Party.of(vm), target, affinity, Set.of()).isEmpty();
+                && wishes.displeasure(target) <= wishes.displeasure(source)
+                && Placement.objections(vm, all(), affinity).apply(target).isEmpty();
+    }
+
+    /** Only rules about racks and sites look at other hosts. */
+    private List<Host> all() {
+        return affinity.hasWideRules()
+                ? Stream.concat(hosts.stream(), closed.stream()).toList()
+                : hosts;
     }
 
     private void shift(VmSpec vm, Host source, Host target) {

@@ -1,7 +1,7 @@
 package io.drover.engine.placement;
 
 import io.drover.model.NodeId;
-import io.drover.model.Summaries;
+import io.drover.model.text.Summaries;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;

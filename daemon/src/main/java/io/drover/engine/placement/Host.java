@@ -1,6 +1,7 @@
 package io.drover.engine.placement;
 
 import io.drover.model.HealthLevel;
+import io.drover.model.Limits;
 import io.drover.model.NodeId;
 import io.drover.model.PersistentSet;
 import io.drover.model.VmId;
@@ -18,6 +19,8 @@ import java.util.Set;
  * @param vms its current and incoming VMs, except those that are leaving
  * @param leaving the VMs that are moving away and may still run here
  * @param networks the names of its virtual switches
+ * @param cpusFree how many more virtual processors it may run; may be negative
+ * @param guestsMax the most VMs that it may have
  */
 public record Host(
         NodeId id,
@@ -27,11 +30,30 @@ public record Host(
         long memoryFree,
         Set<VmId> vms,
         Set<VmId> leaving,
-        List<String> networks) {
+        List<String> networks,
+        long cpusFree,
+        int guestsMax) {
+
+    /** More virtual processors than any host's VMs have together. */
+    public static final long ANY_CPUS = 1L << 50;
+
     public Host {
         vms = PersistentSet.copyOf(vms);
         leaving = PersistentSet.copyOf(leaving);
         networks = List.copyOf(networks);
+    }
+
+    /** Creates a host without limits of its own on processors and VMs. */
+    public Host(
+            NodeId id,
+            Optional<String> closed,
+            HealthLevel health,
+            long memoryTotal,
+            long memoryFree,
+            Set<VmId> vms,
+            Set<VmId> leaving,
+            List<String> networks) {
+        this(id, closed, health, memoryTotal, memoryFree, vms, leaving, networks, ANY_CPUS, Limits.VMS_PER_NODE);
     }
 
     /** Returns the number of current and incoming VMs. */
@@ -39,26 +61,64 @@ public record Host(
         return vms.size();
     }
 
-    /** Returns this host after the VM has arrived. */
-    public Host with(VmSpec vm) {
-        Set<VmId> more = PersistentSet.copyOf(vms).with(vm.id());
-        return new Host(id, closed, health, memoryTotal, memoryFree - vm.memory(), more, leaving, networks);
+    /** Returns the share of its memory that would be free after this many more bytes are used. */
+    double freeShareAfter(long bytes) {
+        return (double) (memoryFree - bytes) / Math.max(1, memoryTotal);
     }
 
-    /** Returns this host after the VM has left. */
+    /** Returns this host after the VM has arrived. */
+    public Host with(VmSpec vm) {
+        return changed(-vm.memory(), -vm.cpus(), PersistentSet.copyOf(vms).with(vm.id()), leaving);
+    }
+
+    /** Returns this host after the VM has left, whether or not it is leaving already. */
     public Host without(VmSpec vm) {
-        Set<VmId> fewer = PersistentSet.copyOf(vms).without(vm.id());
-        return new Host(id, closed, health, memoryTotal, memoryFree + vm.memory(), fewer, leaving, networks);
+        return changed(
+                vm.memory(),
+                vms.contains(vm.id()) ? vm.cpus() : 0,
+                PersistentSet.copyOf(vms).without(vm.id()),
+                PersistentSet.copyOf(leaving).without(vm.id()));
     }
 
     /** Returns this host while the VM is moving away and still uses its memory. */
     public Host leftBy(VmSpec vm) {
-        Set<VmId> more = PersistentSet.copyOf(leaving).with(vm.id());
-        return new Host(id, closed, health, memoryTotal, memoryFree, without(vm).vms(), more, networks);
+        return changed(
+                0, vm.cpus(), without(vm).vms(), PersistentSet.copyOf(leaving).with(vm.id()));
+    }
+
+    private Host changed(long memory, int cpus, Set<VmId> nextVms, Set<VmId> nextLeaving) {
+        return new Host(
+                id,
+                closed,
+                health,
+                memoryTotal,
+                memoryFree + memory,
+                nextVms,
+                nextLeaving,
+                networks,
+                cpusFree + cpus,
+                guestsMax);
     }
 
     /** Returns this host closed for the given reason, unless it is already closed. */
     public Host closedFor(String why) {
-        return new Host(id, closed.or(() -> Optional.of(why)), health, memoryTotal, memoryFree, vms, leaving, networks);
+        return closed.isPresent()
+                ? this
+                : new Host(
+                        id,
+                        Optional.of(why),
+                        health,
+                        memoryTotal,
+                        memoryFree,
+                        vms,
+                        leaving,
+                        networks,
+                        cpusFree,
+                        guestsMax);
+    }
+
+    /** Returns this host without a place for one more VM. */
+    public Host full() {
+        return new Host(id, closed, health, memoryTotal, memoryFree, vms, leaving, networks, cpusFree, 0);
     }
 }

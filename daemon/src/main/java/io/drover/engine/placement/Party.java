@@ -27,4 +27,45 @@ public record Party(List<VmSpec> movers, Set<VmId> companions) {
     String names() {
         return movers.stream().map(vm -> vm.id().value()).collect(Collectors.joining(", "));
     }
+
+    /** Returns the memory of the VMs that move, in bytes. */
+    public long memory() {
+        long sum = 0;
+        for (int i = 0; i < movers.size(); i++) {
+            sum += movers.get(i).memory();
+        }
+        return sum;
+    }
+
+    /** Returns the virtual processors of the VMs that move. */
+    long cpus() {
+        long sum = 0;
+        for (int i = 0; i < movers.size(); i++) {
+            sum += movers.get(i).cpus();
+        }
+        return sum;
+    }
+
+    boolean has(VmId vm) {
+        for (VmSpec mover : movers) {
+            if (mover.id().equals(vm)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the part of the party that a host does not have yet. */
+    Party newTo(Host host) {
+        for (VmSpec mover : movers) {
+            if (host.vms().contains(mover.id())) {
+                return new Party(
+                        movers.stream()
+                                .filter(vm -> !host.vms().contains(vm.id()))
+                                .toList(),
+                        companions);
+            }
+        }
+        return this;
+    }
 }

@@ -4,31 +4,21 @@ import io.drover.engine.placement.Choice.Chosen;
 import io.drover.engine.placement.Choice.Nowhere;
 import io.drover.engine.placement.Choice.Refusal;
 import io.drover.model.ByteCount;
-import io.drover.model.Limits;
 import io.drover.model.NodeId;
-import io.drover.model.Summaries;
-import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 
 /**
- * Chooses hosts for VMs.
- *
- * <p>Hard constraints: the host is open, is a possible owner, has the VM's networks and enough memory, and has no VM
- * that an enforced rule keeps apart from it.
- *
- * <p>Preferences, in order: better health, more companions already there, fewer VMs to move, higher preferred owner
- * rank, rules that are not enforced, larger share of memory left afterwards, fewer guests. Ties are broken by name, so
- * the result is deterministic.
+ * Chooses a host for one party of VMs and explains the choice: among the hosts that {@link Fit}, the one that its {@link
+ * Wishes} put first. {@link Planner} uses the same two for many parties at once. Deterministic.
  */
 public final class Placement {
+
     private Placement() {}
 
     /**
@@ -51,157 +41,47 @@ public final class Placement {
      */
     public static Choice choose(
             Party party, Collection<Host> hosts, Affinity affinity, Set<NodeId> barred, Optional<NodeId> wanted) {
+        return choose(party, hosts, hosts, affinity, barred, wanted);
+    }
+
+    /** Chooses among some of the hosts. The others only tell where the party's partners are. */
+    public static Choice choose(
+            Party party,
+            Collection<Host> candidates,
+            Collection<Host> hosts,
+            Affinity affinity,
+            Set<NodeId> barred,
+            Optional<NodeId> wanted) {
+        Fit fit = new Fit(party, hosts, affinity, barred);
         List<Refusal> refusals = new ArrayList<>();
         List<Host> open = new ArrayList<>();
-        for (Host host : hosts) {
-            if (wanted.isPresent() && !wanted.get().equals(host.id())) {
-                continue;
+        for (Host host : candidates) {
+            if (wanted.isEmpty() || wanted.get().equals(host.id())) {
+                fit.refusal(host).ifPresentOrElse(refusals::add, () -> open.add(host));
             }
-            refusal(party, host, affinity, barred).ifPresentOrElse(refusals::add, () -> open.add(host));
         }
-        Optional<Host> best = open.stream().min(preference(party, affinity));
+        Optional<Host> best = open.stream().min(new Wishes(party, hosts, affinity).spreading());
         if (best.isEmpty()) {
             return new Nowhere(refusals);
         }
         return new Chosen(best.get().id(), why(party, best.get(), open.size(), wanted.isPresent()));
     }
 
-    /** Returns why a host cannot take a VM that no rule names, or empty if it can. */
-    public static Optional<String> objection(VmSpec vm, Host host, Set<NodeId> barred) {
-        return objection(Party.of(vm), host, Affinity.NONE, barred);
+    /** Returns a function that says why one of the hosts cannot take a VM, or gives empty if it can. */
+    public static Function<Host, Optional<String>> objections(VmSpec vm, Collection<Host> hosts, Affinity affinity) {
+        Fit fit = new Fit(Party.of(vm), hosts, affinity, Set.of());
+        return host -> fit.refusal(host).map(Refusal::why);
     }
 
-    /** Returns why a host cannot take a party of VMs, or empty if it can. */
-    public static Optional<String> objection(Party party, Host host, Affinity affinity, Set<NodeId> barred) {
-        return refusal(party, host, affinity, barred).map(Refusal::why);
+    /** Returns whether some host could take a demand if other VMs left it. */
+    public static boolean isPossible(Demand demand, List<Host> hosts, Affinity affinity) {
+        Fit fit = new Fit(demand.party(), hosts, affinity, demand.barred());
+        return hosts.stream().anyMatch(host -> demand.allows(host) && fit.suitsIfEmpty(host));
     }
 
-    private static Optional<Refusal> refusal(Party party, Host host, Affinity affinity, Set<NodeId> barred) {
-        return hindrance(party, host, affinity, barred).or(() -> lackOfMemory(party, host));
-    }
-
-    private static Optional<Refusal> hindrance(Party party, Host host, Affinity affinity, Set<NodeId> barred) {
-        if (host.closed().isPresent()) {
-            return refused(host, host.closed().get(), "");
-        }
-        if (barred.contains(host.id())) {
-            return refused(host, "refused it, or has it already", "");
-        }
-        for (VmSpec vm : party.movers()) {
-            if (host.vms().contains(vm.id())) {
-                continue;
-            }
-            Optional<Refusal> objection = unsuitable(vm, host).or(() -> tooNear(vm, party, host, affinity));
-            if (objection.isPresent()) {
-                return party.movers().size() == 1
-                        ? objection
-                        : refused(
-                                host,
-                                "for " + vm.id() + ": " + objection.get().why(),
-                                objection.get().remedy());
-            }
-        }
-        int newcomers = newcomers(party, host);
-        return newcomers > 0 && host.guests() + newcomers > Limits.VMS_PER_NODE
-                ? refused(
-                        host, "would have more than " + Limits.VMS_PER_NODE + " VMs, the limit of a node", "add a node")
-                : Optional.empty();
-    }
-
-    private static Optional<Refusal> refused(Host host, String why, String remedy) {
-        return Optional.of(new Refusal(host.id(), why, remedy));
-    }
-
-    private static Optional<Refusal> lackOfMemory(Party party, Host host) {
-        long needed = memoryNeeded(party, host);
-        if (needed == 0 && host.memoryFree() < 0) {
-            return refused(
-                    host,
-                    "has promised " + ByteCount.text(-host.memoryFree()) + " of memory more than it has",
-                    Refusal.MAKE_ROOM);
-        }
-        if (host.memoryFree() < needed) {
-            String whom = party.movers().size() == 1 ? "" : " for " + party.names() + ", which belong together";
-            String need = " memory free, " + ByteCount.text(needed) + " needed" + whom;
-            return Optional.of(new Refusal(
-                    host.id(),
-                    "has " + ByteCount.text(Math.max(0, host.memoryFree())) + " of" + need,
-                    "has too little" + need,
-                    Refusal.MAKE_ROOM));
-        }
-        return Optional.empty();
-    }
-
-    private static Optional<Refusal> unsuitable(VmSpec vm, Host host) {
-        if (!vm.mayRunOn(host.id())) {
-            // A long list would not fit into the records of a large drain.
-            String owners = vm.possibleOwners().size() > Summaries.NAMES_LISTED
-                    ? "..."
-                    : vm.possibleOwners().stream().map(NodeId::value).collect(Collectors.joining(","));
-            return refused(
-                    host,
-                    "is not among its possible owners",
-                    "let it run on " + host.id() + ": drover vm set " + vm.id().argument() + " possibleOwners=" + owners
-                            + "," + host.id());
-        }
-        for (String network : vm.networks()) {
-            if (!host.networks().contains(network)) {
-                return refused(host, "has no virtual switch '" + network + "'", "create that switch on " + host.id());
-            }
-        }
-        return Optional.empty();
-    }
-
-    private static Optional<Refusal> tooNear(VmSpec vm, Party party, Host host, Affinity affinity) {
-        for (Map.Entry<VmId, String> other : affinity.apartFrom(vm.id()).entrySet()) {
-            VmId name = other.getKey();
-            if (host.vms().contains(name) || host.leaving().contains(name)) {
-                return refused(
-                        host,
-                        "has " + name + ", from which rule '" + other.getValue() + "' keeps it apart",
-                        withoutRule(other.getValue()));
-            }
-            if (party.movers().stream().anyMatch(mover -> mover.id().equals(name))) {
-                return refused(
-                        host,
-                        "would have " + name + " too, from which rule '" + other.getValue()
-                                + "' keeps it apart, while another keeps them together",
-                        withoutRule(other.getValue()));
-            }
-        }
-        return Optional.empty();
-    }
-
-    private static String withoutRule(String rule) {
-        return "do without the rule: drover rules remove " + rule;
-    }
-
-    /** Sorts better hosts first. */
-    static Comparator<Host> preference(Party party, Affinity affinity) {
-        return Comparator.comparing(Host::health)
-                .thenComparing(host -> -companions(party, host))
-                .thenComparing(host -> newcomers(party, host))
-                .thenComparing(host -> preferenceRank(party, host.id()))
-                .thenComparing(host -> displeasure(party, host, affinity))
-                .thenComparing(host -> -freeShareAfter(party, host))
-                .thenComparing(Host::guests)
-                .thenComparing(Host::id);
-    }
-
-    private static int companions(Party party, Host host) {
-        int found = 0;
-        for (VmId companion : party.companions()) {
-            found += host.vms().contains(companion) ? 1 : 0;
-        }
-        return found;
-    }
-
-    private static int newcomers(Party party, Host host) {
-        int found = 0;
-        for (VmSpec vm : party.movers()) {
-            found += host.vms().contains(vm.id()) ? 0 : 1;
-        }
-        return found;
+    /** Returns whether a VM would rather be on some hosts than on others. */
+    public static boolean hasWishes(VmSpec vm, Affinity affinity) {
+        return !Wishes.areNone(Party.of(vm), affinity) || affinity.isGrouped(vm.id());
     }
 
     /** Returns a node's rank among the preferred owners. Unlisted nodes rank last. */
@@ -217,26 +97,6 @@ public final class Placement {
             sum += preferenceRank(vm, node);
         }
         return sum;
-    }
-
-    private static int displeasure(Party party, Host host, Affinity affinity) {
-        int sum = 0;
-        for (VmSpec vm : party.movers()) {
-            sum += affinity.displeasure(vm.id(), host.vms());
-        }
-        return sum;
-    }
-
-    private static long memoryNeeded(Party party, Host host) {
-        long needed = 0;
-        for (VmSpec vm : party.movers()) {
-            needed += host.vms().contains(vm.id()) ? 0 : vm.memory();
-        }
-        return needed;
-    }
-
-    private static double freeShareAfter(Party party, Host host) {
-        return (double) (host.memoryFree() - memoryNeeded(party, host)) / Math.max(1, host.memoryTotal());
     }
 
     private static String why(Party party, Host host, int candidates, boolean asked) {

@@ -3,6 +3,8 @@ package io.drover.engine.placement;
 import io.drover.model.AffinityRule;
 import io.drover.model.ByteCount;
 import io.drover.model.NodeId;
+import io.drover.model.Racks;
+import io.drover.model.RuleScope;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import java.util.ArrayList;
@@ -20,8 +22,9 @@ import java.util.Set;
  * checker for each constraint.)
  *
  * <p>For each move it checks that the VM is on the source; the target is a different, known node that accepts VMs, may
- * own the VM and has its networks; no node overcommits memory; and no two VMs that an enforced rule keeps apart share a
- * node. A move frees memory on its source for later moves. After the last move, VMs that shared a node under an
+ * own the VM and has its networks; no node exceeds its memory, processors or number of VMs; no two VMs
+ * that an enforced rule keeps apart share a host, rack or site; and a VM that must share a rack or site with others joins one
+ * of them. A move frees memory on its source for later moves. After the last move, VMs that shared a node under an
  * enforced rule must share one again.
  */
 public final class PlanChecker {
@@ -29,15 +32,26 @@ public final class PlanChecker {
     private final Map<NodeId, Long> free = new HashMap<>();
     private final Map<VmId, NodeId> at = new HashMap<>();
     private final Map<VmId, Set<NodeId>> seen = new HashMap<>();
+    private final Map<NodeId, Long> cpusGained = new HashMap<>();
+    private final Map<NodeId, Integer> vmsGained = new HashMap<>();
     private final List<AffinityRule> rules;
+    private final Racks racks;
 
-    private PlanChecker(Collection<Host> hosts, List<AffinityRule> rules) {
+    private PlanChecker(Collection<Host> hosts, List<AffinityRule> rules, Racks racks) {
+        this.racks = racks;
         this.rules = rules.stream().filter(AffinityRule::enforced).toList();
+        Set<VmId> named = new HashSet<>();
+        this.rules.forEach(rule -> named.addAll(rule.vms()));
         for (Host host : hosts) {
             this.hosts.put(host.id(), host);
             this.free.put(host.id(), host.memoryFree());
-            host.vms().forEach(vm -> mark(vm, host.id()));
-            host.leaving().forEach(vm -> mark(vm, host.id()));
+            for (Set<VmId> vms : named.isEmpty() ? List.<Set<VmId>>of() : List.of(host.vms(), host.leaving())) {
+                vms.forEach(vm -> {
+                    if (named.contains(vm)) {
+                        mark(vm, host.id());
+                    }
+                });
+            }
         }
     }
 
@@ -59,7 +73,7 @@ public final class PlanChecker {
      * @return the vetoes in the same order; empty if the plan is sound
      */
     public static List<Veto> check(Collection<Host> hosts, List<Move> moves) {
-        return check(hosts, moves, List.of());
+        return check(hosts, moves, List.of(), Racks.NONE);
     }
 
     /**
@@ -70,13 +84,15 @@ public final class PlanChecker {
      * @param rules all of the cluster's rules
      * @return the vetoes in the same order; empty if the plan is sound
      */
-    public static List<Veto> check(Collection<Host> hosts, List<Move> moves, List<AffinityRule> rules) {
+    public static List<Veto> check(Collection<Host> hosts, List<Move> moves, List<AffinityRule> rules, Racks racks) {
         Map<Move, String> torn = new HashMap<>();
         while (true) {
-            PlanChecker checker = new PlanChecker(hosts, rules);
+            PlanChecker checker = new PlanChecker(hosts, rules, racks);
             List<Veto> vetoes = checker.run(moves, torn);
             int before = torn.size();
-            torn.putAll(checker.torn(hosts, moves));
+            if (rules.stream().anyMatch(rule -> rule.kind() == AffinityRule.Kind.TOGETHER)) {
+                torn.putAll(checker.torn(hosts, moves));
+            }
             // Other moves may have depended on memory freed by the moves that split a group.
             if (torn.size() == before) {
                 return vetoes;
@@ -99,10 +115,11 @@ public final class PlanChecker {
 
     /** Returns the moves that split up VMs that shared a node and must stay together. */
     private Map<Move, String> torn(Collection<Host> hosts, List<Move> moves) {
-        Map<VmId, Set<NodeId>> before = new PlanChecker(hosts, rules).seen;
+        Map<VmId, Set<NodeId>> before = new PlanChecker(hosts, rules, racks).seen;
         Map<Move, String> torn = new HashMap<>();
         for (AffinityRule rule : rules) {
             boolean tears = rule.kind() == AffinityRule.Kind.TOGETHER
+                    && rule.scope() == RuleScope.HOST
                     && nodesOf(rule, before).size() == 1
                     && nodesOf(rule, seen).size() > 1;
             for (Move move : moves) {
@@ -143,9 +160,15 @@ public final class PlanChecker {
         if (!missing.isEmpty()) {
             return Optional.of(target.id() + " lacks virtual switches: " + missing);
         }
-        Optional<String> near = tooNear(move);
-        if (near.isPresent()) {
-            return near;
+        return tooNear(move).or(() -> tooFar(move)).or(() -> excess(move, target));
+    }
+
+    private Optional<String> excess(Move move, Host target) {
+        if (cpusGained.getOrDefault(target.id(), 0L) + move.vm().cpus() > target.cpusFree()) {
+            return Optional.of(target.id() + " would have too many virtual processors");
+        }
+        if (target.guests() + vmsGained.getOrDefault(target.id(), 0) >= target.guestsMax()) {
+            return Optional.of(target.id() + " would have too many VMs");
         }
         long left = free.getOrDefault(target.id(), 0L) - move.vm().memory();
         return left < 0
@@ -160,17 +183,48 @@ public final class PlanChecker {
                 continue;
             }
             for (VmId other : rule.vms()) {
-                boolean there = seen.getOrDefault(other, Set.of()).contains(move.target());
+                boolean there = seen.getOrDefault(other, Set.of()).stream()
+                        .anyMatch(node -> racks.share(rule.scope(), node, move.target()));
                 if (there && !other.equals(vm)) {
-                    return Optional.of(
-                            move.target() + " has " + other + ", and rule '" + rule.name() + "' forbids that");
+                    return Optional.of(move.target() + (rule.scope() == RuleScope.HOST ? " has " : " is too near to ")
+                            + other + ", and rule '" + rule.name() + "' forbids that");
                 }
             }
         }
         return Optional.empty();
     }
 
+    private Optional<String> tooFar(Move move) {
+        VmId vm = move.vm().id();
+        for (AffinityRule rule : rules) {
+            if (rule.kind() != AffinityRule.Kind.TOGETHER
+                    || rule.scope() == RuleScope.HOST
+                    || !rule.vms().contains(vm)) {
+                continue;
+            }
+            List<NodeId> others = rule.vms().stream()
+                    .filter(other -> !other.equals(vm))
+                    .flatMap(
+                            other -> seen.getOrDefault(other, Set.of()).stream().filter(node -> stays(other, node)))
+                    .toList();
+            if (!others.isEmpty()
+                    && others.stream().noneMatch(node -> racks.share(rule.scope(), node, move.target()))) {
+                return Optional.of(move.target() + " is too far from the other VMs of rule '" + rule.name() + "'");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean stays(VmId vm, NodeId node) {
+        Host host = hosts.get(node);
+        return host != null && host.closed().isEmpty() && !host.leaving().contains(vm);
+    }
+
     private void make(Move move) {
+        cpusGained.merge(move.target(), (long) move.vm().cpus(), Long::sum);
+        cpusGained.merge(move.source(), (long) -move.vm().cpus(), Long::sum);
+        vmsGained.merge(move.target(), 1, Integer::sum);
+        vmsGained.merge(move.source(), -1, Integer::sum);
         long memory = move.vm().memory();
         free.merge(move.target(), -memory, Long::sum);
         free.computeIfPresent(move.source(), (source, bytes) -> bytes + memory);

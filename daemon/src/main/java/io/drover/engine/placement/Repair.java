@@ -16,9 +16,9 @@ import java.util.TreeSet;
 
 /**
  * Finds the fewest live migrations that restore the enforced rules, or as many of them as possible. One violation is
- * counted for each pair on one node that must be apart, each extra node of a group that must be together, each VM on a
+ * counted for each pair that must be apart or in one rack or site and is not, each extra node of a group that must be together, each VM on a
  * node that may not own it, and each VM that waits because the rules leave it no node. A plan is returned only if it
- * lowers the count. Together with using the fewest moves, this ensures that repeated planning terminates.
+ * lowers the count. Among plans with equally few moves, preferred owners decide. Together with using the fewest moves, this ensures that repeated planning terminates.
  */
 public final class Repair {
     private Repair() {}
@@ -95,7 +95,7 @@ public final class Repair {
         for (VmId vm : known) {
             SortedSet<VmId> all = new TreeSet<>(Set.of(vm));
             List<VmId> linked = new ArrayList<>(affinity.group(vm));
-            linked.addAll(affinity.apartFrom(vm).keySet());
+            linked.addAll(affinity.pairedWith(vm));
             for (VmId other : linked) {
                 if (known.contains(other)) {
                     all.add(other);

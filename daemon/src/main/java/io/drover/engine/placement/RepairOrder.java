@@ -3,6 +3,7 @@ package io.drover.engine.placement;
 import io.drover.engine.placement.Repair.Piece;
 import io.drover.engine.placement.Repair.Step;
 import io.drover.engine.placement.RepairUnit.Option;
+import io.drover.model.AffinityRule;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import java.util.ArrayList;
@@ -64,7 +65,7 @@ final class RepairOrder {
                 continue;
             }
             boolean near = affinity.apartFrom(member.vm().id()).keySet().stream()
-                    .anyMatch(other -> target.id().equals(at.get(other))
+                    .anyMatch(other -> isTooNear(member.vm().id(), target.id(), other)
                             || moves.stream().anyMatch(move -> move.vm().id().equals(other)));
             needed += member.vm().memory();
             if (near || free.getOrDefault(target.id(), 0L) < needed) {
@@ -79,6 +80,12 @@ final class RepairOrder {
             at.put(move.vm().id(), move.target());
         }
         return Optional.of(moves);
+    }
+
+    private boolean isTooNear(VmId vm, NodeId target, VmId other) {
+        NodeId there = at.get(other);
+        return there != null
+                && affinity.broken(vm, target, other, there).equals(Optional.of(AffinityRule.Kind.SEPARATE));
     }
 
     /** Whether the waiting VMs fit after all moves. */

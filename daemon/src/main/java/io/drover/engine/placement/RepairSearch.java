@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Searches for the best combination of the units' options: fewest violations, then fewest moves, then first found. It
+ * Searches for the best combination of the units' options: fewest violations, then fewest moves, then preferred owners. It
  * allows no violations at first, then one, and so on, which prunes hopeless branches early. Single use.
  */
 final class RepairSearch {
@@ -28,7 +28,7 @@ final class RepairSearch {
 
     private int wrongAllowed;
     private int looked;
-    private int bestMoves;
+    private long bestCost;
     private List<Step> best = List.of();
 
     RepairSearch(List<Host> hosts, List<RepairUnit> units, Affinity affinity) {
@@ -52,10 +52,10 @@ final class RepairSearch {
         int before = wrongNow();
         for (wrongAllowed = leastAhead[0]; wrongAllowed < before; wrongAllowed++) {
             looked = 0;
-            bestMoves = Integer.MAX_VALUE;
+            bestCost = Long.MAX_VALUE;
             choose(0, 0, 0);
             boolean complete = looked <= PATIENCE;
-            if (bestMoves < Integer.MAX_VALUE && (complete || helpsAtOnce(before))) {
+            if (bestCost < Long.MAX_VALUE && (complete || helpsAtOnce(before))) {
                 return new Answer(best, before, wrongAllowed);
             }
         }
@@ -80,20 +80,20 @@ final class RepairSearch {
         return found;
     }
 
-    private void choose(int index, int wrong, int moves) {
-        if (wrong + leastAhead[index] > wrongAllowed || moves >= bestMoves || ++looked > PATIENCE) {
+    private void choose(int index, int wrong, long cost) {
+        if (wrong + leastAhead[index] > wrongAllowed || cost >= bestCost || ++looked > PATIENCE) {
             return;
         }
         if (index == units.size()) {
             new RepairOrder(hosts, affinity).of(units, chosen).ifPresent(steps -> {
                 best = steps;
-                bestMoves = moves;
+                bestCost = cost;
             });
             return;
         }
         for (Option option : units.get(index).options()) {
             chosen[index] = option;
-            choose(index + 1, wrong + option.wrong() + pairsBefore(index), moves + option.moves());
+            choose(index + 1, wrong + option.wrong() + pairsBefore(index), cost + option.cost());
         }
     }
 

@@ -22,8 +22,15 @@ record RepairUnit(List<Piece> members, List<Option> options) {
      * @param target where all members go; empty if they stay put and waiting VMs keep waiting
      * @param moves how many members move
      * @param wrong the resulting number of violations within the unit
+     * @param rank the sum of the members' ranks for their nodes
      */
-    record Option(Optional<Host> target, int moves, int wrong) {
+    record Option(Optional<Host> target, int moves, int wrong, int rank) {
+
+        /** Returns what to minimize. No preference outweighs a move. */
+        long cost() {
+            return ((long) moves << Integer.SIZE) + rank;
+        }
+
         /** Returns a member's node under this option, or empty if it keeps waiting. */
         Optional<NodeId> placeOf(Piece member) {
             return target.isPresent() ? Optional.of(target.get().id()) : member.at();
@@ -35,7 +42,7 @@ record RepairUnit(List<Piece> members, List<Option> options) {
         List<Option> moved = new ArrayList<>();
         hosts.stream()
                 .filter(host -> mayHave(host, members))
-                .sorted(Placement.preference(party, affinity))
+                .sorted(new Wishes(party, hosts, affinity).spreading())
                 .forEach(host -> moved.add(option(Optional.of(host), members, affinity)));
         moved.sort(Comparator.comparingInt(Option::moves));
         List<Option> options = new ArrayList<>();
@@ -64,18 +71,21 @@ record RepairUnit(List<Piece> members, List<Option> options) {
     }
 
     private static Option option(Optional<Host> target, List<Piece> members, Affinity affinity) {
-        Option plain = new Option(target, 0, 0);
+        Option plain = new Option(target, 0, 0, 0);
+        int rank = 0;
         int moves = 0;
         int wrong = 0;
         Set<NodeId> nodes = new HashSet<>();
         for (Piece member : members) {
             Optional<NodeId> place = plain.placeOf(member);
             place.ifPresent(nodes::add);
+            rank += place.map(node -> Placement.preferenceRank(member.vm(), node))
+                    .orElse(0);
             moves += member.at().isPresent() && !member.at().equals(place) ? 1 : 0;
             wrong += place.isEmpty() || !member.vm().mayRunOn(place.get()) ? 1 : 0;
         }
         wrong += Math.max(0, nodes.size() - 1) + pairs(plain, members, affinity);
-        return new Option(target, moves, wrong);
+        return new Option(target, moves, wrong, rank);
     }
 
     /** Counts the pairs of members that must be both together and apart. */
@@ -83,26 +93,27 @@ record RepairUnit(List<Piece> members, List<Option> options) {
         int found = 0;
         for (int i = 0; i < members.size(); i++) {
             for (int j = i + 1; j < members.size(); j++) {
-                found += isTooNear(members.get(i), option, members.get(j), option, affinity) ? 1 : 0;
+                found += breakRule(members.get(i), option, members.get(j), option, affinity) ? 1 : 0;
             }
         }
         return found;
     }
 
-    private static boolean isTooNear(Piece one, Option ofOne, Piece other, Option ofOther, Affinity affinity) {
-        if (!affinity.apartFrom(one.vm().id()).containsKey(other.vm().id())) {
-            return false;
-        }
-        Optional<NodeId> place = ofOne.placeOf(one);
-        return place.isPresent() && place.equals(ofOther.placeOf(other));
+    private static boolean breakRule(Piece one, Option ofOne, Piece other, Option ofOther, Affinity affinity) {
+        Optional<NodeId> here = ofOne.placeOf(one);
+        Optional<NodeId> there = ofOther.placeOf(other);
+        return here.isPresent()
+                && there.isPresent()
+                && affinity.broken(one.vm().id(), here.get(), other.vm().id(), there.get())
+                        .isPresent();
     }
 
-    /** Counts the pairs across two units that would share a node but must be apart. */
+    /** Counts the pairs across two units that would break a rule. */
     static int pairs(RepairUnit one, Option ofOne, RepairUnit other, Option ofOther, Affinity affinity) {
         int found = 0;
         for (Piece member : one.members) {
             for (Piece stranger : other.members) {
-                found += isTooNear(member, ofOne, stranger, ofOther, affinity) ? 1 : 0;
+                found += breakRule(member, ofOne, stranger, ofOther, affinity) ? 1 : 0;
             }
         }
         return found;

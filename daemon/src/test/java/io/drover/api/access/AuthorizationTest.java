@@ -165,12 +165,12 @@ class AuthorizationTest {
         serve(TlsMode.REQUIRE);
         List<String> all = methods().map(MethodDescriptor::getBareMethodName).toList();
         List<String> viewer = words(
-                "Join GetStatus GetQuorum GetConfig ExplainVm ListOperations GetOperation WatchOperation ListEvents"
+                "Join GetStatus GetQuorum GetConfig GetCapacity ExplainVm ListOperations GetOperation WatchOperation ListEvents"
                         + " WatchEvents");
         List<String> operator = new ArrayList<>(viewer);
         operator.addAll(
                 words(
-                        "DrainNode ResumeNode EvacuateNode Balance ClearQuarantine StartVm StopVm MigrateVm CancelVm CancelOperation"));
+                        "DrainNode ResumeNode EvacuateNode Balance SetMaintenance ClearQuarantine StartVm StopVm MigrateVm CancelVm CancelOperation"));
         List<String> administrator = new ArrayList<>(all);
         administrator.removeAll(
                 words("Report Renew Revoke Announce Migrate CheckMigration CheckReception CheckGuest ExchangeLedger"));

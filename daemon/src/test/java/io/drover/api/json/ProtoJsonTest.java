@@ -72,7 +72,7 @@ class ProtoJsonTest {
     @Test
     void leavesAbsentOptionalsAndTheOtherSidesOfAChoiceOut() {
         assertThat(ProtoJson.compact(ProtoJson.tree(ClusterSettingsRecord.getDefaultInstance())))
-                .isEqualTo("{\"rules\":[]}");
+                .isEqualTo("{\"rules\":[],\"racks\":[]}");
         ClusterSettingsRecord zero =
                 ClusterSettingsRecord.newBuilder().setMigrationBandwidth(0).build();
         assertThat(ProtoJson.compact(ProtoJson.tree(zero))).isEqualTo("{\"migrationBandwidth\":0,\"rules\":[]}");

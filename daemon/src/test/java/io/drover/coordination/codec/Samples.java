@@ -3,6 +3,7 @@ package io.drover.coordination.codec;
 import io.drover.coordination.Epoch;
 import io.drover.model.AffinityRule;
 import io.drover.model.Assignments;
+import io.drover.model.BalanceMode;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
 import io.drover.model.DiskSpec;
@@ -13,6 +14,7 @@ import io.drover.model.FencingState;
 import io.drover.model.ForcedQuorum;
 import io.drover.model.LeaseTerms;
 import io.drover.model.LiveNode;
+import io.drover.model.Maintenance;
 import io.drover.model.MigrationFigures;
 import io.drover.model.MigrationResult;
 import io.drover.model.MoveKind;
@@ -26,7 +28,11 @@ import io.drover.model.OperationKind;
 import io.drover.model.OperationState;
 import io.drover.model.OperationStep;
 import io.drover.model.Phase;
+import io.drover.model.PlacementPolicy;
 import io.drover.model.Priority;
+import io.drover.model.Rack;
+import io.drover.model.Racks;
+import io.drover.model.RuleScope;
 import io.drover.model.ShutdownPolicy;
 import io.drover.model.StepState;
 import io.drover.model.StopRequest;
@@ -82,7 +88,9 @@ final class Samples {
                 "5a1c",
                 "\\\\fs\\vms\\sql1\\5a1c.vmcx",
                 true,
-                true);
+                true,
+                List.of(new VmId("db1")),
+                Duration.ofSeconds(30));
     }
 
     static VmRecord vm(Phase phase) {
@@ -200,7 +208,25 @@ final class Samples {
                                 "apart",
                                 AffinityRule.Kind.SEPARATE,
                                 List.of(new VmId("sql1"), new VmId("sql2")),
-                                true)))
+                                true,
+                                RuleScope.RACK)))
+                .withPlacement(new PlacementPolicy(
+                        50,
+                        4,
+                        1,
+                        true,
+                        BalanceMode.AUTOMATIC,
+                        1_000,
+                        Racks.of(List.of(new Rack("r1", "north", List.of(HV1), 2_000, 3_000)))))
+                .withMaintenance(new Maintenance(
+                        3,
+                        "admin",
+                        List.of(HV1),
+                        Maintenance.Stage.WORKING,
+                        2,
+                        List.of(new NodeId("hv2")),
+                        Map.of(new NodeId("hv3"), "exited with 1"),
+                        true))
                 .withForcedQuorum(Optional.of(
                         new ForcedQuorum(NodeId.setOf(List.of("hv1", "hv2")), NodeId.setOf(List.of("hv3")), "fire")));
     }

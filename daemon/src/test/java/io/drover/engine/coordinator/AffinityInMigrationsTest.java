@@ -38,8 +38,8 @@ class AffinityInMigrationsTest extends AffinityRulesFixture {
         ClusterModel cluster = with(ClusterModel.of(3), together("vm1", "vm2"))
                 .running("vm1", "hv1", 20)
                 .running("vm2", "hv1", 20)
-                .running("load2", "hv2", 30)
-                .running("load3", "hv3", 30);
+                .running(Specs.fixed(Specs.of("load2", 30)), "hv2")
+                .running(Specs.fixed(Specs.of("load3", 30)), "hv3");
         Verdict.Planned plan = (Verdict.Planned) cluster.ask(Requests.as(Requests.DRY_RUN, Requests.drain("hv1")));
         assertThat(plan.plan().moves()).isEmpty();
         Operation ended = cluster.end(cluster.begin(Requests.drain("hv1")));

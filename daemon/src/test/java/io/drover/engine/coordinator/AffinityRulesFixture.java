@@ -1,6 +1,10 @@
 package io.drover.engine.coordinator;
 
+import io.drover.engine.coordinator.requests.Request;
 import io.drover.model.AffinityRule;
+import io.drover.model.NodeId;
+import io.drover.model.PlacementPolicy;
+import io.drover.model.Rack;
 import io.drover.model.VmId;
 import java.util.List;
 import java.util.stream.Stream;
@@ -22,6 +26,22 @@ abstract class AffinityRulesFixture {
 
     static ClusterModel with(ClusterModel cluster, AffinityRule... rules) {
         return cluster.settings(cluster.settings().withRules(List.of(rules)));
+    }
+
+    static ClusterModel with(ClusterModel cluster, PlacementPolicy policy) {
+        return cluster.settings(cluster.settings().withPlacement(policy));
+    }
+
+    static Rack rack(String name, String site, String... nodes) {
+        return new Rack(name, site, Stream.of(nodes).map(NodeId::new).toList(), 0, 0);
+    }
+
+    static Request add(AffinityRule rule) {
+        return new Request.Configure(
+                Requests.ADMIN,
+                settings -> settings.withRules(Stream.concat(settings.rules().stream(), Stream.of(rule))
+                        .toList()),
+                rule.name());
     }
 
     static List<String> nodesOf(ClusterModel cluster, String... vms) {

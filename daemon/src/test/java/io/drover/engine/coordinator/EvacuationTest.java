@@ -112,8 +112,8 @@ class EvacuationTest {
     void whatDoesNotFitIsLeftAndSaysWhy() {
         ClusterModel cluster = cluster()
                 .running("large", "hv1", 50)
-                .running("full2", "hv2", 30)
-                .running("full3", "hv3", 30)
+                .running(Specs.fixed(Specs.of("full2", 30)), "hv2")
+                .running(Specs.fixed(Specs.of("full3", 30)), "hv3")
                 .running(Specs.fixed(Specs.of("fixed", 1)), "hv1");
         cluster.host("hv1").health(HealthLevel.CRITICAL);
         cluster.tick();

@@ -109,7 +109,7 @@ class PolicyRequestsTest {
                 "possibleOwners | hv1,hv1   | possibleOwners: 'hv1,hv1' (expected: each node once)",
                 "preferredOwners| hv 1      | node name: 'hv 1' (expected: 1 to 63 letters, digits, '.', '_' or '-', the first a letter or digit)",
                 "memory         | 4096      | memory of VM 'vm1': 4096 bytes (expected: at least 1 MiB)",
-                "memroy         | 4GiB      | setting 'memroy': unknown, did you mean 'memory'? (expected: one of cpus, failback, liveMigratable, maxRelocates, maxRestarts, memory, possibleOwners, preferredOwners, priority, restartAfterShutdown)",
+                "memroy         | 4GiB      | setting 'memroy': unknown, did you mean 'memory'? (expected: one of cpus, failback, liveMigratable, maxRelocates, maxRestarts, memory, possibleOwners, preferredOwners, priority, readyAfter, restartAfterShutdown, startAfter)",
             })
     void aSettingThatMakesNoSenseIsNamedAndChangesNothing(String name, String value, String why) {
         ClusterModel cluster = ClusterModel.of(2).running("vm1", "hv1", 4);

@@ -8,6 +8,8 @@ import io.drover.engine.coordinator.requests.QuorumForcing;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.Findings;
+import io.drover.engine.coordinator.view.FindingsBuilder;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.FencingState;
 import io.drover.model.ForcedQuorum;
@@ -21,7 +23,9 @@ import io.drover.model.VmId;
 import io.drover.model.VoterSet;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -87,6 +91,27 @@ class QuorumForcingTest extends FailoverFixture {
         cluster.ask(Requests.removeNode("hv2"));
 
         assertThat(cluster.ticks(2).settings().forcedQuorum()).isEmpty();
+    }
+
+    @Test
+    void votersThatAnswerWithoutTheirStateAreNoMajority() {
+        ClusterView view = ClusterModel.of(3).ticks(2).view();
+        SortedMap<NodeId, Long> blank = new TreeMap<>(Map.of(new NodeId("hv2"), 0L, new NodeId("hv3"), 0L));
+        Findings findings =
+                FindingsBuilder.builder(view.findings()).votersOnDisk(blank).build();
+
+        assertThat(QuorumForcing.hasMajority(view)).isTrue();
+        assertThat(QuorumForcing.hasMajority(view.withFindings(findings))).isFalse();
+    }
+
+    @Test
+    void forcingAgainRemembersTheFormerServers() {
+        ClusterModel cluster = withoutMajority(30);
+        cluster.ask(force("fire", false, "hv2"));
+        cluster.ticks(2).ask(force("fire", false, "hv3"));
+
+        assertThat(cluster.settings().forcedQuorum().orElseThrow().servers())
+                .containsExactly(new NodeId("hv2"), new NodeId("hv3"));
     }
 
     @Test

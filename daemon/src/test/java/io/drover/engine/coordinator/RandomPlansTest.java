@@ -200,7 +200,11 @@ class RandomPlansTest {
         List<PlanChecker.Move> made = new ArrayList<>();
         for (Plan.Move move : planned.plan().moves()) {
             made.add(new PlanChecker.Move(cluster.vm(move.vm()).orElseThrow().spec(), move.source(), move.target()));
-            require(wanted.isEmpty() || wanted.get().equals(move.target()), "not to the wanted target: " + move);
+            boolean makesRoom =
+                    drained.filter(node -> !node.equals(move.source())).isPresent();
+            require(
+                    makesRoom || wanted.isEmpty() || wanted.get().equals(move.target()),
+                    "not to the wanted target: " + move);
         }
         List<PlanChecker.Veto> vetoes = PlanChecker.check(hosts, made);
         require(vetoes.isEmpty(), vetoes);

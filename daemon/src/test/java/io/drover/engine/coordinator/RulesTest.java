@@ -94,7 +94,7 @@ class RulesTest extends AffinityRulesFixture {
         assertThat(cluster.nodeOf("vm2")).isEqualTo("hv1");
         Problem problem = with(ClusterModel.of(2), together("vm1", "vm2"))
                 .running(Specs.fixed(Specs.of("vm1", 4)), "hv1")
-                .running("load", "hv1", 58)
+                .running(Specs.fixed(Specs.of("load", 58)), "hv1")
                 .off(Specs.of("vm2", 8))
                 .refused(Requests.start("vm2"));
         assertThat(problem.why())

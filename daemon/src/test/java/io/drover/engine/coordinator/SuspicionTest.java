@@ -189,6 +189,7 @@ class SuspicionTest {
         ClusterView later = view.with()
                 .now(view.now().plus(view.settings().failover().suspectAfter()))
                 .build();
-        assertThat(SignsOfLife.isCutOff(self, later)).isTrue();
+        assertThat(new EvidenceCollector(self, List.of()).seen(later).findings().cutOffAt())
+                .contains(later.now());
     }
 }

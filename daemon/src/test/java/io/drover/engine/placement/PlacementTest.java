@@ -170,7 +170,8 @@ class PlacementTest {
 
     @Test
     void anOvercommittedHostIsSaidToHaveNothingFree() {
-        assertThat(Placement.objection(vm(4, "", "", ""), host("a 64 -8"), Set.of()))
+        assertThat(Placement.objections(vm(4, "", "", ""), List.of(), Affinity.NONE)
+                        .apply(host("a 64 -8")))
                 .contains("has 0 bytes of memory free, 4 GiB needed");
     }
 

@@ -9,6 +9,7 @@ import io.drover.model.FailbackMode;
 import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
 import io.drover.model.Priority;
+import io.drover.model.Racks;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import java.util.List;
@@ -131,7 +132,8 @@ class PlanCheckerTest {
         AffinityRule apart =
                 new AffinityRule("apart", AffinityRule.Kind.SEPARATE, List.of(new VmId("x"), leaving), true);
 
-        assertThat(PlanChecker.check(List.of(HOSTS.get(0), left), List.of(move("x", 1, "a", "b")), List.of(apart)))
+        assertThat(PlanChecker.check(
+                        List.of(HOSTS.get(0), left), List.of(move("x", 1, "a", "b")), List.of(apart), Racks.NONE))
                 .extracting(Veto::why)
                 .containsExactly("b has y, and rule 'apart' forbids that");
     }

@@ -8,6 +8,7 @@ import io.drover.engine.placement.Repair.Step;
 import io.drover.model.AffinityRule;
 import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
+import io.drover.model.Racks;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import java.util.ArrayList;
@@ -189,7 +190,7 @@ class RepairTest {
         Answer answer = Repair.find(hosts.values(), pieces.values(), affinity);
         List<PlanChecker.Move> moves =
                 answer.steps().stream().map(Step::moves).flatMap(List::stream).toList();
-        List<PlanChecker.Veto> vetoes = PlanChecker.check(hosts.values(), moves, rules);
+        List<PlanChecker.Veto> vetoes = PlanChecker.check(hosts.values(), moves, rules, Racks.NONE);
         assertThat(vetoes).isEmpty();
         Map<VmId, NodeId> end = new HashMap<>();
         pieces.forEach((vm, piece) -> piece.at().ifPresent(node -> end.put(vm, node)));

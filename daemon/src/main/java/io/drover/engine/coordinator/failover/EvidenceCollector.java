@@ -10,6 +10,7 @@ import io.drover.engine.lease.Drift;
 import io.drover.model.FencingState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
+import io.drover.model.Phase;
 import io.drover.model.PowerState;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
@@ -49,6 +50,7 @@ public final class EvidenceCollector {
     private final TreeMap<NodeId, Known> known = new TreeMap<>();
     private final TreeMap<NodeId, Instant> sessionlessSince = new TreeMap<>();
     private Map<VmId, Starting> starting = Map.of();
+    private final Map<VmId, Instant> readyAt = new HashMap<>();
     private final TreeMap<NodeId, Long> votersOnDisk = new TreeMap<>();
     private final TreeMap<NodeId, TreeMap<NodeId, Revocation>> revocations = new TreeMap<>();
 
@@ -171,6 +173,12 @@ public final class EvidenceCollector {
                 next.put(vm.id(), isKnown ? before : new Starting(vm.generation(), view.now()));
             }
         }
+        starting.keySet().stream()
+                .filter(vm -> !next.containsKey(vm))
+                .flatMap(vm -> view.vm(vm).stream())
+                .filter(vm -> vm.phase() instanceof Phase.Placed)
+                .forEach(vm -> readyAt.put(vm.id(), view.now().plus(vm.spec().readyAfter())));
+        readyAt.values().removeIf(at -> !at.isAfter(view.now()));
         starting = next;
     }
 
@@ -186,6 +194,7 @@ public final class EvidenceCollector {
                 knownSince,
                 sessionlessSince,
                 startingSince,
+                readyAt.keySet(),
                 votersKnownSince,
                 leaseKnownSince,
                 cutOffAt,

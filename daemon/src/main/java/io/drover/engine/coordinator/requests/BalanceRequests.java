@@ -5,11 +5,9 @@ import io.drover.engine.coordinator.scheduling.BalancePlanner;
 import io.drover.engine.coordinator.scheduling.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.model.BalanceMode;
 import io.drover.model.Operation;
 import io.drover.model.OperationKind;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
-import io.drover.model.Topic;
 import java.util.Optional;
 
 /** Handles requests to even out memory use. */
@@ -18,6 +16,9 @@ final class BalanceRequests {
 
     static Verdict balance(ClusterView view, Request.Balance request) {
         String what = "the cluster is not balanced";
+        if (view.settings().placement().balance() == BalanceMode.OFF) {
+            return Verdicts.refused(what, "placement.balance is off", "drover config set placement.balance=manual");
+        }
         if (NodeStates.isSettling(view)) {
             return Verdicts.refused(
                     what, "the new coordinator has not heard from all nodes", "try again in a few seconds");
@@ -37,19 +38,7 @@ final class BalanceRequests {
         if (context.dryRun() || plan.moves().isEmpty()) {
             return new Verdict.Planned(plan);
         }
-        // A new kind of operation would be unreadable for older agents.
-        Operation operation = Operation.begun(round.nextOperation(), OperationKind.MIGRATE, view.now())
-                .actor(context.actor())
-                .reason(context.reason())
-                .requestId(context.requestId())
-                .steps(BalancePlanner.steps(plan))
-                .build();
-        String text = "is being balanced, moves: " + plan.moves().size() + Verdicts.because(context);
-        round.put(
-                operation,
-                Reason.of(Severity.INFO, Topic.OPERATION, Reason.CLUSTER, text)
-                        .in(operation.id())
-                        .by(context.actor()));
+        Operation operation = BalancePlanner.begin(round, plan, context.actor(), context.reason(), context.requestId());
         return Verdicts.accepted(round, operation, plan);
     }
 }

@@ -40,6 +40,8 @@ public final class Intake {
             return VmSettings.set(view, set);
         } else if (request instanceof Request.Configure configure) {
             return SettingRequests.configure(view, configure);
+        } else if (request instanceof Request.SetMaintenance set) {
+            return MaintenanceRequests.set(view, set);
         } else if (request instanceof Request.Arm arm) {
             return Arming.arm(view, arm);
         } else if (request instanceof Request.Disarm disarm) {

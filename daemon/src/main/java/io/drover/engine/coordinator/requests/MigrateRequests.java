@@ -3,6 +3,7 @@ package io.drover.engine.coordinator.requests;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.Destinations;
 import io.drover.engine.coordinator.scheduling.MovePlanner;
+import io.drover.engine.coordinator.scheduling.MovePreview;
 import io.drover.engine.coordinator.scheduling.MoveSteps;
 import io.drover.engine.coordinator.scheduling.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
@@ -58,7 +59,7 @@ final class MigrateRequests {
                 .toList();
         Operation operation = VmRequests.operation(round.view(), OperationKind.MIGRATE, vm, request.context(), target)
                 .withSteps(steps);
-        Plan plan = MovePlanner.preview(round, operation);
+        Plan plan = MovePreview.of(round, operation);
         if (request.context().dryRun()) {
             return new Verdict.Planned(plan);
         }

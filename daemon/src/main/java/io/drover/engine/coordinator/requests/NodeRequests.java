@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.Evacuations;
 import io.drover.engine.coordinator.scheduling.MovePlanner;
+import io.drover.engine.coordinator.scheduling.MovePreview;
 import io.drover.engine.coordinator.scheduling.Plan;
 import io.drover.engine.coordinator.scheduling.Remedies;
 import io.drover.engine.coordinator.view.ClusterView;
@@ -23,10 +24,10 @@ import io.drover.model.Problem;
 import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Summaries;
 import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
+import io.drover.model.text.Summaries;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -69,7 +70,7 @@ final class NodeRequests {
                         request.context().reason(),
                         request.context().actor());
         round.put(paused);
-        Plan plan = MovePlanner.preview(round, operation);
+        Plan plan = MovePreview.of(round, operation);
         if (request.context().dryRun()) {
             return new Verdict.Planned(plan);
         }
@@ -194,7 +195,7 @@ final class NodeRequests {
                         Optional.empty(),
                         request.failback())
                 .withSteps(steps);
-        Plan plan = MovePlanner.preview(round, operation).withNotes(notes);
+        Plan plan = MovePreview.of(round, operation).withNotes(notes);
         if (request.context().dryRun()) {
             return new Verdict.Planned(plan);
         }
@@ -272,7 +273,7 @@ final class NodeRequests {
                 request.context().actor(),
                 request.context().reason(),
                 request.context().requestId());
-        Plan plan = MovePlanner.preview(round, operation);
+        Plan plan = MovePreview.of(round, operation);
         if (request.context().dryRun()) {
             return new Verdict.Planned(plan);
         }

@@ -3,6 +3,7 @@ package io.drover.engine.coordinator.requests;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
 import io.drover.model.FailbackMode;
+import io.drover.model.Maintenance;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
@@ -107,6 +108,13 @@ public sealed interface Request {
      * @param what describes the change
      */
     record Configure(Context context, UnaryOperator<ClusterSettings> change, String what) implements Request {}
+
+    /**
+     * Store the progress of a maintenance run.
+     *
+     * @param next its revision must follow the stored one
+     */
+    record SetMaintenance(Context context, Maintenance next) implements Request {}
 
     /** Raise the feature level to the newest, if all nodes know it. */
     record CommitUpgrade(Context context) implements Request {}

@@ -11,12 +11,15 @@ import io.drover.model.FencingState;
 import io.drover.model.Limits;
 import io.drover.model.Problem;
 import io.drover.model.ProblemKind;
+import io.drover.model.Rack;
+import io.drover.model.Racks;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.text.NearMiss;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -38,7 +41,8 @@ final class SettingRequests {
         String what = "the settings are not changed";
         ClusterSettings next;
         try {
-            next = withResolvedRules(view, request.change().apply(view.settings()));
+            next = withResolvedRacks(
+                    view, withResolvedRules(view, request.change().apply(view.settings())));
         } catch (IllegalArgumentException e) {
             return new Verdict.Refused(Problem.of(
                     ProblemKind.USAGE, what, String.valueOf(e.getMessage()), "drover config get", "drover rules list"));
@@ -47,16 +51,22 @@ final class SettingRequests {
                 .filter(rule -> isNew(view, rule))
                 .flatMap(rule -> rule.vms().stream())
                 .toList();
-        Optional<Verdict> badName = named.stream()
+        Optional<Verdict> badRule = named.stream()
                 .flatMap(vm -> Verdicts.unlessStorable(view, what, vm).stream())
-                .findFirst();
-        if (badName.isPresent()) {
-            return badName.get();
+                .findFirst()
+                .or(() -> RuleChecks.refusal(view, what, next.rules()));
+        if (badRule.isPresent()) {
+            return badRule.get();
         }
         Optional<String> excess = excess(
                         "rules", view.settings().rules().size(), next.rules().size(), Limits.RULES)
+                .or(() ->
+                        excess("names of VMs in all rules", names(view.settings()), names(next), Limits.NAMES_IN_RULES))
                 .or(() -> excess(
-                        "names of VMs in all rules", names(view.settings()), names(next), Limits.NAMES_IN_RULES));
+                        "nodes in all racks",
+                        0,
+                        next.placement().racks().byNode().size(),
+                        Limits.NODES));
         if (excess.isPresent()) {
             return Verdicts.refused(what, excess.get(), "remove a rule first", "drover rules list");
         }
@@ -95,10 +105,19 @@ final class SettingRequests {
 
     private static ClusterSettings withResolvedRules(ClusterView view, ClusterSettings next) {
         return next.withRules(next.rules().stream()
-                .map(rule -> isNew(view, rule)
-                        ? new AffinityRule(rule.name(), rule.kind(), References.vms(view, rule.vms()), rule.enforced())
-                        : rule)
+                .map(rule -> isNew(view, rule) ? rule.withVms(References.vms(view, rule.vms())) : rule)
                 .toList());
+    }
+
+    /** The racks that name a node under another spelling come last, so that the node moves to them. */
+    private static ClusterSettings withResolvedRacks(ClusterView view, ClusterSettings next) {
+        List<Rack> known = view.settings().placement().racks().list();
+        List<Rack> racks = next.placement().racks().list().stream()
+                .sorted(Comparator.comparing(
+                        rack -> References.owners(view, rack.nodes()).equals(rack.nodes()) ? 0 : 1))
+                .map(rack -> known.contains(rack) ? rack : rack.withNodes(References.owners(view, rack.nodes())))
+                .toList();
+        return next.withPlacement(next.placement().withRacks(Racks.of(racks)));
     }
 
     /** A rule may name a VM that is added later. One that resembles a clustered VM is more likely a mistake. */

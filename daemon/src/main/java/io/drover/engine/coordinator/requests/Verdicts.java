@@ -1,7 +1,10 @@
 package io.drover.engine.coordinator.requests;
 
 import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.JointPlan;
 import io.drover.engine.coordinator.scheduling.Plan;
+import io.drover.engine.coordinator.scheduling.SpareRoom;
+import io.drover.engine.coordinator.scheduling.StartOrder;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.FeatureLevel;
 import io.drover.model.NodeId;
@@ -12,6 +15,8 @@ import io.drover.model.Problem;
 import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
 import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
 import io.drover.model.text.NearMiss;
 import java.util.List;
 import java.util.Optional;
@@ -57,6 +62,23 @@ final class Verdicts {
                         "older versions of Drover cannot read the name '" + vm + "', and the cluster still admits them",
                         "once all nodes run this version: drover upgrade commit",
                         "or use a name of letters, digits, '.', '_' and '-'"));
+    }
+
+    /** Refuses a start that would use room which is kept for host failures. */
+    static Optional<Verdict> unlessSpare(ClusterView view, String what, VmRecord vm, NodeId node) {
+        return SpareRoom.objection(view, vm, node)
+                .map(why -> refused(
+                        what, why, "stop another VM, add a node, or lower placement.spareHosts", "drover capacity"));
+    }
+
+    /** Refuses a VM that would wait for itself. */
+    static Optional<Verdict> unlessOrderly(ClusterView view, String what, VmSpec vm) {
+        return StartOrder.circle(view, vm).map(circle -> refused(what, circle, "take one of them out of startAfter"));
+    }
+
+    /** Returns whether other VMs may move or shut down for a start. If room is to be kept spare, there is none to make. */
+    static boolean makesRoom(Round round, VmSpec vm) {
+        return round.view().settings().placement().spareHosts() == 0 && JointPlan.makesRoom(round, vm);
     }
 
     static Verdict unknownOperation(OperationId operation) {

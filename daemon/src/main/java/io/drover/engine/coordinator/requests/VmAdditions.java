@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.Destinations;
 import io.drover.engine.coordinator.scheduling.Plan;
 import io.drover.engine.coordinator.scheduling.Remedies;
+import io.drover.engine.coordinator.scheduling.StartOrder;
 import io.drover.engine.coordinator.scheduling.Starts;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
@@ -14,6 +15,7 @@ import io.drover.model.DesiredState;
 import io.drover.model.GuestState;
 import io.drover.model.Limits;
 import io.drover.model.NodeId;
+import io.drover.model.Priority;
 import io.drover.model.Problem;
 import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
@@ -43,7 +45,8 @@ final class VmAdditions {
         Optional<Verdict> badName = namesake(view, id)
                 .map(known -> Verdicts.refused(
                         what, "the cluster has a VM of that name", "drover vm show " + known.argument()))
-                .or(() -> Verdicts.unlessStorable(view, what, id));
+                .or(() -> Verdicts.unlessStorable(view, what, id))
+                .or(() -> Verdicts.unlessOrderly(view, what, request.spec()));
         if (badName.isPresent()) {
             return badName.get();
         }
@@ -137,6 +140,11 @@ final class VmAdditions {
             return accepted(round, vm, Set.of(), request, "is added, off" + word);
         }
         Choice choice = Destinations.toStart(round, vm, Set.of(), request.node());
+        // Nothing would start a VM that needs an operator, and an operator's choice of node would be forgotten.
+        boolean mayWait = request.node().isEmpty() && vm.spec().priority() != Priority.NO_AUTO_START;
+        if (choice instanceof Choice.Nowhere && mayWait && Verdicts.makesRoom(round, vm.spec())) {
+            return accepted(round, vm, Set.of(), request, "is added, and starts once room is made" + word);
+        }
         if (choice instanceof Choice.Nowhere nowhere) {
             return Verdicts.refused(
                     what,
@@ -145,6 +153,14 @@ final class VmAdditions {
                     "or add it with --state off");
         }
         Choice.Chosen chosen = (Choice.Chosen) choice;
+        Optional<Verdict> refusal = Verdicts.unlessSpare(view, what, vm, chosen.target());
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        if (mayWait && StartOrder.awaited(round, vm.spec()).isPresent()) {
+            return accepted(
+                    round, vm, Set.of(), request, "is added, and starts once its dependencies are ready" + word);
+        }
         return accepted(
                 round,
                 vm.assignedTo(chosen.target()),

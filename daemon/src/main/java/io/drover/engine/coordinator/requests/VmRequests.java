@@ -7,6 +7,7 @@ import io.drover.engine.coordinator.scheduling.Destinations;
 import io.drover.engine.coordinator.scheduling.Plan;
 import io.drover.engine.coordinator.scheduling.Remedies;
 import io.drover.engine.coordinator.scheduling.RuleRepair;
+import io.drover.engine.coordinator.scheduling.StartOrder;
 import io.drover.engine.coordinator.scheduling.Starts;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
@@ -158,9 +159,15 @@ final class VmRequests {
                 wanted = Starts.ownedBy(wanted, runs);
                 standsOn = Set.of(runs.node());
             } else if (choice instanceof Choice.Chosen chosen) {
-                wanted = wanted.assignedTo(chosen.target());
-                where = " on " + chosen.target() + " (" + chosen.why() + ")";
-            } else if (!RuleRepair.makesRoom(view, wanted)) {
+                Optional<Verdict> refusal = Verdicts.unlessSpare(view, what, wanted, chosen.target());
+                if (refusal.isPresent()) {
+                    return refusal.get();
+                }
+                if (StartOrder.awaited(round, vm.spec()).isEmpty()) {
+                    wanted = wanted.assignedTo(chosen.target());
+                    where = " on " + chosen.target() + " (" + chosen.why() + ")";
+                }
+            } else if (!RuleRepair.makesRoom(view, wanted) && !Verdicts.makesRoom(round, vm.spec())) {
                 Choice.Nowhere nowhere = (Choice.Nowhere) choice;
                 return Verdicts.refused(
                         what, "no node can take it: " + nowhere.text(), Remedies.of(view, vm.spec(), nowhere));

@@ -13,12 +13,15 @@ import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
+import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
 import io.drover.model.VmSpecBuilder;
+import io.drover.model.text.DurationText;
 import io.drover.model.text.NearMiss;
 import io.drover.model.text.SizeText;
 import io.drover.model.text.Words;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +41,7 @@ import java.util.stream.Stream;
  *   <li>{@code maxRestarts}, {@code maxRelocates}: 0 or more
  *   <li>{@code failback}: immediate, policy or none
  *   <li>{@code liveMigratable}, {@code restartAfterShutdown}: true or false
+ *   <li>{@code startAfter}: comma-separated VM names; {@code readyAfter}: a duration of up to an hour
  *   <li>{@code memory}, {@code cpus}: only when {@link Resizing} allows it
  * </ul>
  */
@@ -53,7 +57,9 @@ public final class VmSettings {
             "possibleOwners",
             "preferredOwners",
             "priority",
-            "restartAfterShutdown");
+            "readyAfter",
+            "restartAfterShutdown",
+            "startAfter");
 
     private static final long MEMORY_MAX = 1L << 50;
 
@@ -84,6 +90,9 @@ public final class VmSettings {
                     "drover vm set --help"));
         }
         Optional<Verdict> refusal = Resizing.refusal(view, vm, next);
+        refusal = refusal.isPresent()
+                ? refusal
+                : Verdicts.unlessOrderly(view, "VM '" + vm.id() + "' is not changed", next);
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -128,6 +137,10 @@ public final class VmSettings {
             case "maxRelocates" -> spec.withLimits(spec.maxRestarts(), number(name, value));
             case "restartAfterShutdown" -> spec.withRestartAfterShutdown(flag(name, value));
             case "liveMigratable" -> spec.withLiveMigratable(flag(name, value));
+            case "startAfter" ->
+                VmSpecBuilder.builder(spec).startAfter(vms(view, name, value)).build();
+            case "readyAfter" ->
+                VmSpecBuilder.builder(spec).readyAfter(delay(name, value)).build();
             case "memory" ->
                 VmSpecBuilder.builder(spec).memory(size(name, value)).build();
             case "cpus" -> VmSpecBuilder.builder(spec).cpus(number(name, value)).build();
@@ -194,5 +207,31 @@ public final class VmSettings {
             throw new IllegalArgumentException(name + ": '" + value + "' (expected: each node once)");
         }
         return References.owners(view, nodes);
+    }
+
+    private static List<VmId> vms(ClusterView view, String name, String value) {
+        List<VmId> vms = References.vms(
+                view,
+                Stream.of(value.split(",", -1))
+                        .map(String::trim)
+                        .filter(vm -> !vm.isEmpty())
+                        .map(VmId::new)
+                        .toList());
+        for (VmId vm : vms) {
+            if (!view.vms().containsKey(vm)) {
+                throw new IllegalArgumentException(
+                        name + ": there is no VM '" + vm + "'" + NearMiss.hint(vm.value(), References.vmNames(view)));
+            }
+        }
+        return vms.stream().distinct().toList();
+    }
+
+    private static Duration delay(String name, String value) {
+        String expected = "a duration from 0s to 1h";
+        Duration delay = value.isEmpty() ? Duration.ZERO : parsed(name, value, expected, DurationText::parse);
+        if (delay.isNegative() || delay.compareTo(Duration.ofHours(1)) > 0) {
+            throw new IllegalArgumentException(name + ": '" + value + "' (expected: " + expected + ")");
+        }
+        return delay;
     }
 }

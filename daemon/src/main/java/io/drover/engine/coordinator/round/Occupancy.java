@@ -14,6 +14,7 @@ import io.drover.model.NodeRecord;
 import io.drover.model.NodeReport;
 import io.drover.model.PersistentSet;
 import io.drover.model.Phase;
+import io.drover.model.PlacementPolicy;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -97,6 +99,11 @@ final class Occupancy {
     /** Reserves memory on a node for a VM that is being stopped elsewhere to restart there. */
     void keep(VmId vm, NodeId target) {
         change(vm, () -> kept.put(vm, target));
+    }
+
+    /** Undoes {@link #keep}. */
+    void release(VmId vm) {
+        change(vm, () -> kept.remove(vm));
     }
 
     /** Also counts a VM on the node it is about to move to. */
@@ -222,6 +229,8 @@ final class Occupancy {
         Optional<NodeReport> report = node.report();
         NodeView decided = new NodeView(nodes.getOrDefault(node.id(), node.record()), node.live(), node.heard());
         Optional<String> closed = isEmptied ? Optional.of("is being evacuated") : Optional.empty();
+        PlacementPolicy policy = view.settings().placement();
+        long cpus = (long) policy.cpuRatio() * report.map(NodeReport::cpus).orElse(0);
         return new Host(
                 node.id(),
                 NodeStates.closed(decided, view).or(() -> closed),
@@ -230,7 +239,17 @@ final class Occupancy {
                 report.map(NodeReport::memoryAvailable).orElse(0L) - load.promised,
                 load.here,
                 load.leaving,
-                report.map(NodeReport::networks).orElse(List.of()));
+                report.map(NodeReport::networks).orElse(List.of()),
+                cpus == 0 ? Host.ANY_CPUS : cpus - cpusOf(load.here),
+                policy.vmsPerNode());
+    }
+
+    private long cpusOf(Set<VmId> here) {
+        return here.stream()
+                .map(vms::get)
+                .filter(Objects::nonNull)
+                .mapToLong(vm -> vm.spec().cpus())
+                .sum();
     }
 
     private Load load(NodeId node) {

@@ -14,6 +14,7 @@ import io.drover.model.Operation;
 import io.drover.model.OperationId;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationStep;
+import io.drover.model.Phase;
 import io.drover.model.Reason;
 import io.drover.model.StepState;
 import io.drover.model.VmId;
@@ -31,6 +32,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +49,7 @@ public final class Round {
     private final SortedMap<OperationId, Operation> operations;
     private final Occupancy occupancy;
     private final Map<Object, Pending> pending = new LinkedHashMap<>();
+    private final Map<VmId, NodeId> reserved = new HashMap<>();
     private @Nullable Affinity affinity;
 
     /** Cached running operations, in request order; null after any change. */
@@ -83,7 +86,8 @@ public final class Round {
     /** Returns the cluster's affinity rules. */
     public Affinity affinity() {
         if (affinity == null) {
-            affinity = Affinity.of(view.settings().rules());
+            affinity = Affinity.of(
+                    view.settings().rules(), view.settings().placement().racks());
         }
         return affinity;
     }
@@ -261,6 +265,33 @@ public final class Round {
     /** Counts a VM only on its current node, and returns the planned target. */
     public Optional<NodeId> unplan(VmId vm) {
         return occupancy.unplan(vm);
+    }
+
+    /** Holds a VM's place in a plan that has no room to spare. The VM is waiting to start or to move. */
+    public void reserve(VmId vm, NodeId target) {
+        reserved.put(vm, target);
+        if (vm(vm).filter(record -> record.phase() instanceof Phase.Stopped).isPresent()) {
+            keepMemory(vm, target);
+        } else {
+            plan(vm, target);
+        }
+    }
+
+    /** Decides about a VM that waits to start as if its place were not held. A host that has it passes every rule. */
+    public <T> T unreserved(VmId vm, Supplier<T> decision) {
+        NodeId target = reserved.get(vm);
+        if (target == null) {
+            return decision.get();
+        }
+        occupancy.release(vm);
+        T decided = decision.get();
+        keepMemory(vm, target);
+        return decided;
+    }
+
+    /** Returns the node given to {@link #reserve}. */
+    public Optional<NodeId> reserved(VmId vm) {
+        return Optional.ofNullable(reserved.get(vm));
     }
 
     /** Returns the node where memory is reserved for a VM. */

@@ -26,6 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Automatic live migrations. Each is its own operation; only a few run at once, and failures back off. */
 public final class AutoMoves {
@@ -55,8 +56,7 @@ public final class AutoMoves {
                         >= round.view().settings().migrationsPerCluster()) {
             return;
         }
-        if (!PlanChecker.check(round.hosts(), moves, round.view().settings().rules())
-                .isEmpty()) {
+        if (!CheckedPlan.vetoes(round, round.hosts(), moves).isEmpty()) {
             return;
         }
         List<OperationStep> steps = moves.stream()
@@ -79,7 +79,7 @@ public final class AutoMoves {
                         + moves.stream()
                                 .skip(1)
                                 .map(move -> move.vm().id().value())
-                                .collect(java.util.stream.Collectors.joining(", "));
+                                .collect(Collectors.joining(", "));
     }
 
     private static boolean hasSlot(Round round, NodeId node) {
@@ -114,7 +114,7 @@ public final class AutoMoves {
                 .build();
     }
 
-    private static boolean isUnasked(Operation operation) {
+    static boolean isUnasked(Operation operation) {
         return operation.kind() == OperationKind.MIGRATE && operation.actor().equals(Operation.SELF);
     }
 
@@ -142,12 +142,15 @@ public final class AutoMoves {
 
     /** Returns whether a VM can migrate live now: it is running, reported, and not part of an operation. */
     static boolean isSteady(Round round, VmRecord vm) {
+        return vm.spec().liveMigratable() && !LostInMigration.isRecent(round.view(), vm) && isUndisturbed(round, vm);
+    }
+
+    /** Returns whether a VM is running, reported, and not part of an operation. */
+    static boolean isUndisturbed(Round round, VmRecord vm) {
         return vm.phase() instanceof Phase.Placed placed
                 && vm.desired() == io.drover.model.DesiredState.RUNNING
                 && vm.stopRequest().isEmpty()
                 && !vm.failed()
-                && vm.spec().liveMigratable()
-                && !LostInMigration.isRecent(round.view(), vm)
                 && Reports.isHeard(round.view(), placed.owner())
                 && Reports.isRunningOn(round.view(), vm.id(), placed.owner())
                 && round.node(placed.owner())
@@ -169,5 +172,21 @@ public final class AutoMoves {
                 .flatMap(operation -> operation.step(vm.id()).stream())
                 .forEach(step -> barred.addAll(step.refusedBy()));
         return barred;
+    }
+
+    /** Returns the VMs that automatic moves have lately taken or failed to take. Leaving them alone rules out loops. */
+    static Set<VmId> recentlyHandled(Round round) {
+        return handledWithin(round, BARRED);
+    }
+
+    /** Returns the VMs of the automatic moves that are running, or ended within this time. */
+    static Set<VmId> handledWithin(Round round, Duration time) {
+        Instant since = round.view().now().minus(time);
+        return round.operations().stream()
+                .filter(operation -> isUnasked(operation)
+                        && operation.finishedAt().map(since::isBefore).orElse(true))
+                .flatMap(operation -> operation.steps().stream())
+                .map(OperationStep::vm)
+                .collect(Collectors.toSet());
     }
 }

@@ -4,7 +4,9 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.placement.Host;
 import io.drover.engine.placement.PlanChecker;
 import io.drover.model.AffinityRule;
+import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
+import io.drover.model.RuleScope;
 import io.drover.model.VmRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +26,7 @@ public final class CheckedPlan {
                 .map(move ->
                         new PlanChecker.Move(round.vm(move.vm()).orElseThrow().spec(), move.source(), move.target()))
                 .toList();
-        List<PlanChecker.Veto> vetoes = PlanChecker.check(
-                round.hosts(), intended, round.view().settings().rules());
+        List<PlanChecker.Veto> vetoes = vetoes(round, round.hosts(), intended);
         if (vetoes.isEmpty()) {
             return new Plan(moves, blocked);
         }
@@ -44,10 +45,21 @@ public final class CheckedPlan {
     /** Returns the checker's objection to a single move. For a group, it sees only the first of the moves. */
     static Optional<String> veto(Round round, List<Host> hosts, VmRecord vm, NodeId source, NodeId target) {
         List<AffinityRule> rules = round.view().settings().rules().stream()
-                .filter(rule -> rule.kind() == AffinityRule.Kind.SEPARATE)
+                .filter(rule -> rule.kind() == AffinityRule.Kind.SEPARATE || rule.scope() != RuleScope.HOST)
                 .toList();
-        return PlanChecker.check(hosts, List.of(new PlanChecker.Move(vm.spec(), source, target)), rules).stream()
+        return PlanChecker.check(
+                        hosts,
+                        List.of(new PlanChecker.Move(vm.spec(), source, target)),
+                        rules,
+                        round.view().settings().placement().racks())
+                .stream()
                 .map(PlanChecker.Veto::why)
                 .findFirst();
+    }
+
+    static List<PlanChecker.Veto> vetoes(Round round, List<Host> hosts, List<PlanChecker.Move> moves) {
+        ClusterSettings settings = round.view().settings();
+        return PlanChecker.check(
+                hosts, moves, settings.rules(), settings.placement().racks());
     }
 }

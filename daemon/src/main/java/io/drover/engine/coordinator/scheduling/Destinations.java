@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.function.Function;
 
 /** Chooses nodes for VMs under the affinity rules. A grouped VM goes where its group is or can fit. */
 public final class Destinations {
@@ -156,8 +157,10 @@ public final class Destinations {
             Round round, List<Host> hosts, VmRecord vm, NodeId source, Set<NodeId> barred, Optional<NodeId> wanted) {
         List<Host> others =
                 hosts.stream().filter(host -> !host.id().equals(source)).toList();
+        Function<Party, Choice> choose =
+                party -> Placement.choose(party, others, hosts, round.affinity(), barred, wanted);
         if (!round.affinity().isGrouped(vm.id())) {
-            return Placement.choose(Party.of(vm.spec()), others, round.affinity(), barred, wanted);
+            return choose.apply(Party.of(vm.spec()));
         }
         List<VmSpec> movers = new ArrayList<>(List.of(vm.spec()));
         List<VmSpec> gone = new ArrayList<>();
@@ -179,13 +182,14 @@ public final class Destinations {
             gone.forEach(member -> companions.add(member.id()));
             List<Host> beside =
                     others.stream().filter(host -> anchors.contains(host.id())).toList();
-            Choice choice = Placement.choose(new Party(movers, companions), beside, round.affinity(), barred, wanted);
+            Choice choice =
+                    Placement.choose(new Party(movers, companions), beside, hosts, round.affinity(), barred, wanted);
             if (choice instanceof Choice.Chosen) {
                 return choice;
             }
         }
         movers.addAll(gone);
-        return Placement.choose(new Party(movers, Set.of()), others, round.affinity(), barred, wanted);
+        return choose.apply(new Party(movers, Set.of()));
     }
 
     /** Returns why a VM cannot leave its node without splitting its group, or empty if it can. */

@@ -7,6 +7,7 @@ import io.drover.engine.placement.Host;
 import io.drover.engine.placement.Placement;
 import io.drover.model.ClusterSettings;
 import io.drover.model.FailbackMode;
+import io.drover.model.HealthLevel;
 import io.drover.model.Limits;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
@@ -26,16 +27,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Decides which VMs an operation moves, in what order, and where each one goes. A dry run and the operation itself use the
- * same steps and the same choice of target. Only the operation waits for migration slots.
+ * Decides which VMs an operation moves, in what order, and where each one goes. A {@link MovePreview} and the operation itself use the
+ * same steps and the same choice of target. Only the operation waits for migration slots and {@link Links}.
  *
  * <p>The order is priority, then largest memory, then name. Members of a group stay adjacent, and late arrivals come last.
  * Each round, {@link MoveSteps} begins the steps in that order and skips those that are blocked or wait for a retry.
  */
 public final class MovePlanner {
+    private static final String NO_SLOT = "wait for other moves to end, or cancel one";
+
     private MovePlanner() {}
 
     /** Where a VM goes, or why it cannot go now. */
@@ -56,6 +61,7 @@ public final class MovePlanner {
     enum Obstacle {
         GROUP("waiting for its group"),
         CAPACITY("waiting for capacity"),
+        ROOM("waiting for capacity"),
         SLOT("waiting for a slot"),
         VETO("waiting: the plan is not sound");
 
@@ -66,58 +72,44 @@ public final class MovePlanner {
         }
     }
 
-    /** Shows what a new operation would do. Each VM is placed after those before it. */
-    public static Plan preview(Round round, Operation asked) {
-        Operation operation = Operations.leaves(asked) ? withLeavingVms(round, asked) : asked;
-        List<Host> hosts = new ArrayList<>(round.hosts());
-        List<Plan.Move> moves = new ArrayList<>();
-        List<Plan.Blocked> blocked = new ArrayList<>();
-        for (OperationStep step : operation.steps()) {
-            if (step.state().isFinal()) {
-                blocked.add(new Plan.Blocked(step.vm(), step.message(), step.remedy()));
-                continue;
-            }
-            VmRecord vm = round.vm(step.vm()).orElseThrow();
-            NodeId source = step.source().orElseThrow();
-            if (StorageSteps.isMeant(step, source, wanted(operation, step))) {
-                String why = "it stays; " + step.storage().text();
-                return new Plan(List.of(new Plan.Move(vm.id(), step.kind(), source, source, 0, why)), blocked);
-            }
-            Decision decision = heldByGroup(round, operation, vm, source)
-                    .orElseGet(() -> choose(round, hosts, operation, step, source));
-            if (decision instanceof Target target) {
-                hosts.replaceAll(host -> host.id().equals(target.node()) ? host.with(vm.spec()) : host);
-                hosts.replaceAll(host -> host.id().equals(source) ? host.leftBy(vm.spec()) : host);
-                boolean restarts = step.kind() == MoveKind.QUICK && !RestartSteps.isSaved(round, step);
-                String why =
-                        target.why() + (restarts ? "; it restarts, because a saved guest cannot leave " + source : "");
-                moves.add(new Plan.Move(
-                        vm.id(), step.kind(), source, target.node(), vm.spec().memory(), why));
-            } else if (decision instanceof Blocked waits) {
-                blocked.add(new Plan.Blocked(vm.id(), waits.reason(), waits.remedy()));
-            }
-        }
-        return CheckedPlan.of(round, moves, blocked);
-    }
-
     /** Decides whether a waiting step can begin now, and with which target. */
     static Decision next(Round round, Operation operation, OperationStep step, VmRecord vm, NodeId source) {
         return heldByGroup(round, operation, vm, source)
                 .orElseGet(() -> step.kind() == MoveKind.LIVE
                         ? chooseWithSlot(round, operation, step, vm, source)
-                        : choose(round, round.hosts(), operation, step, source));
+                        : choose(round, round.hosts(), operation, step, source, round.reserved(vm.id())));
     }
 
-    private static Optional<Decision> heldByGroup(Round round, Operation operation, VmRecord vm, NodeId source) {
+    static Optional<Decision> heldByGroup(Round round, Operation operation, VmRecord vm, NodeId source) {
         return Operations.leaves(operation)
                 ? Destinations.tied(round, vm, source, operation.force())
                         .map(why -> new Blocked(Obstacle.GROUP, why, "drain with --force, or stop that VM"))
                 : Optional.empty();
     }
 
-    private static Decision choose(
-            Round round, List<Host> hosts, Operation operation, OperationStep step, NodeId source) {
+    /** Returns whether a VM has a place in the {@link JointPlan}, and other VMs are moving to make room. */
+    static boolean isRoomComing(Round round, VmId vm) {
+        return round.reserved(vm).isPresent()
+                && !AutoMoves.handledWithin(round, Operations.PATIENCE).isEmpty();
+    }
+
+    /** Chooses a target. It is the reserved one, unless that has no room and none is being made. */
+    static Decision choose(
+            Round round,
+            List<Host> hosts,
+            Operation operation,
+            OperationStep step,
+            NodeId source,
+            Optional<NodeId> reserved) {
         VmRecord vm = round.vm(step.vm()).orElseThrow();
+        if (reserved.isPresent()
+                && Destinations.toMove(round, hosts, vm, source, List.of(), reserved) instanceof Choice.Chosen there) {
+            return new Target(there.target(), operation.target().isPresent() ? there.why() : JointPlan.WHY);
+        }
+        if (reserved.isPresent() && isRoomComing(round, vm.id())) {
+            return new Blocked(
+                    Obstacle.ROOM, "other VMs are moving to make room on " + reserved.get(), "drover op list");
+        }
         Choice choice = Destinations.toMove(
                 round, hosts, vm, source, Destinations.refusedBy(round, operation, step), wanted(operation, step));
         if (choice instanceof Choice.Nowhere nowhere) {
@@ -137,31 +129,92 @@ public final class MovePlanner {
         if (!round.hasSlot(source)) {
             return noSlot(settings.migrationsPerNode(), "on " + source);
         }
+        if (round.migrationsOf(source) > 0 && settings.migrationsPerCluster() - round.migrations() <= unserved(round)) {
+            return new Blocked(Obstacle.SLOT, "the cluster's last slots are kept for other nodes", NO_SLOT);
+        }
         List<Host> hosts = round.hosts();
-        Decision ideal = choose(round, hosts, operation, step, source);
+        Links links = new Links(round, vm, source);
+        return links.blockade(hosts)
+                .<Decision>map(why -> new Blocked(Obstacle.SLOT, why, NO_SLOT))
+                .orElseGet(() -> chooseReady(round, links, operation, step, vm, source));
+    }
+
+    /** Chooses among the hosts that have a slot and a free way. */
+    private static Decision chooseReady(
+            Round round, Links links, Operation operation, OperationStep step, VmRecord vm, NodeId source) {
+        List<Host> hosts = round.hosts();
+        Optional<NodeId> reserved = round.reserved(vm.id());
+        Decision ideal = choose(round, hosts, operation, step, source, reserved);
         if (!(ideal instanceof Target best)) {
             return ideal;
         }
         // A node that refused the VM is not asked again while another node is merely busy.
         Set<NodeId> refusedBy = Destinations.refusedBy(round, operation, step);
         boolean othersOpen = !refusedBy.contains(best.node());
-        List<Host> withSlots = hosts.stream()
-                .map(host -> round.hasSlot(host.id()) ? host : host.closedFor("has no free slot"))
-                .map(host -> othersOpen && refusedBy.contains(host.id()) ? host.closedFor("refused it") : host)
-                .toList();
-        if (!(choose(round, withSlots, operation, step, source) instanceof Target target)) {
-            return noSlot(settings.migrationsPerNode(), "on " + best.node());
+        Predicate<NodeId> isReady = node -> !node.equals(source)
+                && round.hasSlot(node)
+                && !(othersOpen && refusedBy.contains(node))
+                && reserved.filter(best.node()::equals).map(node::equals).orElse(true)
+                && links.hindrance(node).isEmpty();
+        Optional<Target> ready = among(round, hosts, isReady, operation, step, source);
+        if (ready.isEmpty()) {
+            return links.hindrance(best.node())
+                    .map(why -> new Blocked(Obstacle.SLOT, why, NO_SLOT))
+                    .orElseGet(() -> noSlot(round.view().settings().migrationsPerNode(), "on " + best.node()));
+        }
+        Target target = ready.get();
+        // Bandwidth is worth more than an even spread, but less than anything that was asked for.
+        if (links.isKnown() && !Placement.hasWishes(vm.spec(), round.affinity())) {
+            Function<Host, Optional<String>> objections = Placement.objections(vm.spec(), hosts, round.affinity());
+            HealthLevel health = round.view().node(target.node()).orElseThrow().health();
+            long rate = links.rate(target.node());
+            long fastest = hosts.stream()
+                    .filter(host -> host.health() == health && links.rate(host.id()) > rate)
+                    .filter(host ->
+                            isReady.test(host.id()) && objections.apply(host).isEmpty())
+                    .mapToLong(host -> links.rate(host.id()))
+                    .max()
+                    .orElse(rate);
+            if (fastest > rate) {
+                target = among(round, hosts, isReady.and(node -> links.rate(node) >= fastest), operation, step, source)
+                        .orElse(target);
+            }
         }
         return CheckedPlan.veto(round, hosts, vm, source, target.node())
                 .<Decision>map(why -> new Blocked(Obstacle.VETO, why, CheckedPlan.DISAGREEMENT))
                 .orElse(target);
     }
 
+    /** Chooses a target among some hosts. The others stay open, because the VMs on them still attract their partners. */
+    private static Optional<Target> among(
+            Round round,
+            List<Host> hosts,
+            Predicate<NodeId> allowed,
+            Operation operation,
+            OperationStep step,
+            NodeId source) {
+        List<Host> some = hosts.stream()
+                .map(host -> allowed.test(host.id()) ? host : host.full())
+                .toList();
+        Optional<NodeId> reserved = round.reserved(step.vm());
+        return choose(round, some, operation, step, source, reserved) instanceof Target target
+                        && allowed.test(target.node())
+                ? Optional.of(target)
+                : Optional.empty();
+    }
+
+    /** Counts the nodes that are being emptied, have VMs left, and take part in no migration. */
+    private static long unserved(Round round) {
+        return round.running().stream()
+                .filter(Operations::leaves)
+                .flatMap(operation -> operation.node().stream())
+                .filter(node ->
+                        round.migrationsOf(node) == 0 && !round.vms().on(node).isEmpty())
+                .count();
+    }
+
     private static Blocked noSlot(int slots, String where) {
-        return new Blocked(
-                Obstacle.SLOT,
-                slots + " of " + slots + " " + where + " are in use",
-                "wait for other moves to end, or cancel one");
+        return new Blocked(Obstacle.SLOT, slots + " of " + slots + " " + where + " are in use", NO_SLOT);
     }
 
     /** Returns the only node that a step may move its VM to, or empty for any. */

@@ -80,7 +80,7 @@ public final class MoveSteps {
         Instant now = round.view().now();
         if (vm.phase() instanceof Phase.Migrating migrating
                 && migrating.operation().equals(operation.id())) {
-            return OverdueMoves.told(round.view(), step, migrating);
+            return OverdueMoves.told(round.view(), step, vm, migrating);
         }
         if (StorageSteps.isAsked(operation, vm)) {
             return step;

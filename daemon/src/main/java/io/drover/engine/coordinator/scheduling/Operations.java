@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
+import io.drover.model.DesiredState;
 import io.drover.model.DrainStatus;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
@@ -13,6 +14,7 @@ import io.drover.model.OperationKind;
 import io.drover.model.OperationState;
 import io.drover.model.OperationStep;
 import io.drover.model.Phase;
+import io.drover.model.Priority;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.StepState;
@@ -20,9 +22,12 @@ import io.drover.model.TimeOrder;
 import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -48,8 +53,42 @@ public final class Operations {
         return LEAVING.contains(operation.kind());
     }
 
-    /** Advances an operation by one round. */
-    public static void advance(Round round, Operation operation) {
+    /** Advances the operations that do not empty a node, in request order. */
+    public static void advanceOthers(Round round) {
+        round.running().stream()
+                .filter(operation -> !leaves(operation))
+                .forEach(operation -> advance(round, operation));
+    }
+
+    /**
+     * Advances the drains and evacuations. Where they compete for slots and links, the highest waiting priority goes first,
+     * and then the node with the most memory left to move, because it would finish last.
+     */
+    public static void advanceLeaving(Round round) {
+        round.running().stream()
+                .filter(Operations::leaves)
+                .map(operation -> Map.entry(operation, left(round, operation)))
+                .sorted(Map.Entry.comparingByValue(
+                        Comparator.comparing(Left::priority).thenComparingLong(left -> -left.memory)))
+                .toList()
+                .forEach(each -> advance(round, each.getKey()));
+    }
+
+    private record Left(Priority priority, long memory) {}
+
+    private static Left left(Round round, Operation operation) {
+        List<VmSpec> vms = round.vms().placedOn(operation.node().orElseThrow()).stream()
+                .map(VmRecord::spec)
+                .toList();
+        return new Left(
+                vms.stream()
+                        .map(VmSpec::priority)
+                        .min(Comparator.naturalOrder())
+                        .orElse(Priority.NO_AUTO_START),
+                vms.stream().mapToLong(VmSpec::memory).sum());
+    }
+
+    private static void advance(Round round, Operation operation) {
         Operation current = operation;
         if (leaves(current) && !current.cancelRequested()) {
             current = MovePlanner.withLeavingVms(round, current);
@@ -77,8 +116,17 @@ public final class Operations {
         return switch (operation.kind()) {
             case DRAIN, EVACUATE, RESUME, MIGRATE -> MoveSteps.settle(round, operation, step);
             case START -> PowerSteps.settleStart(round, step);
-            case STOP -> PowerSteps.settleStop(round, step);
+            case STOP ->
+                operation.actor().equals(Operation.SELF) && isToRun(round, step)
+                        ? Preemptions.settle(round, operation, step)
+                        : PowerSteps.settleStop(round, step);
         };
+    }
+
+    private static boolean isToRun(Round round, OperationStep step) {
+        return round.vm(step.vm())
+                .filter(vm -> vm.desired() == DesiredState.RUNNING)
+                .isPresent();
     }
 
     private static Operation begin(Round round, Operation operation) {
@@ -124,7 +172,7 @@ public final class Operations {
         boolean stops = round.running().stream()
                 .anyMatch(other ->
                         other.kind() == OperationKind.STOP && other.vm().equals(Optional.of(step.vm())));
-        return stops || MoveSteps.isQueued(round, operation, step);
+        return stops || MovePlanner.isRoomComing(round, step.vm()) || MoveSteps.isQueued(round, operation, step);
     }
 
     /** Fails waiting steps with their wait reason. Cancels running steps and waits for them. */

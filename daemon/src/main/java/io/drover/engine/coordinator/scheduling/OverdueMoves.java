@@ -19,13 +19,16 @@ public final class OverdueMoves {
 
     private OverdueMoves() {}
 
-    /** Returns the running step, with a message added if it is overdue. */
-    static OperationStep told(ClusterView view, OperationStep step, Phase.Migrating migrating) {
+    /** Returns the running step, with a message added if it is overdue or does not converge. */
+    static OperationStep told(ClusterView view, OperationStep step, VmRecord vm, Phase.Migrating migrating) {
         Duration limit = view.settings().migrationTimeout();
         Optional<Instant> due = step.startedAt().map(began -> began.plus(limit).plus(MARGIN));
         boolean isOverdue = due.filter(at -> !view.now().isBefore(at)).isPresent();
-        if (!isOverdue || !step.message().isEmpty()) {
-            return step;
+        if (!isOverdue) {
+            return Links.isLosing(view, vm)
+                    ? step.saying(
+                            "it may not converge: it changes its memory faster than the link copies it", Links.CHOICES)
+                    : step;
         }
         return step.saying(
                 "the hypervisors should have ended it after " + limit.toSeconds() + " s but have not; the VM stays on "

@@ -11,6 +11,8 @@ import io.drover.model.DesiredState;
 import io.drover.model.NodeId;
 import io.drover.model.Phase;
 import io.drover.model.Priority;
+import io.drover.model.Racks;
+import io.drover.model.RuleScope;
 import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
@@ -64,20 +66,24 @@ public final class RuleRepair {
         }
         for (VmRecord vm : round.vms().unsettled()) {
             boolean isNamed = round.affinity().isGrouped(vm.id())
-                    || round.affinity().separated().contains(vm.id());
+                    || round.affinity().paired().contains(vm.id());
             if (isNamed && waits(round, vm)) {
                 found.add(vm.id());
             }
         }
         for (AffinityRule rule : round.view().settings().rules()) {
             if (rule.enforced() && rule.kind() == AffinityRule.Kind.SEPARATE) {
-                byNode(round, rule.vms()).stream()
+                byPlace(round, rule.scope(), rule.vms()).stream()
                         .filter(near -> near.size() > 1)
                         .forEach(found::addAll);
+            } else if (rule.enforced()
+                    && rule.scope() != RuleScope.HOST
+                    && byPlace(round, rule.scope(), rule.vms()).size() > 1) {
+                found.addAll(rule.vms());
             }
         }
         for (Set<VmId> group : round.affinity().groups()) {
-            Collection<List<VmId>> parts = byNode(round, group);
+            Collection<List<VmId>> parts = byPlace(round, RuleScope.HOST, group);
             if (parts.size() > 1) {
                 parts.forEach(found::addAll);
             }
@@ -86,18 +92,19 @@ public final class RuleRepair {
     }
 
     private static Set<VmId> named(Affinity affinity) {
-        Set<VmId> named = new TreeSet<>(affinity.separated());
+        Set<VmId> named = new TreeSet<>(affinity.paired());
         affinity.groups().forEach(named::addAll);
         return named;
     }
 
-    /** Groups VMs by the node they are on or moving to. */
-    private static Collection<List<VmId>> byNode(Round round, Collection<VmId> vms) {
-        Map<NodeId, List<VmId>> found = new HashMap<>();
+    /** Groups VMs by the host, rack or site that they are on or moving to. */
+    private static Collection<List<VmId>> byPlace(Round round, RuleScope scope, Collection<VmId> vms) {
+        Racks racks = round.view().settings().placement().racks();
+        Map<String, List<VmId>> found = new HashMap<>();
         for (VmId vm : vms) {
             round.vm(vm)
                     .flatMap(RuleRepair::destination)
-                    .ifPresent(node -> found.computeIfAbsent(node, unused -> new ArrayList<>())
+                    .ifPresent(node -> found.computeIfAbsent(racks.place(scope, node), unused -> new ArrayList<>())
                             .add(vm));
         }
         return found.values();
@@ -164,6 +171,15 @@ public final class RuleRepair {
         // This start was explicitly requested, so ignore the VM's priority.
         round.put(vm.withSpec(vm.spec().withPriority(Priority.MEDIUM)));
         return round.isArmed() && !NodeStates.isSettling(view) && hasAnswer(round, round.hosts(), Set.of(vm.id()));
+    }
+
+    /** Returns whether a waiting VM's group is moving, or will move to where it fits as a whole. */
+    static boolean movesGroupOf(Round round, VmId vm) {
+        return round.affinity().isGrouped(vm)
+                && (round.affinity().group(vm).stream()
+                                .flatMap(member -> round.operationOn(member).stream())
+                                .anyMatch(AutoMoves::isUnasked)
+                        || hasAnswer(round, round.hosts(), Set.of(vm)));
     }
 
     /** Returns whether any move would help the VMs named in a rule. */

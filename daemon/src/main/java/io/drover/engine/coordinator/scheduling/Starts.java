@@ -128,7 +128,25 @@ public final class Starts {
         if (!asked && vm.spec().priority() == Priority.NO_AUTO_START) {
             return new Answer.Waits("waiting for an operator: its priority says that it is not started by itself");
         }
-        return RebootFailback.awaited(round, vm).<Answer>map(Answer.Waits::new).orElseGet(() -> place(round, vm));
+        return RebootFailback.awaited(round, vm)
+                .or(() -> StartOrder.awaited(round, vm.spec()))
+                .<Answer>map(Answer.Waits::new)
+                .orElseGet(() -> place(round, vm));
+    }
+
+    /** Returns whether a VM has no owner, would start if it had room, and has no memory kept for it. */
+    static boolean isDue(Round round, VmRecord vm) {
+        return vm.phase() instanceof Phase.Stopped
+                && startsByItself(round, vm)
+                && (round.isArmed() || isAskedFor(round, vm.id()))
+                && round.memoryKept(vm.id()).isEmpty();
+    }
+
+    /** Returns whether a VM that is due is known to be off, and neither waits for its host nor is given up. */
+    static boolean isFree(Round round, VmRecord vm) {
+        return !FailureHistory.areTooMany(vm, round.view())
+                && Whereabouts.of(round.view(), vm.id(), vm.phase().node()) instanceof Whereabouts.Off
+                && RebootFailback.awaited(round, vm).isEmpty();
     }
 
     private static boolean isBehind(ClusterView view, VmId vm, NodeId node) {
@@ -159,10 +177,15 @@ public final class Starts {
 
     private static Answer place(Round round, VmRecord vm) {
         Optional<NodeId> intended = round.memoryKept(vm.id()).or(() -> RebootFailback.first(round, vm));
+        return round.unreserved(vm.id(), () -> place(round, vm, intended));
+    }
+
+    private static Answer place(Round round, VmRecord vm, Optional<NodeId> intended) {
         Set<NodeId> overloaded = round.overloaded();
         Choice choice = place(round, vm, overloaded, intended);
         if (choice instanceof Choice.Chosen chosen) {
-            return new Answer.Place(chosen);
+            boolean isPlanned = round.reserved(vm.id()).equals(Optional.of(chosen.target()));
+            return new Answer.Place(isPlanned ? new Choice.Chosen(chosen.target(), JointPlan.WHY) : chosen);
         }
         if (!overloaded.isEmpty() && place(round, vm, Set.of(), intended) instanceof Choice.Chosen chosen) {
             return new Answer.Waits(forSlot(round.view(), chosen.target()));

@@ -2,9 +2,7 @@ package io.drover.engine.coordinator.status;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.placement.Affinity;
 import io.drover.engine.placement.Host;
-import io.drover.engine.placement.Party;
 import io.drover.engine.placement.Placement;
 import io.drover.model.AffinityRule;
 import io.drover.model.ByteCount;
@@ -12,17 +10,18 @@ import io.drover.model.DesiredState;
 import io.drover.model.MigrationResult;
 import io.drover.model.NodeId;
 import io.drover.model.Phase;
-import io.drover.model.Summaries;
 import io.drover.model.VmFailure;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmState;
+import io.drover.model.text.Summaries;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Explains a VM's placement, or why it has none.
@@ -90,6 +89,9 @@ public record Explanation(List<String> sentences, List<Candidate> candidates) {
         if (!vm.spec().preferredOwners().isEmpty()) {
             wishes.add("it prefers " + Summaries.names(vm.spec().preferredOwners()));
         }
+        if (!vm.spec().startAfter().isEmpty()) {
+            wishes.add("it starts after " + Summaries.names(vm.spec().startAfter()));
+        }
         for (AffinityRule rule : view.settings().rules()) {
             if (rule.vms().contains(vm.id())) {
                 List<VmId> others = rule.vms().stream()
@@ -97,7 +99,7 @@ public record Explanation(List<String> sentences, List<Candidate> candidates) {
                         .toList();
                 wishes.add("rule '" + rule.name() + "' keeps it "
                         + (rule.kind() == AffinityRule.Kind.TOGETHER ? "with " : "apart from ")
-                        + Summaries.names(others) + (rule.enforced() ? "" : " where possible"));
+                        + Summaries.names(others) + rule.scopeText() + (rule.enforced() ? "" : " where possible"));
             }
         }
         return wishes;
@@ -126,15 +128,16 @@ public record Explanation(List<String> sentences, List<Candidate> candidates) {
     }
 
     private static List<Candidate> candidates(VmRecord vm, ClusterView view) {
-        Affinity affinity = Affinity.of(view.settings().rules());
+        Round round = new Round(view);
+        Function<Host, Optional<String>> objections = Placement.objections(vm.spec(), round.hosts(), round.affinity());
         Set<NodeId> here = vm.phase().nodes();
         List<Candidate> candidates = new ArrayList<>();
-        for (Host host : new Round(view).hosts()) {
+        for (Host host : round.hosts()) {
             if (here.contains(host.id()) && !(vm.phase() instanceof Phase.Stopped)) {
                 candidates.add(new Candidate(host.id(), true, "it is there"));
                 continue;
             }
-            Optional<String> objection = Placement.objection(Party.of(vm.spec()), host, affinity, Set.of());
+            Optional<String> objection = objections.apply(host);
             candidates.add(
                     new Candidate(host.id(), objection.isEmpty(), objection.orElseGet(() -> speaksFor(vm, host))));
         }

@@ -7,8 +7,8 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.placement.Affinity;
 import io.drover.engine.placement.Host;
 import io.drover.model.AffinityRule;
-import io.drover.model.NodeId;
 import io.drover.model.Phase;
+import io.drover.model.RuleScope;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import java.util.ArrayList;
@@ -40,10 +40,12 @@ public final class RuleStates {
         List<Broken> broken = new ArrayList<>();
         Round round = new Round(view);
         for (AffinityRule rule : view.settings().rules()) {
-            Map<NodeId, SortedSet<VmId>> places = places(rule, view);
+            Map<String, SortedSet<VmId>> places = places(rule, view);
             if (!holds(rule, places)) {
                 String where = places.entrySet().stream()
-                        .map(place -> text(place.getValue()) + " on " + place.getKey())
+                        .map(place -> text(place.getValue())
+                                + (rule.scope() == RuleScope.HOST ? " on " : " in ")
+                                + place.getKey())
                         .collect(Collectors.joining("; "));
                 broken.add(new Broken(rule, where, why(rule, round)));
             }
@@ -51,18 +53,23 @@ public final class RuleStates {
         return broken;
     }
 
-    private static boolean holds(AffinityRule rule, Map<NodeId, SortedSet<VmId>> places) {
+    private static boolean holds(AffinityRule rule, Map<String, SortedSet<VmId>> places) {
         return rule.kind() == AffinityRule.Kind.TOGETHER
                 ? places.size() <= 1
                 : places.values().stream().allMatch(vms -> vms.size() == 1);
     }
 
-    private static Map<NodeId, SortedSet<VmId>> places(AffinityRule rule, ClusterView view) {
-        Map<NodeId, SortedSet<VmId>> places = new TreeMap<>();
+    private static Map<String, SortedSet<VmId>> places(AffinityRule rule, ClusterView view) {
+        Map<String, SortedSet<VmId>> places = new TreeMap<>();
         for (VmId name : rule.vms()) {
             VmRecord vm = view.vms().get(name);
             if (vm != null && !(vm.phase() instanceof Phase.Stopped)) {
-                places.computeIfAbsent(vm.phase().node().orElseThrow(), unused -> new TreeSet<>())
+                places.computeIfAbsent(
+                                view.settings()
+                                        .placement()
+                                        .racks()
+                                        .place(rule.scope(), vm.phase().node().orElseThrow()),
+                                unused -> new TreeSet<>())
                         .add(name);
             }
         }
@@ -80,8 +87,9 @@ public final class RuleStates {
         if (!round.isArmed()) {
             return "the cluster is disarmed";
         }
-        Affinity affinity = round.affinity();
-        Optional<String> contradiction = affinity.contradictions().stream()
+        Optional<String> contradiction = Affinity.contradictions(
+                        round.view().settings().rules())
+                .stream()
                 .filter(text -> rule.vms().stream().anyMatch(vm -> text.contains(vm.value())))
                 .findFirst();
         if (contradiction.isPresent()) {

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -22,6 +23,7 @@ import java.util.TreeSet;
  * @param knownSince when this coordinator learned of each node's current incarnation
  * @param sessionlessSince for each node that has no session now, when that was first seen
  * @param startingSince for each VM that is starting or due to start, when that was first seen
+ * @param warmingUp the VMs that were seen to start, and have not run for their {@code readyAfter} yet
  * @param votersKnownSince when the current voter set was first seen to be known; empty while it is not
  * @param leaseKnownSince since when every node that is not gone has reported using the current lease terms; empty while
  *     some do not
@@ -38,6 +40,7 @@ public record Findings(
         SortedMap<NodeId, Instant> knownSince,
         SortedMap<NodeId, Instant> sessionlessSince,
         SortedMap<VmId, Instant> startingSince,
+        Set<VmId> warmingUp,
         Optional<Instant> votersKnownSince,
         Optional<Instant> leaseKnownSince,
         Optional<Instant> cutOffAt,
@@ -52,6 +55,7 @@ public record Findings(
             new TreeMap<>(),
             new TreeMap<>(),
             new TreeMap<>(),
+            Set.of(),
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
@@ -64,6 +68,7 @@ public record Findings(
         knownSince = sorted(knownSince);
         sessionlessSince = sorted(sessionlessSince);
         startingSince = sorted(startingSince);
+        warmingUp = Set.copyOf(warmingUp);
         votersOnDisk = sorted(votersOnDisk);
         SortedMap<NodeId, SortedMap<NodeId, Long>> copies = new TreeMap<>();
         revocations.forEach((voter, known) -> copies.put(voter, sorted(known)));

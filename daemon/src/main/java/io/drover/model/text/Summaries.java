@@ -1,4 +1,4 @@
-package io.drover.model;
+package io.drover.model.text;
 
 import java.util.List;
 import java.util.stream.Collectors;

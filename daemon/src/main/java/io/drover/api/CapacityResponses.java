@@ -1,0 +1,41 @@
+package io.drover.api;
+
+import io.drover.engine.coordinator.scheduling.SpareRoom;
+import io.drover.engine.coordinator.status.QuorumView;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.FailureImpact;
+import io.drover.model.NodeId;
+import io.drover.model.VmSpec;
+import io.drover.proto.v1.GetCapacityResponse;
+import io.drover.proto.v1.HostLoss;
+import java.util.List;
+
+/** Builds the response that says how many hosts may fail. Pure. */
+public final class CapacityResponses {
+
+    private CapacityResponses() {}
+
+    public static GetCapacityResponse of(ClusterView view) {
+        List<FailureImpact> worst = SpareRoom.worstLosses(view);
+        int byRoom = (int)
+                worst.stream().takeWhile(loss -> loss.homeless().isEmpty()).count();
+        int byQuorum = Math.max(0, QuorumView.of(view).spare());
+        GetCapacityResponse.Builder answer = GetCapacityResponse.newBuilder()
+                .setTolerated(Math.min(byRoom, byQuorum))
+                .setToleratedByRoom(byRoom)
+                .setToleratedByQuorum(byQuorum)
+                .setSpareHosts(view.settings().placement().spareHosts());
+        worst.forEach(loss -> answer.addWorst(HostLoss.newBuilder()
+                .addAllNodes(loss.nodes().stream().map(NodeId::value).toList())
+                .addAllHomeless(names(loss.homeless()))
+                .setHomelessMemory(loss.homelessMemory())
+                .addAllBarred(names(loss.barred()))
+                .setMemoryFree(loss.memoryFree())
+                .setExhaustive(loss.isExhaustive())));
+        return answer.build();
+    }
+
+    private static List<String> names(List<VmSpec> vms) {
+        return vms.stream().map(vm -> vm.id().value()).sorted().toList();
+    }
+}

@@ -1,0 +1,233 @@
+package io.drover.cli;
+
+import io.drover.api.json.ProtoJson;
+import io.drover.cli.client.ClusterClient;
+import io.drover.cli.output.Printer;
+import io.drover.cli.output.Quantities;
+import io.drover.cli.output.StateLabels;
+import io.drover.cli.output.Table;
+import io.drover.cli.shell.CommandException;
+import io.drover.cli.shell.ExitCode;
+import io.drover.model.text.NameMatch;
+import io.drover.model.text.NearMiss;
+import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.MaintenanceRecord;
+import io.drover.proto.v1.MaintenanceStage;
+import io.drover.proto.v1.NodeState;
+import io.drover.proto.v1.NodeStatus;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code drover maintenance}. The cluster keeps the progress; the work is done where the command is typed. */
+@Command(
+        name = "maintenance",
+        description = "Works on one host after the other: drains it, runs a command, waits for it and takes it back.",
+        subcommands = {
+            MaintenanceCommand.Begin.class,
+            MaintenanceCommand.Status.class,
+            MaintenanceCommand.Pause.class,
+            MaintenanceCommand.Resume.class,
+            MaintenanceCommand.Cancel.class
+        })
+final class MaintenanceCommand {
+
+    /** A command that changes the record of the run. */
+    abstract static class Change extends WriteCommand {
+
+        /** Returns the record of a run that has not ended. */
+        final MaintenanceRecord unfinished(ClusterClient client) {
+            MaintenanceRecord run = MaintenanceRun.read(client);
+            if (run.getPendingCount() == 0) {
+                throw CommandException.of(
+                        ExitCode.REFUSED,
+                        "nothing was changed",
+                        "no maintenance run is under way",
+                        "drover maintenance status");
+            }
+            return run;
+        }
+
+        /** Shows the change, asks, and stores it. Returns the exit code if the command ends here. */
+        final Optional<ExitCode> store(ClusterClient client, String title, MaintenanceRecord.Builder next) {
+            MaintenanceRecord run = next.setRevision(next.getRevision() + 1).build();
+            if (isDryRun()) {
+                MaintenanceRun.store(this, client, run, true);
+                return Optional.of(dryRun(title, run));
+            }
+            program().note(title);
+            if (program().asks() && !confirmed()) {
+                return Optional.of(ExitCode.FAILED);
+            }
+            MaintenanceRun.store(this, client, run, false);
+            return Optional.empty();
+        }
+    }
+
+    /** {@code drover maintenance run}. */
+    @Command(
+            name = "run",
+            description = {
+                "Begins a run, and works through it until it ends or is paused.",
+                "A host whose command fails stays drained. Exit code 1: a host failed, or the run has not ended."
+            })
+    static final class Begin extends Change {
+
+        @Mixin
+        private MaintenanceRun.Work work = new MaintenanceRun.Work();
+
+        @Option(
+                names = "--nodes",
+                split = ",",
+                paramLabel = "NODE",
+                description = "The hosts, in this order. Default: all that are up.")
+        private List<String> nodes = List.of();
+
+        @Override
+        ExitCode run(ClusterClient client) {
+            MaintenanceRecord last = MaintenanceRun.read(client);
+            if (last.getPendingCount() > 0) {
+                throw CommandException.of(
+                        ExitCode.REFUSED,
+                        "no maintenance run was begun",
+                        "the last one has " + Quantities.count(last.getPendingCount(), "host") + " left",
+                        "go on with it: drover maintenance resume --command C",
+                        "or end it: drover maintenance cancel");
+            }
+            List<String> hosts = hosts(client.status());
+            MaintenanceRun run = new MaintenanceRun(this, client, work);
+            MaintenanceRecord.Builder first = MaintenanceRecord.newBuilder()
+                    .setRevision(last.getRevision())
+                    .setRunner(run.name())
+                    .setStage(MaintenanceStage.MAINTENANCE_STAGE_WAITING)
+                    .addAllPending(hosts);
+            return store(client, "work on " + String.join(", ", hosts) + ", one after the other", first)
+                    .orElseGet(run::proceed);
+        }
+
+        private List<String> hosts(GetStatusResponse status) {
+            List<String> up = status.getNodesList().stream()
+                    .filter(node -> !node.getWitness() && node.getState() == NodeState.NODE_STATE_UP)
+                    .map(NodeStatus::getName)
+                    .toList();
+            if (up.size() < 2) {
+                throw CommandException.of(
+                        ExitCode.REFUSED,
+                        "no maintenance run was begun",
+                        "fewer than two hosts are up, so VMs have nowhere to go",
+                        "drover status");
+            }
+            return nodes.isEmpty()
+                    ? up
+                    : nodes.stream()
+                            .map(node -> NameMatch.ofNode(node, up)
+                                    .orElseThrow(() -> CommandException.of(
+                                            ExitCode.USAGE,
+                                            "no maintenance run was begun",
+                                            "there is no host '" + node + "' that is up" + NearMiss.hint(node, up),
+                                            "drover node list")))
+                            .distinct()
+                            .toList();
+        }
+    }
+
+    /** {@code drover maintenance resume}. */
+    @Command(
+            name = "resume",
+            description = "Goes on with a run, from any machine. A command that was interrupted runs again.")
+    static final class Resume extends Change {
+
+        @Mixin
+        private MaintenanceRun.Work work = new MaintenanceRun.Work();
+
+        @Option(names = "--force", description = "Take the run over from a process that was killed.")
+        private boolean force;
+
+        @Override
+        ExitCode run(ClusterClient client) {
+            MaintenanceRecord last = unfinished(client);
+            if (!last.getRunner().isEmpty() && !force) {
+                throw CommandException.of(
+                        ExitCode.REFUSED,
+                        "nothing was changed",
+                        "the run belongs to " + last.getRunner(),
+                        "if that process has ended, add --force");
+            }
+            MaintenanceRun run = new MaintenanceRun(this, client, work);
+            return store(
+                            client,
+                            "go on with " + String.join(", ", last.getPendingList()),
+                            last.toBuilder().setRunner(run.name()).setPaused(false))
+                    .orElseGet(run::proceed);
+        }
+    }
+
+    /** {@code drover maintenance pause}. */
+    @Command(name = "pause", description = "Makes the run stop once its current host is back.")
+    static final class Pause extends Change {
+
+        @Override
+        ExitCode run(ClusterClient client) {
+            return store(
+                            client,
+                            "pause the run before its next host",
+                            unfinished(client).toBuilder().setPaused(true))
+                    .orElseGet(() -> Status.show(program(), client));
+        }
+    }
+
+    /** {@code drover maintenance cancel}. */
+    @Command(
+            name = "cancel",
+            description = "Ends the run. A drain or a command that has begun goes on, and its host stays drained.")
+    static final class Cancel extends Change {
+
+        @Override
+        ExitCode run(ClusterClient client) {
+            MaintenanceRecord last = unfinished(client);
+            MaintenanceRecord.Builder next =
+                    last.toBuilder().clearPending().clearRunner().clearPaused();
+            if (last.getStage() != MaintenanceStage.MAINTENANCE_STAGE_WAITING) {
+                next.putFailed(last.getPending(0), "the run was cancelled; it stays drained");
+            }
+            return store(client, "end the run without " + String.join(", ", last.getPendingList()), next)
+                    .orElseGet(() -> Status.show(program(), client));
+        }
+    }
+
+    /** {@code drover maintenance status}. */
+    @Command(name = "status", description = "Shows the current or last run.")
+    static final class Status extends BaseCommand.Client {
+
+        @Override
+        ExitCode run(ClusterClient client) {
+            return show(program(), client);
+        }
+
+        static ExitCode show(Drover program, ClusterClient client) {
+            MaintenanceRecord run = MaintenanceRun.read(client);
+            Table table = new Table().column("NODE").column("STATE").column("MESSAGE");
+            run.getDoneList().forEach(node -> table.row(node, "Done", ""));
+            new TreeMap<>(run.getFailedMap()).forEach((node, why) -> table.row(node, "Failed", why));
+            for (int i = 0; i < run.getPendingCount(); i++) {
+                String by = run.getRunner().isEmpty()
+                        ? "stopped: drover maintenance resume --command C"
+                        : "by " + run.getRunner();
+                table.row(
+                        run.getPending(i),
+                        i == 0 ? StateLabels.of(run.getStage()) : "Waiting",
+                        i == 0 ? by + (run.getPaused() ? "; paused" : "") : "");
+            }
+            Printer printer = program.printer();
+            printer.print(
+                    () -> ProtoJson.tree(run),
+                    () -> table.isEmpty()
+                            ? List.of("no host was or is being worked on")
+                            : table.lines(printer.colours()));
+            return ExitCode.DONE;
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package io.drover.cli.shell;
+
+import io.drover.model.text.DurationText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** An operator's command line, run by the system's shell without input. Its output goes to the notes. */
+public record ShellCommand(String line, Surroundings surroundings) {
+
+    /** A process that the command leaves behind may keep its output open. */
+    private static final Duration LAST_OUTPUT = Duration.ofSeconds(1);
+
+    /**
+     * Runs it to its end, or ends it and its descendants at the limit.
+     *
+     * @return how it failed, worded to follow "the command"; empty if it exited with 0
+     */
+    public Optional<String> run(Map<String, String> variables, Duration limit) {
+        boolean isWindows = System.getProperty("os.name", "").startsWith("Windows");
+        ProcessBuilder builder =
+                new ProcessBuilder(isWindows ? List.of("cmd.exe", "/c", line) : List.of("sh", "-c", line));
+        builder.redirectErrorStream(true).environment().putAll(variables);
+        try {
+            Process process = builder.start();
+            process.getOutputStream().close();
+            Thread copier = new Thread(() -> copy(process.getInputStream()), "command-output");
+            copier.setDaemon(true);
+            copier.start();
+            if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+                List<ProcessHandle> descendants = process.descendants().toList();
+                process.destroyForcibly();
+                descendants.forEach(ProcessHandle::destroyForcibly);
+                return Optional.of("did not end within " + DurationText.format(limit));
+            }
+            copier.join(LAST_OUTPUT.toMillis());
+            return process.exitValue() == 0 ? Optional.empty() : Optional.of("exited with " + process.exitValue());
+        } catch (IOException e) {
+            return Optional.of("could not be started: " + e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw CommandException.of(ExitCode.FAILED, "the command was interrupted", "");
+        }
+    }
+
+    private void copy(InputStream output) {
+        try (output) {
+            output.transferTo(surroundings.err());
+        } catch (IOException ended) {
+            // The stream is closed when the process is ended at its limit.
+            return;
+        }
+    }
+}

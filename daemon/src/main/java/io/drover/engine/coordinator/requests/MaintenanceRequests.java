@@ -1,0 +1,69 @@
+package io.drover.engine.coordinator.requests;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.Plan;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.Limits;
+import io.drover.model.Maintenance;
+import io.drover.model.Problem;
+import io.drover.model.ProblemKind;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Keeps the record of a maintenance run. Its revision lets only one of two competing clients go on. */
+final class MaintenanceRequests {
+
+    /** In characters. The record is part of the settings, which every agent reads. */
+    private static final int TEXT_MAX = 200;
+
+    private MaintenanceRequests() {}
+
+    static Verdict set(ClusterView view, Request.SetMaintenance request) {
+        String what = "the maintenance run is not changed";
+        Optional<Maintenance> stored = view.settings().maintenance();
+        Maintenance next = request.next();
+        boolean isRepeated = stored.equals(Optional.of(next));
+        if (!isRepeated && next.revision() != stored.map(Maintenance::revision).orElse(0L) + 1) {
+            return Verdicts.refused(what, "somebody else has just changed it", "drover maintenance status");
+        }
+        if (next.pending().size() + next.done().size() + next.failed().size() > Limits.NODES
+                || Stream.concat(Stream.of(next.runner()), next.failed().values().stream())
+                        .anyMatch(text -> text.length() > TEXT_MAX)) {
+            return new Verdict.Refused(Problem.of(
+                    ProblemKind.USAGE,
+                    what,
+                    "it is too large (expected: at most " + Limits.NODES + " nodes, and texts of " + TEXT_MAX
+                            + " characters)"));
+        }
+        if (request.context().dryRun()) {
+            return new Verdict.Planned(Plan.EMPTY);
+        }
+        Round round = new Round(view);
+        if (!isRepeated) {
+            round.put(
+                    view.settings().withMaintenance(next),
+                    Reason.of(
+                                    Severity.INFO,
+                                    Topic.OPERATION,
+                                    Reason.CLUSTER,
+                                    "maintenance: " + text(next) + Verdicts.because(request.context()))
+                            .by(request.context().actor()));
+        }
+        return new Verdict.Accepted(round.together(Optional.empty()), Optional.empty(), Plan.EMPTY);
+    }
+
+    private static String text(Maintenance run) {
+        String counts = run.done().size() + " done, " + run.failed().size() + " failed, "
+                + run.pending().size() + " left";
+        if (run.pending().isEmpty()) {
+            return "ended, " + counts;
+        }
+        String state =
+                run.runner().isEmpty() ? "stopped at " : run.stage().name().toLowerCase(Locale.ROOT) + " ";
+        return state + run.pending().get(0) + ", " + counts + (run.isPaused() ? ", paused" : "");
+    }
+}

@@ -1,0 +1,72 @@
+package io.drover.engine.coordinator.requests;
+
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.placement.Affinity;
+import io.drover.model.AffinityRule;
+import io.drover.model.FeatureLevel;
+import io.drover.model.Racks;
+import io.drover.model.RuleScope;
+import io.drover.model.VmId;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Refuses new rules that no placement can satisfy, or that an older coordinator would misread. */
+final class RuleChecks {
+
+    private RuleChecks() {}
+
+    static Optional<Verdict> refusal(ClusterView view, String what, List<AffinityRule> rules) {
+        List<AffinityRule> known = view.settings().rules();
+        List<AffinityRule> added =
+                rules.stream().filter(rule -> !known.contains(rule)).toList();
+        if (view.settings().featureLevel() < FeatureLevel.RULE_SCOPES
+                && added.stream().anyMatch(rule -> rule.scope() != RuleScope.HOST)) {
+            return Optional.of(Verdicts.refused(
+                    what,
+                    "older versions of Drover would apply the rule to hosts, and the cluster still admits them",
+                    "once all nodes run this version: drover upgrade commit"));
+        }
+        // Earlier versions stored contradictions, and their backups must still restore. That happens while disarmed.
+        if (added.isEmpty() || !view.settings().failover().isArmed(view.now())) {
+            return Optional.empty();
+        }
+        Set<String> old = Set.copyOf(Affinity.contradictions(known));
+        return Stream.concat(
+                        Affinity.contradictions(rules).stream().filter(text -> !old.contains(text)),
+                        added.stream().flatMap(rule -> againstOwners(view, rule).stream()))
+                .findFirst()
+                .map(why -> Verdicts.refused(what, why, "change or remove one of the two", "drover rules list"));
+    }
+
+    /** Describes two VMs that a rule keeps together although their possible owners have no place in common. */
+    private static Optional<String> againstOwners(ClusterView view, AffinityRule rule) {
+        if (!rule.enforced() || rule.kind() != AffinityRule.Kind.TOGETHER) {
+            return Optional.empty();
+        }
+        Racks racks = view.settings().placement().racks();
+        Map<Set<String>, VmId> seen = new LinkedHashMap<>();
+        for (VmId vm : rule.vms()) {
+            Set<String> places = view.vm(vm).stream()
+                    .flatMap(record -> record.spec().possibleOwners().stream())
+                    .map(node -> racks.place(rule.scope(), node))
+                    .collect(Collectors.toSet());
+            if (places.isEmpty() || seen.containsKey(places)) {
+                continue;
+            }
+            for (Map.Entry<Set<String>, VmId> other : seen.entrySet()) {
+                if (Collections.disjoint(places, other.getKey())) {
+                    return Optional.of("rule '" + rule.name() + "' keeps " + other.getValue() + " and " + vm
+                            + " together" + rule.scopeText() + ", and their possibleOwners keep them apart");
+                }
+            }
+            seen.put(places, vm);
+        }
+        return Optional.empty();
+    }
+}

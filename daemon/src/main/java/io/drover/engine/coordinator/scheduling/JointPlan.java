@@ -1,0 +1,205 @@
+package io.drover.engine.coordinator.scheduling;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.Reports;
+import io.drover.engine.placement.Demand;
+import io.drover.engine.placement.Host;
+import io.drover.engine.placement.Planner;
+import io.drover.engine.placement.Solution;
+import io.drover.model.DesiredState;
+import io.drover.model.GuestReport;
+import io.drover.model.NodeId;
+import io.drover.model.Operation;
+import io.drover.model.OperationKind;
+import io.drover.model.OperationStep;
+import io.drover.model.Phase;
+import io.drover.model.StepState;
+import io.drover.model.Topic;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/**
+ * Plans all VMs that wait to start or to leave a node together. While placing them one after the other finds room for
+ * all, it does nothing. Otherwise it reserves each VM's place for this round, and moves or shuts down other VMs to make
+ * room. Nothing of the plan is stored: every round plans anew, from the hosts as they will be when the current moves end.
+ */
+public final class JointPlan {
+
+    /** The reason for a target that the plan has reserved. */
+    static final String WHY = "this way the most VMs fit";
+
+    /** About 2 ms, because a full cluster repeats the plan in every round. See {@link Planner}. */
+    private static final long EFFORT = 200_000;
+
+    private JointPlan() {}
+
+    /** Reserves places and begins the moves that make room. */
+    public static void advance(Round round) {
+        if (NodeStates.isSettling(round.view())) {
+            return;
+        }
+        List<VmRecord> starting = round.vms().unsettled().stream()
+                .filter(vm -> Starts.isDue(round, vm))
+                .toList();
+        List<Operation> emptying = round.running().stream()
+                .filter(operation -> Operations.leaves(operation) && !operation.cancelRequested())
+                .filter(operation -> !ShutdownDrain.freezes(round, operation))
+                .map(operation -> MovePlanner.withLeavingVms(round, operation))
+                .toList();
+        if (starting.isEmpty() && emptying.isEmpty()) {
+            return;
+        }
+        List<Host> hosts = round.hosts();
+        List<Demand> leaving = new ArrayList<>();
+        emptying.forEach(operation -> leaving.addAll(leaving(round, hosts, operation)));
+        if (spreads(round, hosts, with(round, hosts, leaving, starting))) {
+            return;
+        }
+        List<VmRecord> ready = starting.stream()
+                .filter(vm -> Starts.isFree(round, vm) && !RuleRepair.movesGroupOf(round, vm.id()))
+                .toList();
+        carryOut(round, plan(round, settled(round, hosts), with(round, hosts, leaving, ready)));
+    }
+
+    private static List<Demand> with(Round round, List<Host> hosts, List<Demand> leaving, List<VmRecord> starting) {
+        List<Demand> all = new ArrayList<>(leaving);
+        all.addAll(Demand.of(starting.stream().map(VmRecord::spec).toList(), hosts, round.affinity()));
+        return all;
+    }
+
+    private static void carryOut(Round round, Solution plan) {
+        // A move that has to wait for an earlier one is vetoed here, and planned again in a later round.
+        plan.shifts().forEach(shift -> AutoMoves.begin(round, List.of(shift.move()), Topic.MIGRATION, shift.why()));
+        for (Solution.Placed placed : plan.placed()) {
+            placed.demand().party().movers().forEach(vm -> round.reserve(vm.id(), placed.target()));
+        }
+        if (plan.shifts().isEmpty()) {
+            Preemptions.advance(round, plan);
+        }
+    }
+
+    /** Returns the plan for emptying one node, or empty if placing one VM after the other will do. */
+    static Optional<Solution> of(Round round, List<Host> hosts, Operation operation) {
+        List<Demand> demands = leaving(round, hosts, operation);
+        return spreads(round, hosts, demands) ? Optional.empty() : Optional.of(plan(round, hosts, demands));
+    }
+
+    /** Returns whether other VMs would move or shut down for a VM that is to start and fits nowhere now. */
+    public static boolean makesRoom(Round round, VmSpec vm) {
+        List<Host> hosts = round.hosts();
+        Solution plan = plan(round, hosts, Demand.of(List.of(vm), hosts, round.affinity()));
+        return !NodeStates.isSettling(round.view())
+                && plan.left().stream()
+                        .allMatch(
+                                demand -> Preemptions.find(round, demand, hosts).isPresent());
+    }
+
+    private static boolean spreads(Round round, List<Host> hosts, List<Demand> demands) {
+        return new Planner(hosts, round.affinity(), node -> List.of(), 0)
+                .spread(demands)
+                .left()
+                .isEmpty();
+    }
+
+    private static Solution plan(Round round, List<Host> hosts, List<Demand> demands) {
+        Set<VmId> resting = AutoMoves.recentlyHandled(round);
+        Function<NodeId, List<VmSpec>> movable = node -> round.vms().placedOn(node).stream()
+                .filter(vm -> round.isArmed() && !resting.contains(vm.id()) && AutoMoves.isSteady(round, vm))
+                .map(VmRecord::spec)
+                .toList();
+        return new Planner(hosts, round.affinity(), movable, EFFORT).plan(demands);
+    }
+
+    /** Returns the demands of the VMs that still wait to leave an operation's node. */
+    private static List<Demand> leaving(Round round, List<Host> hosts, Operation operation) {
+        Map<VmId, OperationStep> waiting = new HashMap<>();
+        List<VmSpec> vms = new ArrayList<>();
+        for (OperationStep step : operation.steps()) {
+            round.vm(step.vm())
+                    .filter(vm -> step.state() == StepState.WAITING && vm.desired() == DesiredState.RUNNING)
+                    .filter(vm -> vm.phase() instanceof Phase.Placed placed
+                            && operation.node().equals(Optional.of(placed.owner())))
+                    // Another operation may have planned a place for it already.
+                    .filter(vm -> round.operationOn(vm.id())
+                            .filter(other -> !other.id().equals(operation.id()))
+                            .isEmpty())
+                    .ifPresent(vm -> {
+                        waiting.put(vm.id(), step);
+                        vms.add(vm.spec());
+                    });
+        }
+        List<Demand> demands = new ArrayList<>();
+        for (Demand demand : Demand.of(vms, hosts, round.affinity())) {
+            OperationStep step =
+                    Objects.requireNonNull(waiting.get(demand.first().id()));
+            demands.add(new Demand(
+                    demand.party(),
+                    Destinations.refusedBy(round, operation, step),
+                    operation.target().map(Set::of).orElse(demand.only())));
+        }
+        return demands;
+    }
+
+    /** Returns the hosts without the VMs that are leaving them, or have just left and are still in their reports. */
+    private static List<Host> settled(Round round, List<Host> hosts) {
+        Set<VmId> unsettled = new TreeSet<>();
+        round.vms().unsettled().forEach(vm -> unsettled.add(vm.id()));
+        round.running().stream()
+                .filter(operation -> operation.kind() == OperationKind.MIGRATE)
+                .flatMap(operation -> operation.steps().stream())
+                .forEach(step -> unsettled.add(step.vm()));
+        Map<NodeId, Set<VmId>> candidates = new HashMap<>();
+        for (VmId vm : unsettled) {
+            round.vm(vm)
+                    .flatMap(record -> record.phase().node())
+                    .ifPresent(node -> candidates
+                            .computeIfAbsent(node, unused -> new TreeSet<>())
+                            .add(vm));
+        }
+        List<Host> settled = new ArrayList<>();
+        for (Host host : hosts) {
+            Set<VmId> names = new TreeSet<>(candidates.getOrDefault(host.id(), Set.of()));
+            names.addAll(round.vms().node(host.id()).unplaced());
+            Host next = host;
+            for (VmId name : names) {
+                Optional<VmRecord> vm = round.vm(name).filter(record -> frees(round, record, host.id()));
+                next = vm.isPresent() ? next.without(vm.get().spec()) : next;
+            }
+            settled.add(next);
+        }
+        return settled;
+    }
+
+    private static boolean frees(Round round, VmRecord vm, NodeId node) {
+        if (Reports.guest(round.view(), vm.id(), node)
+                .filter(GuestReport::isInMemory)
+                .isEmpty()) {
+            return false;
+        }
+        if (vm.phase() instanceof Phase.Migrating migrating) {
+            return migrating.source().equals(node);
+        }
+        if (vm.phase() instanceof Phase.Placed placed && placed.owner().equals(node)) {
+            boolean isToMove = round.operationOn(vm.id())
+                    .filter(AutoMoves::isUnasked)
+                    .flatMap(operation -> operation.step(vm.id()))
+                    .filter(step -> step.source().equals(Optional.of(node)))
+                    .isPresent();
+            return isToMove || (vm.stopRequest().isPresent() && !vm.failed());
+        }
+        return vm.phase() instanceof Phase.Stopped
+                ? vm.desired() == DesiredState.RUNNING
+                : vm.lastMigration().filter(last -> last.source().equals(node)).isPresent();
+    }
+}

@@ -1,0 +1,79 @@
+package io.drover.engine.placement;
+
+import io.drover.model.NodeId;
+import io.drover.model.Priority;
+import io.drover.model.VmId;
+import io.drover.model.VmSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * A party of VMs that needs a host. No open host may have any of them yet.
+ *
+ * @param party its first VM is the most important one
+ * @param barred hosts to exclude even if open
+ * @param only the acceptable hosts; empty for any
+ */
+public record Demand(Party party, Set<NodeId> barred, Set<NodeId> only) {
+
+    public Demand {
+        barred = Set.copyOf(barred);
+        only = Set.copyOf(only);
+    }
+
+    /** Returns the demands of VMs that may go to any open host. A group goes to where its other members are. */
+    public static List<Demand> of(List<VmSpec> vms, List<Host> hosts, Affinity affinity) {
+        List<Demand> demands = new ArrayList<>(vms.size());
+        Map<VmId, List<VmSpec>> groups = new TreeMap<>();
+        for (VmSpec vm : vms) {
+            if (affinity.isGrouped(vm.id())) {
+                groups.computeIfAbsent(affinity.group(vm.id()).first(), unused -> new ArrayList<>())
+                        .add(vm);
+            } else {
+                demands.add(new Demand(Party.of(vm), Set.of(), Set.of()));
+            }
+        }
+        groups.forEach((first, movers) -> {
+            movers.sort(VmSpec.MOST_IMPORTANT_FIRST);
+            Set<NodeId> anchors = hosts.stream()
+                    .filter(host -> host.closed().isEmpty())
+                    .filter(host -> affinity.group(first).stream().anyMatch(host.vms()::contains))
+                    .map(Host::id)
+                    .collect(Collectors.toSet());
+            demands.add(new Demand(new Party(movers, Set.of()), Set.of(), anchors));
+        });
+        return demands;
+    }
+
+    /** Returns the VM that names the party. */
+    public VmSpec first() {
+        return party.movers().get(0);
+    }
+
+    Priority priority() {
+        return first().priority();
+    }
+
+    long memory() {
+        return party.memory();
+    }
+
+    boolean allows(Host host) {
+        return only.isEmpty() || only.contains(host.id());
+    }
+
+    /** Whether any host with room will do. */
+    boolean isUnbound(Affinity affinity) {
+        VmSpec vm = first();
+        return party.movers().size() == 1
+                && barred.isEmpty()
+                && only.isEmpty()
+                && vm.possibleOwners().isEmpty()
+                && vm.networks().isEmpty()
+                && !affinity.paired().contains(vm.id());
+    }
+}

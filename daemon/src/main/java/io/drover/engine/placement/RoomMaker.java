@@ -1,0 +1,174 @@
+package io.drover.engine.placement;
+
+import io.drover.engine.placement.Solution.Shift;
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.model.VmSpec;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Makes room for a demand with the fewest and smallest moves that it finds. VMs leave one host for third hosts. If those
+ * have no room either, VMs leave them first, possibly for the first host: a chain or a swap. Each move is feasible when
+ * it is made. A VM moves at most once, and a group never. Single use.
+ */
+final class RoomMaker {
+
+    /** Hosts to compare. They are tried emptiest first, so later ones rarely win. */
+    private static final int COMPARED = 8;
+
+    /** Asking whether a VM may move takes as long as this many looks at a host. */
+    private static final int LOOKS_PER_VM = 20;
+
+    private final Layout layout;
+    private final Function<NodeId, List<VmSpec>> movable;
+    private final long effort;
+    private final Map<NodeId, List<VmSpec>> smallestFirst = new HashMap<>();
+    private final List<Shift> shifts = new ArrayList<>();
+
+    /** The parties for which no room was found although any host would have done. Larger ones need not be tried. */
+    private final List<Party> hopeless = new ArrayList<>();
+
+    private record Cost(int moves, long bytes) {
+
+        boolean isBelow(Cost other) {
+            return moves != other.moves ? moves < other.moves : bytes < other.bytes;
+        }
+    }
+
+    RoomMaker(Layout layout, Function<NodeId, List<VmSpec>> movable, long effort) {
+        this.layout = layout;
+        this.movable = movable;
+        this.effort = effort;
+    }
+
+    List<Shift> shifts() {
+        return shifts;
+    }
+
+    /** Moves VMs aside in the layout, and returns the host that can now take the demand. If empty, nothing changed. */
+    Optional<Host> makeRoom(Demand demand) {
+        if (layout.looks() > effort
+                || demand.memory() > layout.memoryFree()
+                || hopeless.stream()
+                        .anyMatch(party -> party.memory() <= demand.memory()
+                                && party.cpus() <= demand.party().cpus())) {
+            return Optional.empty();
+        }
+        VmId beneficiary = demand.first().id();
+        Optional<Host> host = cheapest(demand, beneficiary, false).or(() -> cheapest(demand, beneficiary, true));
+        if (host.isEmpty() && demand.isUnbound(layout.affinity())) {
+            hopeless.add(demand.party());
+        }
+        return host;
+    }
+
+    private Optional<Host> cheapest(Demand demand, VmId beneficiary, boolean mayChain) {
+        Fit fit = layout.fit(demand);
+        int mark = layout.mark();
+        int known = shifts.size();
+        Host best = null;
+        Cost least = new Cost(Integer.MAX_VALUE, 0);
+        List<Shift> way = List.of();
+        int compared = 0;
+        for (Host host : layout.open()) {
+            if (compared == COMPARED || layout.looks() > effort) {
+                break;
+            }
+            if (demand.allows(host) && fit.suitsIfEmpty(host) && clear(host.id(), demand, beneficiary, mayChain)) {
+                List<Shift> made = shifts.subList(known, shifts.size());
+                Cost cost = new Cost(
+                        made.size(),
+                        made.stream()
+                                .mapToLong(shift -> shift.move().vm().memory())
+                                .sum());
+                if (cost.isBelow(least)) {
+                    best = host;
+                    least = cost;
+                    way = List.copyOf(made);
+                }
+                compared++;
+            }
+            layout.undo(mark);
+            shifts.subList(known, shifts.size()).clear();
+        }
+        way.forEach(this::make);
+        return Optional.ofNullable(best).map(host -> layout.host(host.id()));
+    }
+
+    /** Moves VMs off a host until it takes the demand. The caller undoes the moves if that fails. */
+    private boolean clear(NodeId node, Demand demand, VmId beneficiary, boolean mayChain) {
+        while (layout.looks() <= effort) {
+            Host host = layout.host(node);
+            if (Layout.takes(host, demand, layout.fit(demand))) {
+                return true;
+            }
+            if (!shiftOne(host, demand, beneficiary, mayChain)) {
+                return false;
+            }
+        }
+        return false;
+    }
+
+    private boolean shiftOne(Host host, Demand demand, VmId beneficiary, boolean mayChain) {
+        List<VmSpec> candidates = candidates(host, demand);
+        for (boolean chains : mayChain ? List.of(false, true) : List.of(false)) {
+            Set<Long> failed = new HashSet<>();
+            for (VmSpec vm : candidates) {
+                boolean isUnbound = new Demand(Party.of(vm), Set.of(), Set.of()).isUnbound(layout.affinity());
+                if (isUnbound && !failed.add(vm.memory())) {
+                    continue;
+                }
+                Demand aside = new Demand(Party.of(vm), Set.of(host.id()), Set.of());
+                Optional<Host> target = chains ? cheapest(aside, beneficiary, false) : layout.tightest(aside);
+                if (target.isPresent()) {
+                    make(new Shift(
+                            new PlanChecker.Move(vm, host.id(), target.get().id()), beneficiary));
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Returns the VMs that a rule keeps from the demand; or else the smallest that suffices first, then the largest. */
+    private List<VmSpec> candidates(Host host, Demand demand) {
+        List<VmSpec> here = new ArrayList<>(smallestFirst.computeIfAbsent(host.id(), this::residents));
+        layout.spend(here.size() * 4L);
+        here.removeIf(vm -> !host.vms().contains(vm.id()));
+        if (!layout.fit(demand).suits(host)) {
+            here.removeIf(
+                    vm -> layout.affinity().apartFrom(vm.id()).keySet().stream().noneMatch(demand.party()::has));
+            return here;
+        }
+        long lack = demand.memory() - host.memoryFree();
+        int tooSmall = (int) here.stream().filter(vm -> vm.memory() < lack).count();
+        Collections.reverse(here.subList(0, tooSmall));
+        Collections.rotate(here, -tooSmall);
+        return here;
+    }
+
+    private List<VmSpec> residents(NodeId node) {
+        List<VmSpec> vms = movable.apply(node);
+        layout.spend((long) vms.size() * LOOKS_PER_VM);
+        return vms.stream()
+                .filter(vm -> !layout.affinity().isGrouped(vm.id()))
+                .sorted(Comparator.comparingLong(VmSpec::memory).thenComparing(VmSpec.MOST_IMPORTANT_FIRST.reversed()))
+                .toList();
+    }
+
+    private void make(Shift shift) {
+        PlanChecker.Move move = shift.move();
+        layout.remove(move.vm(), layout.host(move.source()));
+        layout.put(Party.of(move.vm()), layout.host(move.target()));
+        shifts.add(shift);
+    }
+}

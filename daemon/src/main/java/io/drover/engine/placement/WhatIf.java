@@ -1,0 +1,114 @@
+package io.drover.engine.placement;
+
+import io.drover.model.FailureImpact;
+import io.drover.model.NodeId;
+import io.drover.model.VmSpec;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/** Plans the failovers that have not happened yet. No VM moves aside in these plans. Used by one thread. */
+public final class WhatIf {
+
+    /** The effort of each plan; see {@link Planner}. */
+    private static final long EFFORT = 100_000;
+
+    private static final Comparator<FailureImpact> WORST_FIRST = Comparator.comparingLong(
+                    (FailureImpact loss) -> -loss.homelessMemory())
+            .thenComparingLong(FailureImpact::memoryFree)
+            .thenComparing(loss -> loss.nodes().toString());
+
+    private final List<Host> hosts;
+    private final List<Host> largestFirst;
+    private final Affinity affinity;
+    private final Function<NodeId, List<VmSpec>> restarted;
+    private final long placements;
+
+    /**
+     * Prepares the plans.
+     *
+     * @param restarted returns the VMs that would restart elsewhere if a host failed
+     * @param placements about how many VMs may be placed for each number of hosts; the largest hosts are tried first
+     */
+    public WhatIf(List<Host> hosts, Affinity affinity, Function<NodeId, List<VmSpec>> restarted, long placements) {
+        this.hosts = hosts.stream().sorted(Layout.EMPTIEST_FIRST).toList();
+        this.largestFirst = hosts.stream()
+                .filter(host -> host.closed().isEmpty() || host.guests() > 0)
+                .sorted(Comparator.comparingLong((Host host) -> -host.memoryTotal())
+                        .thenComparingLong(Host::memoryFree)
+                        .thenComparing(Host::id))
+                .toList();
+        this.affinity = affinity;
+        this.restarted = restarted;
+        this.placements = placements;
+    }
+
+    /** Returns the worst loss of one host, of two and so on, up to the first that leaves VMs without room. */
+    public List<FailureImpact> worstUpTo(int count) {
+        List<FailureImpact> worst = new ArrayList<>();
+        for (int lost = 1; lost <= Math.min(count, largestFirst.size()); lost++) {
+            worst.add(worst(lost));
+            if (!worst.get(lost - 1).homeless().isEmpty()) {
+                break;
+            }
+        }
+        return worst;
+    }
+
+    private FailureImpact worst(int count) {
+        int[] chosen = IntStream.range(0, count).toArray();
+        FailureImpact worst = null;
+        long spent = 0;
+        boolean isMore;
+        do {
+            List<Host> lost = IntStream.of(chosen).mapToObj(largestFirst::get).toList();
+            FailureImpact loss = loss(lost);
+            worst = worst == null || WORST_FIRST.compare(loss, worst) < 0 ? loss : worst;
+            // Copying the hosts for a plan costs about as much as placing one VM for every 32 of them.
+            spent += lost.stream().mapToInt(Host::guests).sum() + hosts.size() / 32 + 1;
+            isMore = advance(chosen);
+        } while (isMore && spent < placements);
+        return new FailureImpact(worst.nodes(), worst.homeless(), worst.barred(), worst.memoryFree(), !isMore);
+    }
+
+    /** Steps to the next combination. Those among the first n hosts all come before any that includes a later one. */
+    private boolean advance(int[] chosen) {
+        for (int i = 0; i < chosen.length; i++) {
+            if (chosen[i] + 1 < (i + 1 < chosen.length ? chosen[i + 1] : largestFirst.size())) {
+                chosen[i]++;
+                return true;
+            }
+            chosen[i] = i;
+        }
+        return false;
+    }
+
+    private FailureImpact loss(List<Host> lost) {
+        List<NodeId> nodes = lost.stream().map(Host::id).sorted().toList();
+        List<Host> rest = new ArrayList<>(hosts);
+        rest.removeIf(host -> nodes.contains(host.id()));
+        List<VmSpec> vms = new ArrayList<>();
+        nodes.forEach(node -> vms.addAll(restarted.apply(node)));
+        Solution plan = new Planner(rest, affinity, node -> List.of(), EFFORT).plan(Demand.of(vms, rest, affinity));
+        long free = 0;
+        for (Host host : plan.hosts()) {
+            free += host.closed().isEmpty() ? Math.max(0, host.memoryFree()) : 0;
+        }
+        List<VmSpec> homeless = new ArrayList<>();
+        List<VmSpec> barred = new ArrayList<>();
+        plan.left()
+                .forEach(demand -> (isBarred(demand, plan.hosts()) ? barred : homeless)
+                        .addAll(demand.party().movers()));
+        return new FailureImpact(nodes, homeless, barred, free, true);
+    }
+
+    /** Returns whether more room on the remaining hosts would not help. */
+    private boolean isBarred(Demand demand, List<Host> rest) {
+        Fit fit = new Fit(demand.party(), rest, affinity, Set.of());
+        return rest.stream().anyMatch(host -> host.closed().isEmpty())
+                && rest.stream().noneMatch(host -> demand.allows(host) && fit.suits(host));
+    }
+}

@@ -1,0 +1,71 @@
+package io.drover.engine.placement;
+
+import io.drover.model.AffinityRule;
+import io.drover.model.NodeId;
+import io.drover.model.Racks;
+import io.drover.model.VmId;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * A rule about racks or sites, as one party of VMs sees it.
+ *
+ * @param partners the nodes of the rule's other VMs, each with one of the VMs on it
+ */
+record WideRule(AffinityRule rule, Racks racks, Map<NodeId, VmId> partners) {
+
+    /** Returns the enforced or the other wide rules that name a member of the party. */
+    static List<WideRule> of(Party party, Collection<Host> hosts, Affinity affinity, boolean enforced) {
+        if (!affinity.hasWideRules()) {
+            return List.of();
+        }
+        return party.movers().stream()
+                .flatMap(vm -> affinity.wideRules(vm.id()).stream())
+                .filter(rule -> rule.enforced() == enforced)
+                .distinct()
+                .map(rule -> new WideRule(rule, affinity.racks(), partners(rule, party, hosts)))
+                .toList();
+    }
+
+    /** A VM must be avoided wherever it may run. It attracts others only where it will stay. */
+    private static Map<NodeId, VmId> partners(AffinityRule rule, Party party, Collection<Host> hosts) {
+        boolean separates = rule.kind() == AffinityRule.Kind.SEPARATE;
+        Map<NodeId, VmId> found = new TreeMap<>();
+        for (Host host : hosts) {
+            for (VmId vm : rule.vms()) {
+                boolean counts = separates
+                        ? host.vms().contains(vm) || host.leaving().contains(vm)
+                        : host.vms().contains(vm) && host.closed().isEmpty();
+                if (counts && !party.has(vm)) {
+                    found.putIfAbsent(host.id(), vm);
+                }
+            }
+        }
+        return found;
+    }
+
+    String name() {
+        return rule.name();
+    }
+
+    /** Returns how the party would break the rule on a node, or empty if it would not. */
+    Optional<String> objection(NodeId node) {
+        Optional<VmId> near = partners.entrySet().stream()
+                .filter(partner -> racks.share(rule.scope(), node, partner.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst();
+        String scope = rule.scope().name().toLowerCase(Locale.ROOT);
+        if (rule.kind() == AffinityRule.Kind.SEPARATE) {
+            return near.map(
+                    vm -> "is in the " + scope + " of " + vm + ", from which rule '" + name() + "' keeps it apart");
+        }
+        return partners.values().stream()
+                .filter(any -> near.isEmpty())
+                .findFirst()
+                .map(vm -> "is not in the " + scope + " of " + vm + ", with which rule '" + name() + "' keeps it");
+    }
+}

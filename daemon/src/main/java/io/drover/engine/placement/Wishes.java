@@ -1,0 +1,64 @@
+package io.drover.engine.placement;
+
+import io.drover.model.VmSpec;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * What one party of VMs prefers, in this order: better health, more companions already there, fewer VMs to move, a
+ * higher rank among the preferred owners, and the rules that are not enforced. Used by one thread.
+ */
+final class Wishes {
+
+    private final Party party;
+    private final Affinity affinity;
+    private final List<WideRule> wideRules;
+
+    /** Notes where the party's partners are among all hosts. */
+    Wishes(Party party, Collection<Host> hosts, Affinity affinity) {
+        this.party = party;
+        this.affinity = affinity;
+        this.wideRules = WideRule.of(party, hosts, affinity, false);
+    }
+
+    /** Returns whether a party that no host has yet cares only about health. */
+    static boolean areNone(Party party, Affinity affinity) {
+        VmSpec first = party.movers().get(0);
+        return party.movers().size() == 1
+                && party.companions().isEmpty()
+                && first.preferredOwners().isEmpty()
+                && !affinity.hasWishes(first.id());
+    }
+
+    /** Sorts the hosts that suit the party better first. */
+    Comparator<Host> order() {
+        return Comparator.comparing(Host::health)
+                .thenComparingLong(host -> -party.companions().stream()
+                        .filter(host.vms()::contains)
+                        .count())
+                .thenComparingInt(host -> party.newTo(host).movers().size())
+                .thenComparingInt(host -> Placement.preferenceRank(party, host.id()))
+                .thenComparingInt(this::displeasure);
+    }
+
+    /** Sorts by {@link #order}, then by the largest share of memory left afterwards, the fewest guests and the name. */
+    Comparator<Host> spreading() {
+        return order().thenComparingDouble(
+                        host -> -host.freeShareAfter(party.newTo(host).memory()))
+                .thenComparingInt(Host::guests)
+                .thenComparing(Host::id);
+    }
+
+    /** Scores a host against the rules that are not enforced. Lower is better. */
+    int displeasure(Host host) {
+        int sum = 0;
+        for (VmSpec vm : party.movers()) {
+            sum += affinity.displeasure(vm.id(), host.vms());
+        }
+        for (WideRule rule : wideRules) {
+            sum += rule.objection(host.id()).isPresent() ? 1 : 0;
+        }
+        return sum;
+    }
+}
