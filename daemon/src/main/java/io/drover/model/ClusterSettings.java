@@ -106,9 +106,9 @@ public record ClusterSettings(
     public ClusterSettings {
         rules = List.copyOf(rules);
         longestLease = lease.orLonger(longestLease);
-        range("migrationsPerNode", migrationsPerNode, 1, 100);
-        range("migrationsPerCluster", migrationsPerCluster, 1, 1000);
-        range("attemptsPerStep", attemptsPerStep, 1, 100);
+        Limits.check("migrationsPerNode", migrationsPerNode, 1, 100);
+        Limits.check("migrationsPerCluster", migrationsPerCluster, 1, 1000);
+        Limits.check("attemptsPerStep", attemptsPerStep, 1, 100);
         if (migrationBandwidth < 0) {
             throw new IllegalArgumentException("migrationBandwidth: " + migrationBandwidth + " (expected: >= 0)");
         }
@@ -150,11 +150,5 @@ public record ClusterSettings(
     /** Returns the delay after this many attempts, doubling from {@link #retryDelay} up to a minute. */
     public Duration delayAfter(int attempts) {
         return new BackOff(retryDelay, Duration.ofMinutes(1)).after(attempts);
-    }
-
-    static void range(String name, int value, int least, int most) {
-        if (value < least || value > most) {
-            throw new IllegalArgumentException(name + ": " + value + " (expected: " + least + " to " + most + ")");
-        }
     }
 }

@@ -18,4 +18,11 @@ public final class Limits {
     public static final int NAMES_IN_RULES = 8_000;
 
     private Limits() {}
+
+    /** Throws {@link IllegalArgumentException} if a setting is out of its range. */
+    static void check(String name, int value, int least, int most) {
+        if (value < least || value > most) {
+            throw new IllegalArgumentException(name + ": " + value + " (expected: " + least + " to " + most + ")");
+        }
+    }
 }

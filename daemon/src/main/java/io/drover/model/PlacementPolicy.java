@@ -27,9 +27,9 @@ public record PlacementPolicy(
      * @throws IllegalArgumentException if a value is out of its range
      */
     public PlacementPolicy {
-        ClusterSettings.range("placement.vmsPerNode", vmsPerNode, 1, Limits.VMS_PER_NODE);
-        ClusterSettings.range("placement.cpuRatio", cpuRatio, 0, 1000);
-        ClusterSettings.range("placement.spareHosts", spareHosts, 0, SPARE_HOSTS_MAX);
+        Limits.check("placement.vmsPerNode", vmsPerNode, 1, Limits.VMS_PER_NODE);
+        Limits.check("placement.cpuRatio", cpuRatio, 0, 1000);
+        Limits.check("placement.spareHosts", spareHosts, 0, SPARE_HOSTS_MAX);
     }
 
     /** Returns the bytes per second of a node's migration network, or 0 if that is unknown. */

@@ -25,7 +25,7 @@ import java.util.List;
  * @param restartAfterShutdown whether it is restarted after a shutdown from inside, rather than left off
  * @param isResizePending whether it has not run yet with the memory and processors that an operator set
  * @param startAfter the VMs that must be ready before it starts, if they are starting or waiting to start
- * @param readyAfter how long it must have run to count as ready
+ * @param readyAfter how long it must have run to count as ready; up to an hour
  */
 @RecordBuilder
 public record VmSpec(
@@ -79,6 +79,10 @@ public record VmSpec(
         if (maxRelocates < 0) {
             throw new IllegalArgumentException(
                     "maxRelocates of VM '" + id + "': " + maxRelocates + " (expected: at least 0)");
+        }
+        if (readyAfter.isNegative() || readyAfter.compareTo(Duration.ofHours(1)) > 0) {
+            throw new IllegalArgumentException(
+                    "readyAfter of VM '" + id + "': " + readyAfter.toSeconds() + " s (expected: 0s to 1h)");
         }
         disks = List.copyOf(disks);
         startAfter = List.copyOf(startAfter);

@@ -69,6 +69,8 @@ public final class VmDetails {
         details.line(
                 "possible",
                 spec.getPossibleOwnersCount() == 0 ? "any node" : String.join(", ", spec.getPossibleOwnersList()));
+        details.line("after", String.join(", ", spec.getStartAfterList()));
+        details.line("ready after", spec.hasReadyAfter() ? Quantities.duration(spec.getReadyAfter()) : "");
         details.line("live", spec.getLiveMigratable() ? "yes" : "no");
         details.line("failback", StateLabels.of(spec.getFailback()));
         details.line("shut down", spec.getRestartAfterShutdown() ? "starts again" : "stays off");

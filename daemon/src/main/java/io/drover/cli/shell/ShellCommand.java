@@ -12,6 +12,9 @@ import java.util.concurrent.TimeUnit;
 /** An operator's command line, run by the system's shell without input. Its output goes to the notes. */
 public record ShellCommand(String line, Surroundings surroundings) {
 
+    /** The exit code after Ctrl-C, which reaches the command as well as this process. */
+    private static final int INTERRUPTED = 130;
+
     /** A process that the command leaves behind may keep its output open. */
     private static final Duration LAST_OUTPUT = Duration.ofSeconds(1);
 
@@ -19,6 +22,7 @@ public record ShellCommand(String line, Surroundings surroundings) {
      * Runs it to its end, or ends it and its descendants at the limit.
      *
      * @return how it failed, worded to follow "the command"; empty if it exited with 0
+     * @throws CommandException if it was interrupted
      */
     public Optional<String> run(Map<String, String> variables, Duration limit) {
         boolean isWindows = System.getProperty("os.name", "").startsWith("Windows");
@@ -38,13 +42,20 @@ public record ShellCommand(String line, Surroundings surroundings) {
                 return Optional.of("did not end within " + DurationText.format(limit));
             }
             copier.join(LAST_OUTPUT.toMillis());
+            if (process.exitValue() == INTERRUPTED) {
+                throw interrupted();
+            }
             return process.exitValue() == 0 ? Optional.empty() : Optional.of("exited with " + process.exitValue());
         } catch (IOException e) {
             return Optional.of("could not be started: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw CommandException.of(ExitCode.FAILED, "the command was interrupted", "");
+            throw interrupted();
         }
+    }
+
+    private static CommandException interrupted() {
+        return CommandException.of(ExitCode.FAILED, "the command was interrupted", "");
     }
 
     private void copy(InputStream output) {

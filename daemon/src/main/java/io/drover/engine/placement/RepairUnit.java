@@ -52,6 +52,12 @@ record RepairUnit(List<Piece> members, List<Option> options) {
     }
 
     private static boolean mayHave(Host host, List<Piece> members) {
+        // Only memory is passed on from one move to the next.
+        Party newcomers = new Party(members.stream().map(Piece::vm).toList(), Set.of()).newTo(host);
+        if (!Fit.hasRoom(
+                host, Long.MIN_VALUE, newcomers.cpus(), newcomers.movers().size())) {
+            return false;
+        }
         boolean changes = false;
         for (Piece member : members) {
             if (member.at().equals(Optional.of(host.id()))) {

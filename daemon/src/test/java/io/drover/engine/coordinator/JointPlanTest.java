@@ -76,6 +76,29 @@ class JointPlanTest extends AffinityRulesFixture {
     }
 
     @Test
+    void roomIsMadeForARule() {
+        ClusterModel cluster = fragmented();
+        cluster.ask(Requests.set("wide", "possibleOwners", "hv1"));
+
+        assertThat(nodesOf(cluster.ticks(15).quiet(), "wide")).containsExactly("hv1");
+        assertThat(cluster.movesBegun()).isEqualTo(2);
+    }
+
+    @Test
+    void aRuleIsRepairedOnAHostThatMayHaveOneMoreVm() {
+        ClusterModel cluster = ClusterModel.of(3)
+                .running("a", "hv1", 1)
+                .running("b", "hv1", 1)
+                .running("c", "hv2", 1)
+                .running("d", "hv2", 1)
+                .running("e", "hv3", 40);
+        with(with(cluster, PlacementPolicy.DEFAULTS.withVmsPerNode(2)), apart("a", "b"))
+                .quiet();
+
+        assertThat(nodesOf(cluster, "a", "b")).containsExactlyInAnyOrder("hv1", "hv3");
+    }
+
+    @Test
     void drainFailsIfTheVmThatShouldMakeRoomCannotMove() {
         ClusterModel cluster = fragmented().moves((vm, source, target, attempt) -> MoveScript.End.BREAKS);
 

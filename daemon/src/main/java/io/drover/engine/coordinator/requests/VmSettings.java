@@ -227,11 +227,6 @@ public final class VmSettings {
     }
 
     private static Duration delay(String name, String value) {
-        String expected = "a duration from 0s to 1h";
-        Duration delay = value.isEmpty() ? Duration.ZERO : parsed(name, value, expected, DurationText::parse);
-        if (delay.isNegative() || delay.compareTo(Duration.ofHours(1)) > 0) {
-            throw new IllegalArgumentException(name + ": '" + value + "' (expected: " + expected + ")");
-        }
-        return delay;
+        return value.isEmpty() ? Duration.ZERO : parsed(name, value, "a duration such as 30s", DurationText::parse);
     }
 }

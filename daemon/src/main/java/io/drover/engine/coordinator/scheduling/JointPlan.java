@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.placement.Demand;
 import io.drover.engine.placement.Host;
+import io.drover.engine.placement.Party;
 import io.drover.engine.placement.Planner;
 import io.drover.engine.placement.Solution;
 import io.drover.model.DesiredState;
@@ -21,6 +22,7 @@ import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -78,9 +80,25 @@ public final class JointPlan {
         return all;
     }
 
-    private static void carryOut(Round round, Solution plan) {
-        // A move that has to wait for an earlier one is vetoed here, and planned again in a later round.
+    /** Moves other VMs aside for running VMs that have to leave their nodes. {@link RuleRepair} then moves those. */
+    static void clearWayFor(Round round, List<VmRecord> vms) {
+        List<Demand> demands = vms.stream()
+                .map(vm -> new Demand(Party.of(vm.spec()), vm.phase().nodes(), Set.of()))
+                .toList();
+        // Nothing reserves the room, so the last moves must have ended and be in the reports.
+        if (!demands.isEmpty()
+                && AutoMoves.handledWithin(round, Operations.PATIENCE).isEmpty()) {
+            begin(round, plan(round, round.hosts(), demands));
+        }
+    }
+
+    /** A move that has to wait for an earlier one is vetoed here, and planned again in a later round. */
+    private static void begin(Round round, Solution plan) {
         plan.shifts().forEach(shift -> AutoMoves.begin(round, List.of(shift.move()), Topic.MIGRATION, shift.why()));
+    }
+
+    private static void carryOut(Round round, Solution plan) {
+        begin(round, plan);
         for (Solution.Placed placed : plan.placed()) {
             placed.demand().party().movers().forEach(vm -> round.reserve(vm.id(), placed.target()));
         }
@@ -99,10 +117,10 @@ public final class JointPlan {
     public static boolean makesRoom(Round round, VmSpec vm) {
         List<Host> hosts = round.hosts();
         Solution plan = plan(round, hosts, Demand.of(List.of(vm), hosts, round.affinity()));
+        boolean preempts = plan.left().stream()
+                .anyMatch(demand -> Preemptions.find(round, demand, hosts).isPresent());
         return !NodeStates.isSettling(round.view())
-                && plan.left().stream()
-                        .allMatch(
-                                demand -> Preemptions.find(round, demand, hosts).isPresent());
+                && (preempts || !plan.shifts().isEmpty());
     }
 
     private static boolean spreads(Round round, List<Host> hosts, List<Demand> demands) {
@@ -113,7 +131,8 @@ public final class JointPlan {
     }
 
     private static Solution plan(Round round, List<Host> hosts, List<Demand> demands) {
-        Set<VmId> resting = AutoMoves.recentlyHandled(round);
+        Set<VmId> resting = new HashSet<>(AutoMoves.recentlyHandled(round));
+        demands.forEach(demand -> resting.add(demand.first().id()));
         Function<NodeId, List<VmSpec>> movable = node -> round.vms().placedOn(node).stream()
                 .filter(vm -> round.isArmed() && !resting.contains(vm.id()) && AutoMoves.isSteady(round, vm))
                 .map(VmRecord::spec)

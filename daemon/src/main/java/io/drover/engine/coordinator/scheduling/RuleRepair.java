@@ -18,6 +18,7 @@ import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -44,11 +45,19 @@ public final class RuleRepair {
         if (concerned.isEmpty()) {
             return;
         }
+        List<VmRecord> stuck = new ArrayList<>();
         for (SortedSet<VmId> component : Repair.components(linked(round, concerned), round.affinity())) {
-            if (component.stream().anyMatch(concerned::contains)) {
-                repair(round, round.hosts(), component);
+            if (component.stream().anyMatch(concerned::contains) && !repair(round, round.hosts(), component)) {
+                component.stream()
+                        .filter(vm ->
+                                concerned.contains(vm) && !round.affinity().isGrouped(vm))
+                        .map(vm -> round.vm(vm).orElseThrow())
+                        .filter(vm -> AutoMoves.isSteady(round, vm))
+                        .min(Comparator.comparingLong(vm -> vm.spec().memory()))
+                        .ifPresent(stuck::add);
             }
         }
+        JointPlan.clearWayFor(round, stuck);
     }
 
     /** Returns the VMs that need repair. Avoids building the host list, because there are usually none. */
@@ -135,11 +144,13 @@ public final class RuleRepair {
         return found;
     }
 
-    private static void repair(Round round, List<Host> hosts, SortedSet<VmId> component) {
+    /** Returns whether there are moves that would help. */
+    private static boolean repair(Round round, List<Host> hosts, SortedSet<VmId> component) {
         List<Repair.Step> steps = steps(round, hosts, component);
         if (!steps.isEmpty() && !AutoMoves.rest(round, component)) {
             AutoMoves.begin(round, steps.get(0).moves(), Topic.MIGRATION, "the cluster's rules require it");
         }
+        return !steps.isEmpty();
     }
 
     /** Returns the moves that would help. Empty while any of the VMs is in transit or part of an operation. */
