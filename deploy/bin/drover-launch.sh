@@ -170,9 +170,9 @@ launch() {
     fi
 
     if [ "$program" = drover-sim ]; then
-        # It computes for minutes, which is worth the second compiler. With a command's heap it would spend half of its
-        # time collecting garbage.
-        flags="$flags -XX:TieredStopAtLevel=4"
+        # Except for a plan, it computes for minutes, which is worth the second compiler. With a command's heap it
+        # would spend half of its time collecting garbage.
+        [ "${1:-}" = plan ] || flags="$flags -XX:TieredStopAtLevel=4"
         memory='-Xms128m -Xmn48m -Xmx2g'
     fi
 

@@ -5,6 +5,7 @@ import io.drover.sim.hyperv.HypervHostsCommand;
 import io.drover.sim.lab.LabCommand;
 import io.drover.sim.lab.ObserveCommand;
 import io.drover.sim.lab.VerifyCommand;
+import io.drover.sim.plan.PlanCommand;
 import io.drover.sim.scenario.RunCommand;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,7 @@ import picocli.CommandLine.Command;
         subcommands = {
             RunCommand.class,
             FuzzCommand.class,
+            PlanCommand.class,
             ModelCommand.class,
             LabCommand.class,
             ObserveCommand.class,
@@ -36,13 +38,23 @@ public final class DroverSim {
     public static void main(String[] arguments) {
         // Results quote the names in a scenario, which the C locale would turn into question marks.
         PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
-        System.exit(commandLine().setOut(out).execute(arguments));
+        // Reading the annotations of all commands takes longer than a plan.
+        boolean isPlan = arguments.length > 0 && arguments[0].equals("plan");
+        CommandLine line = isPlan
+                ? configured(
+                        new CommandLine(CommandLine.Model.CommandSpec.create().name("drover-sim"))
+                                .addSubcommand(new PlanCommand()))
+                : commandLine();
+        System.exit(line.setOut(out).execute(arguments));
     }
 
     /** Returns the picocli command line. */
     public static CommandLine commandLine() {
-        return new CommandLine(new DroverSim())
-                .setCaseInsensitiveEnumValuesAllowed(true)
+        return configured(new CommandLine(new DroverSim()));
+    }
+
+    private static CommandLine configured(CommandLine line) {
+        return line.setCaseInsensitiveEnumValuesAllowed(true)
                 .setExecutionExceptionHandler((failure, command, parsed) -> {
                     command.getErr().println("drover-sim: " + failure.getMessage());
                     return 1;

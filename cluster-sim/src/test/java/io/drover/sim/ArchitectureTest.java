@@ -70,9 +70,11 @@ class ArchitectureTest {
                 room("model.."),
                 room("lab..", "scenario..", "checks..", "shell..", "world..", "kernel.."),
                 room("hyperv.."),
+                room("plan.."),
                 room(
                         "bench..",
                         "lab..",
+                        "plan..",
                         "hyperv..",
                         "fuzz..",
                         "scenario..",

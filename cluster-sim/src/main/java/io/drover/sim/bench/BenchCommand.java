@@ -18,7 +18,9 @@ import picocli.CommandLine.Command;
             SimBench.class,
             ScaleBench.class,
             PageBench.class,
-            DrainBench.class
+            DrainBench.class,
+            PlanBench.class,
+            ScheduleBench.class
         },
         synopsisSubcommandLabel = "NAME")
 public final class BenchCommand {

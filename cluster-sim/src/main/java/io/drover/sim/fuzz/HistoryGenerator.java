@@ -91,7 +91,13 @@ final class HistoryGenerator {
         if (on.contains(Trouble.GUEST_FAULT)) {
             guestFaults();
         }
-        return new History(plan, faultRates(on), guestFaults, moments, end + dice.between(0, 60) * SECOND);
+        Dice crowding = dice.of("crowding");
+        return new History(
+                crowding.chance(0.2) ? Crowding.of(plan, crowding) : plan,
+                faultRates(on),
+                guestFaults,
+                moments,
+                end + dice.between(0, 60) * SECOND);
     }
 
     /** Picks a random non-empty subset of the profile's troubles. */

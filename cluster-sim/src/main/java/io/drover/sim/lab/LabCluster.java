@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -221,10 +222,15 @@ public final class LabCluster implements AutoCloseable {
 
     /** Adds a counting guest, filling in the spec's image and disk. Does not wait. */
     public void addGuest(VmSpec spec, String node, DesiredState desired) {
+        addGuest(spec, node, desired, WORKING_SET);
+    }
+
+    /** Adds a guest that fills this many bytes of its memory. */
+    void addGuest(VmSpec spec, String node, DesiredState desired, long workingSet) {
         try {
             AddVmRequest request = AddVmRequest.newBuilder()
                     .setContext(context())
-                    .setSpec(guests.make(spec, WORKING_SET))
+                    .setSpec(guests.make(spec, workingSet))
                     .setNode(node)
                     .setDesired(desired)
                     .build();
@@ -339,6 +345,11 @@ public final class LabCluster implements AutoCloseable {
         if (network != null) {
             network.plug(number(node), isIn);
         }
+    }
+
+    /** Limits what a node sends, in bytes per second. Requires namespaces. */
+    void limit(String node, long rate) {
+        Objects.requireNonNull(network).limit(number(node), rate);
     }
 
     /** Drops or restores traffic from one node to another. */

@@ -152,6 +152,26 @@ final class LabNetwork implements AutoCloseable {
         Shell.run("ip", "link", "set", cable(id), isIn ? "up" : "down");
     }
 
+    /** Limits what a node sends, in bytes per second. */
+    void limit(int id, long rate) {
+        Shell.run(
+                "tc",
+                "-n",
+                namespace(id),
+                "qdisc",
+                "replace",
+                "dev",
+                "eth0",
+                "root",
+                "tbf",
+                "rate",
+                rate + "bps",
+                "burst",
+                "256kb",
+                "latency",
+                "20ms");
+    }
+
     /** Drops or restores traffic from one node to another. */
     void cut(int from, int to, boolean isCut) {
         String way = new Way(from, to).text();

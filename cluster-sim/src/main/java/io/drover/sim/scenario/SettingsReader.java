@@ -3,17 +3,21 @@ package io.drover.sim.scenario;
 import io.drover.config.Section;
 import io.drover.config.ValueKind;
 import io.drover.model.AffinityRule;
+import io.drover.model.BalanceMode;
 import io.drover.model.ClusterSettings;
 import io.drover.model.FailbackMode;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.LeaseTerms;
+import io.drover.model.Limits;
+import io.drover.model.PlacementPolicy;
 import io.drover.model.ShutdownPolicy;
+import io.drover.model.text.RateText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads the cluster settings by name. Lease and failover settings may be nested in their own mapping or dotted, as in
+ * Reads the cluster settings by name. Lease, failover and placement settings may be nested in their own mapping or dotted, as in
  * {@code lease.duration}. Failover settings may also appear unqualified.
  */
 final class SettingsReader {
@@ -23,11 +27,13 @@ final class SettingsReader {
     private final Section root;
     private final Optional<Section> lease;
     private final Optional<Section> failover;
+    private final Optional<Section> placement;
 
     private SettingsReader(Section root) {
         this.root = root;
         this.lease = root.section("lease");
         this.failover = root.section("failover");
+        this.placement = root.section("placement");
     }
 
     static ClusterSettings read(Optional<Section> section, List<AffinityRule> rules) {
@@ -35,10 +41,11 @@ final class SettingsReader {
             return ClusterSettings.DEFAULTS.withRules(rules);
         }
         SettingsReader reader = new SettingsReader(section.get());
-        ClusterSettings settings = reader.settings(rules);
+        ClusterSettings settings = reader.settings(rules).withPlacement(reader.placement());
         section.get().finish();
         reader.lease.ifPresent(Section::finish);
         reader.failover.ifPresent(Section::finish);
+        reader.placement.ifPresent(Section::finish);
         return settings;
     }
 
@@ -106,14 +113,33 @@ final class SettingsReader {
         }
     }
 
+    private PlacementPolicy placement() {
+        PlacementPolicy usual = PlacementPolicy.DEFAULTS;
+        return new PlacementPolicy(
+                ofPlacement("vmsPerNode", ValueKind.integer(1, Limits.VMS_PER_NODE), usual.vmsPerNode()),
+                ofPlacement("cpuRatio", ValueKind.integer(0, 1000), usual.cpuRatio()),
+                ofPlacement("spareHosts", ValueKind.integer(0, PlacementPolicy.SPARE_HOSTS_MAX), usual.spareHosts()),
+                ofPlacement("preempt", ValueKind.TRUTH, usual.preempt()),
+                ofPlacement("balance", ScenarioValues.constant(usual.balance(), BalanceMode.values()), usual.balance()),
+                ofPlacement("link", new ValueKind<>("a rate such as 10Gbit", 0L, RateText::parse), usual.link()),
+                usual.racks());
+    }
+
+    private <T> T ofPlacement(String name, ValueKind<T> kind, T usual) {
+        return ofPart("placement", placement, name, kind).orElse(usual);
+    }
+
+    private <T> Optional<T> ofPart(String part, Optional<Section> nested, String name, ValueKind<T> kind) {
+        Optional<T> dotted = root.optional(part + "." + name, kind);
+        return nested.flatMap(section -> section.optional(name, kind)).or(() -> dotted);
+    }
+
     private void reject(String key, IllegalArgumentException wrong) {
         root.reject(key, String.valueOf(wrong.getMessage()), "values that fit each other");
     }
 
     private <T> T ofLease(String name, ValueKind<T> kind, T usual) {
-        Optional<T> dotted = root.optional("lease." + name, kind);
-        Optional<T> nested = lease.flatMap(section -> section.optional(name, kind));
-        return nested.or(() -> dotted).orElse(usual);
+        return ofPart("lease", lease, name, kind).orElse(usual);
     }
 
     private <T> T ofFailover(String name, ValueKind<T> kind, T usual) {

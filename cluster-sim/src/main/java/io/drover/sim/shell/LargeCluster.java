@@ -53,15 +53,15 @@ public final class LargeCluster {
 
     /** Returns the cluster at time zero. Its agents are about to join. */
     public SimCluster start(long seed) {
+        return start(nodes, vms, ClusterSettings.DEFAULTS, seed);
+    }
+
+    /** Returns a cluster of any hosts and running VMs at time zero. */
+    public static SimCluster start(
+            List<ClusterPlan.Node> nodes, List<ClusterPlan.Vm> vms, ClusterSettings settings, long seed) {
         int servers = ClusterPlan.usualServers(nodes.size());
         SimCluster cluster = new SimCluster(
-                new ClusterPlan(
-                        nodes,
-                        vms,
-                        ClusterSettings.DEFAULTS.withFeatureLevel(FeatureLevel.NEWEST),
-                        servers,
-                        DRIFT_PPM,
-                        false),
+                new ClusterPlan(nodes, vms, settings.withFeatureLevel(FeatureLevel.NEWEST), servers, DRIFT_PPM, false),
                 seed,
                 Defects.NONE,
                 0);

@@ -74,6 +74,7 @@ public final class SimCluster {
         this.world = new World(
                 seed, sizes, plan.servers(), new World.Clocks(plan.driftPpm(), WALL_OFFSET), journalKept, ledger);
         ledger.of(world);
+        world.wire(plan.settings().placement());
         if (plan.hasRegistrations()) {
             world.registers();
         }

@@ -8,6 +8,7 @@ import io.drover.model.MoveProgress;
 import io.drover.model.VmId;
 import io.drover.sim.kernel.Program;
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,7 @@ final class SimMigration {
     private final int callerLife;
     private final SendListener listener;
     private final long begun;
+    private Optional<SharedLinks.Transfer> shared = Optional.empty();
     private long left;
     private boolean isSwitching;
     private boolean isHeld;
@@ -61,6 +63,14 @@ final class SimMigration {
 
     void begin() {
         isFailing = source.world.faults().isDue(guest.spec.id(), GuestFaults.Act.MIGRATE, source.machine.id());
+        shared = source.world
+                .links()
+                .begin(
+                        guest.spec,
+                        source.machine.id(),
+                        target.id(),
+                        options.bandwidth(),
+                        () -> source.calls().after(0, () -> copied(0, 0)));
         step();
     }
 
@@ -81,7 +91,7 @@ final class SimMigration {
     }
 
     private void step() {
-        if (isOver) {
+        if (isOver || isSwitching) {
             return;
         }
         Guest copy = copy();
@@ -102,14 +112,30 @@ final class SimMigration {
             stay(false, "not converged within " + options.timeout().toSeconds() + " s");
             return;
         }
+        if (shared.isPresent()) {
+            source.calls()
+                    .after(
+                            STEP,
+                            () -> copied(shared.get().bytesLeft(), shared.get().rate()));
+            return;
+        }
         long time = Math.min(STEP, left / bytesPerMilli * MILLI + MILLI);
-        source.calls().after(time, () -> {
-            left = time < STEP ? 0 : Math.max(0, left - STEP / MILLI * bytesPerMilli);
-            long sent = memory - left;
-            tell(() -> listener.progress(new MoveProgress(
-                    (int) (sent * 100 / memory), sent, left, 1, 0, bytesPerMilli * MILLIS_PER_SECOND)));
-            step();
-        });
+        source.calls()
+                .after(
+                        time,
+                        () -> copied(
+                                time < STEP ? 0 : Math.max(0, left - STEP / MILLI * bytesPerMilli),
+                                bytesPerMilli * MILLIS_PER_SECOND));
+    }
+
+    private void copied(long bytesLeft, long rate) {
+        left = bytesLeft;
+        long memory = guest.spec.memory();
+        long sent = memory - left;
+        if (!isOver && !isSwitching) {
+            tell(() -> listener.progress(new MoveProgress((int) (sent * 100 / memory), sent, left, 1, 0, rate)));
+        }
+        step();
     }
 
     private void switchOver() {
@@ -160,6 +186,7 @@ final class SimMigration {
     void lostGuest() {
         if (!isOver) {
             isOver = true;
+            shared.ifPresent(SharedLinks.Transfer::abort);
             guest.sending = null;
             tell(() -> listener.unclear("the guest has ended on " + source.machine.id()));
         }
@@ -174,13 +201,14 @@ final class SimMigration {
 
     private void end(GuestState wanted, String why) {
         isOver = true;
+        shared.ifPresent(SharedLinks.Transfer::abort);
         guest.sending = null;
         GuestState state = isHeld && wanted == GuestState.RUNNING ? GuestState.PAUSED : wanted;
         if (guest.state == state) {
             return;
         }
         if (state == GuestState.RUNNING) {
-            java.util.Optional<HypervisorException> failed = source.execute(guest.spec, guest, why, false);
+            Optional<HypervisorException> failed = source.execute(guest.spec, guest, why, false);
             if (failed.isPresent()) {
                 source.become(guest, GuestState.PAUSED, "cannot go on");
             }

@@ -2,6 +2,7 @@ package io.drover.sim.world;
 
 import io.drover.model.GuestState;
 import io.drover.model.NodeId;
+import io.drover.model.PlacementPolicy;
 import io.drover.sim.kernel.Clock;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.kernel.Journal;
@@ -27,6 +28,7 @@ public final class World {
     private final List<Machine> inOrder = new ArrayList<>();
     private final Ensemble ensemble;
     private final Truth truth;
+    private SharedLinks links;
     private boolean isFair = true;
     private boolean hasRegistrations;
     private BiConsumer<NodeId, GuestState> watcher = (host, state) -> {};
@@ -48,6 +50,7 @@ public final class World {
         this.journal = new Journal(kernel, journalKept);
         Dice dice = new Dice(seed);
         this.network = new Network(kernel, dice.of("network"), sizes.size());
+        this.links = new SharedLinks(kernel, PlacementPolicy.DEFAULTS);
         this.truth = truth;
         Dice clockDice = dice.of("clocks");
         sizes.forEach((id, size) -> {
@@ -73,6 +76,15 @@ public final class World {
 
     public Network network() {
         return network;
+    }
+
+    /** Lays out the migration networks. Without rates, each migration has a link of its own. */
+    public void wire(PlacementPolicy policy) {
+        links = new SharedLinks(kernel, policy);
+    }
+
+    SharedLinks links() {
+        return links;
     }
 
     /** Returns the shared storage. */

@@ -1,0 +1,79 @@
+package io.drover.sim.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.drover.model.text.RateText;
+import io.drover.proto.v1.DesiredState;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** Real guests leave a host at the speed of its link. */
+@Tag("laboratory")
+@Isolated("it measures time")
+@EnabledIfSystemProperty(named = "drover.slow", matches = "true", disabledReason = "it needs a quiet machine")
+class LimitedLinkLabTest {
+    private static final long LINK = RateText.parse("200Mbit");
+
+    /** The share of an Ethernet link that is left for data after the headers. */
+    private static final double PAYLOAD = 0.94;
+
+    private static final List<Integer> FILLED_MIB = List.of(192, 128, 128, 64, 64, 32);
+
+    @TempDir
+    private Path root;
+
+    /** The bound counts the filled memory once, although the guests keep writing and some pages are sent again. */
+    @Test
+    void drainTakesAtMostATenthMoreThanItsLowerBound() {
+        assumeTrue(LabSetup.namespaceHindrance().isEmpty(), "network namespaces need root");
+        try (LabCluster lab =
+                LabCluster.of(root, new LabCluster.Layout(List.of(2048L, 2048L, 2048L), 3, true, Set.of()))) {
+            Set<String> nodes = Set.copyOf(lab.nodes());
+            nodes.forEach(lab::powerOn);
+            lab.awaitAllWell(nodes);
+            List<String> vms = new ArrayList<>();
+            for (int filled : FILLED_MIB) {
+                String vm = "vm" + vms.size();
+                vms.add(vm);
+                lab.addGuest(
+                        LabConfiguration.guest(vm, filled + 16),
+                        "node1",
+                        DesiredState.DESIRED_STATE_RUNNING,
+                        (long) filled << 20);
+            }
+            lab.awaitAllWell(nodes);
+            lab.limit("node1", LINK);
+
+            long begun = System.nanoTime();
+            Command.Result drain = Command.run(
+                    root,
+                    Map.of(),
+                    List.of(
+                            "node",
+                            "drain",
+                            "node1",
+                            "--wait",
+                            "--yes",
+                            "--agents",
+                            lab.node("node2").address()));
+            double seconds = Waits.millisSince(begun) / 1e3;
+
+            assertThat(drain.code()).as(drain.all()).isZero();
+            double bound =
+                    FILLED_MIB.stream().mapToLong(filled -> (long) filled << 20).sum() / (LINK * PAYLOAD);
+            System.out.printf(Locale.ROOT, "drained in %.2f s, %.3f times the bound%n", seconds, seconds / bound);
+
+            assertThat(seconds / bound).isBetween(1.0, 1.10);
+        }
+    }
+}
