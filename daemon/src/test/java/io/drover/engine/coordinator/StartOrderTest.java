@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.engine.coordinator.status.VmStates;
 import io.drover.model.OperationId;
 import io.drover.model.OperationState;
+import io.drover.model.PlacementPolicy;
 import io.drover.model.Priority;
 import io.drover.model.VmId;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** VMs start after those they depend on. */
@@ -50,6 +52,17 @@ class StartOrderTest {
         OperationId start = cluster.begin(Requests.start("web"));
         assertThat(cluster.ticks(20).step(start, "web").message()).startsWith("waiting for a dependency");
         assertThat(cluster.end(start).state()).isEqualTo(OperationState.COMPLETED);
+    }
+
+    @Test
+    void theOnlyRoomGoesToTheDependencyAndIsNotTakenFromIt() {
+        ClusterModel cluster = shop().running("load1", "hv1", 60).running("load2", "hv2", 64);
+        cluster.settings(cluster.settings().withPlacement(PlacementPolicy.DEFAULTS.withPreempt(true)));
+        Stream.of("load1", "load2").forEach(vm -> cluster.ask(Requests.set(vm, "priority", "high")));
+        cluster.host("hv3").powerOff();
+
+        assertThat(runs(cluster.ticks(60), "db")).isTrue();
+        assertThat(cluster.operations()).isEmpty();
     }
 
     @Test

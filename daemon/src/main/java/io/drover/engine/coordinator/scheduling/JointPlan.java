@@ -21,6 +21,7 @@ import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Plans all VMs that wait to start or to leave a node together. While placing them one after the other finds room for
@@ -71,7 +73,14 @@ public final class JointPlan {
         List<VmRecord> ready = starting.stream()
                 .filter(vm -> Starts.isFree(round, vm) && !RuleRepair.movesGroupOf(round, vm.id()))
                 .toList();
-        carryOut(round, plan(round, settled(round, hosts), with(round, hosts, leaving, ready)));
+        List<Host> settled = settled(round, hosts);
+        Solution plan = plan(round, settled, with(round, hosts, leaving, ready));
+        // A VM must not hold the room that one of its dependencies lacks: neither would ever start.
+        Set<VmId> left = plan.left().stream().map(demand -> demand.first().id()).collect(Collectors.toSet());
+        List<VmRecord> able = ready.stream()
+                .filter(vm -> Collections.disjoint(left, StartOrder.dependencies(round.view(), vm.spec())))
+                .toList();
+        carryOut(round, able.size() == ready.size() ? plan : plan(round, settled, with(round, hosts, leaving, able)));
     }
 
     private static List<Demand> with(Round round, List<Host> hosts, List<Demand> leaving, List<VmRecord> starting) {

@@ -25,6 +25,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BinaryOperator;
 
 /**
@@ -67,6 +68,7 @@ final class Preemptions {
         if (!round.view().settings().placement().preempt() || !round.isArmed()) {
             return Optional.empty();
         }
+        Set<VmId> needed = StartOrder.dependencies(round.view(), demand.first());
         return Preemption.find(
                 demand,
                 hosts,
@@ -74,7 +76,7 @@ final class Preemptions {
                 node -> round.vms().placedOn(node).stream()
                         .filter(vm ->
                                 vm.spec().priority().compareTo(demand.first().priority()) > 0)
-                        .filter(vm -> AutoMoves.isUndisturbed(round, vm))
+                        .filter(vm -> !needed.contains(vm.id()) && AutoMoves.isUndisturbed(round, vm))
                         .map(VmRecord::spec)
                         .toList());
     }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** Holds a VM back until the VMs in its {@code startAfter} are ready. One that is off and not about to start holds nobody. */
 public final class StartOrder {
@@ -43,27 +44,38 @@ public final class StartOrder {
                 : Optional.empty();
     }
 
+    /** Returns the VMs that this one starts after, directly or through others. */
+    static Set<VmId> dependencies(ClusterView view, VmSpec vm) {
+        return dependents(view, vm).keySet();
+    }
+
     /** Returns the circle of VMs that would wait for each other if this one were stored, or empty if there is none. */
     public static Optional<String> circle(ClusterView view, VmSpec vm) {
-        Map<VmId, VmId> reachedFrom = new HashMap<>();
+        Map<VmId, VmId> dependents = dependents(view, vm);
+        if (!dependents.containsKey(vm.id())) {
+            return Optional.empty();
+        }
+        Deque<String> circle = new ArrayDeque<>();
+        VmId each = vm.id();
+        do {
+            circle.push("starts after " + each);
+            each = Objects.requireNonNull(dependents.get(each));
+        } while (!each.equals(vm.id()));
+        return Optional.of(vm.id() + " " + String.join(", which ", circle));
+    }
+
+    /** Returns each of a VM's dependencies with the VM that names it. */
+    private static Map<VmId, VmId> dependents(ClusterView view, VmSpec vm) {
+        Map<VmId, VmId> dependents = new HashMap<>();
         Deque<VmSpec> open = new ArrayDeque<>(List.of(vm));
         while (!open.isEmpty()) {
             VmSpec next = open.poll();
             for (VmId other : next.startAfter()) {
-                if (other.equals(vm.id())) {
-                    String circle = " starts after " + vm.id();
-                    for (VmId each = next.id();
-                            !each.equals(vm.id());
-                            each = Objects.requireNonNull(reachedFrom.get(each))) {
-                        circle = " starts after " + each + ", which" + circle;
-                    }
-                    return Optional.of(vm.id() + circle);
-                }
-                if (reachedFrom.putIfAbsent(other, next.id()) == null) {
+                if (dependents.putIfAbsent(other, next.id()) == null && !other.equals(vm.id())) {
                     view.vm(other).ifPresent(record -> open.add(record.spec()));
                 }
             }
         }
-        return Optional.empty();
+        return dependents;
     }
 }
