@@ -75,7 +75,8 @@ class ProtoJsonTest {
                 .isEqualTo("{\"rules\":[],\"racks\":[]}");
         ClusterSettingsRecord zero =
                 ClusterSettingsRecord.newBuilder().setMigrationBandwidth(0).build();
-        assertThat(ProtoJson.compact(ProtoJson.tree(zero))).isEqualTo("{\"migrationBandwidth\":0,\"rules\":[]}");
+        assertThat(ProtoJson.compact(ProtoJson.tree(zero)))
+                .isEqualTo("{\"migrationBandwidth\":0,\"rules\":[],\"racks\":[]}");
         VmRecord.Builder vm = VmRecord.newBuilder();
         vm.getStoppedBuilder().setLastOwner("node1");
         assertThat(ProtoJson.tree(vm.build()).has("stopped")).isTrue();
