@@ -13,6 +13,6 @@ expect:
   vms:
     here1: {node: [node1], state: running, restarts: 0}
     here2: {node: [node2], state: running, restarts: 0}
-    high: {node: [node2], state: running, restarts: 1}
+    high: {node: [node2], state: running, restarts: 1, migrations: 0}
     low: {node: [node3], state: running, restarts: 1}
   maxOutage: {high: 15s}

@@ -7,6 +7,7 @@ import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
 import io.drover.model.FeatureLevel;
 import io.drover.model.GuestReport;
+import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.NodeReport;
 import io.drover.model.ProbeStatus;
@@ -21,7 +22,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Reports this node's state to the coordinator and cancels the moves named in the reply. Runs on the node's loop. */
 final class Reporting {
@@ -48,6 +51,10 @@ final class Reporting {
     private Runnable answered = () -> {};
     private Optional<Subject> subject = Optional.empty();
     private HostLoad load = new HostLoad(0, 0);
+
+    /** The guests that were in memory when the load was last asked for. */
+    private Set<VmId> measuredWith = Set.of();
+
     private int featureLevel = FeatureLevel.FIRST;
     private long sequence;
     private boolean isDue;
@@ -109,6 +116,7 @@ final class Reporting {
     }
 
     private void measureAndReport() {
+        measuredWith = inMemory();
         loop.when(ports.guests().load(), (now, failure) -> {
             if (failure == null) {
                 load = now;
@@ -127,8 +135,26 @@ final class Reporting {
     void changed() {
         if (!isDue) {
             isDue = true;
-            loop.after(AFTER_CHANGE, this::report);
+            loop.after(AFTER_CHANGE, this::reportChange);
         }
+    }
+
+    /** With an older figure of free memory, the coordinator would count a guest that came or went twice or not at all. */
+    private void reportChange() {
+        isDue = false;
+        if (inMemory().equals(measuredWith)) {
+            report();
+        } else {
+            measureAndReport();
+        }
+    }
+
+    private Set<VmId> inMemory() {
+        return subject.stream()
+                .flatMap(now -> now.keeper.inventory().stream())
+                .filter(guest -> guest.state() != GuestState.OFF && guest.state() != GuestState.SAVED)
+                .map(GuestStatus::vm)
+                .collect(Collectors.toSet());
     }
 
     /** Sends a report now, if there is anything to report. */
