@@ -16,7 +16,9 @@ public record Racks(Map<NodeId, Rack> byNode) {
         byNode = Map.copyOf(byNode);
     }
 
-    /** Indexes racks. A node that several of them name belongs to the last, and a rack that is left empty is dropped. */
+    /**
+     * Indexes racks. A node that several of them name belongs to the last, and a rack that is left empty is dropped.
+     */
     public static Racks of(List<Rack> racks) {
         Map<NodeId, Rack> last = new HashMap<>();
         racks.forEach(rack -> rack.nodes().forEach(node -> last.put(node, rack)));

@@ -57,8 +57,8 @@ import org.slf4j.LoggerFactory;
 /** An agent and all its components. */
 final class Agent implements AutoCloseable {
     /**
-     * An idle guard only reads a page of memory. Its heap must be free to grow: pausing 100 Hyper-V guests at once fills 13 MB,
-     * and a guard that runs out of memory leaves them running.
+     * An idle guard only reads a page of memory. Its heap must be free to grow: pausing 100 Hyper-V guests at once
+     * fills 13 MB, and a guard that runs out of memory leaves them running.
      */
     private static final List<String> GUARD_FLAGS = List.of("-Xms4m");
 

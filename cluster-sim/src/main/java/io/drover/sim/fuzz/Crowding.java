@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Shrinks a cluster's hosts until the loss of one leaves VMs without room, so that VMs move aside, are preempted and wait
- * for each other while everything else goes wrong. With all hosts up, every VM fits wherever the others are.
+ * Shrinks a cluster's hosts until the loss of one leaves VMs without room, so that VMs move aside, are preempted and
+ * wait for each other while everything else goes wrong. With all hosts up, every VM fits wherever the others are.
  */
 final class Crowding {
 

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads the cluster settings by name. Lease, failover and placement settings may be nested in their own mapping or dotted, as in
- * {@code lease.duration}. Failover settings may also appear unqualified.
+ * Reads the cluster settings by name. Lease, failover and placement settings may be nested in their own mapping or
+ * dotted, as in {@code lease.duration}. Failover settings may also appear unqualified.
  */
 final class SettingsReader {
     private static final ValueKind<Duration> TIME = ValueKind.duration(Duration.ZERO, Duration.ofDays(3660));

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Migration networks on which transfers compete. Each link is shared fairly, and what one transfer cannot use goes to the
- * others. The links are as the cluster's settings describe them at the start.
+ * Migration networks on which transfers compete. Each link is shared fairly, and what one transfer cannot use goes to
+ * the others. The links are as the cluster's settings describe them at the start.
  */
 public final class SharedLinks {
 

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Chooses a host for one party of VMs and explains the choice: among the hosts that {@link Fit}, the one that its {@link
- * Wishes} put first. {@link Planner} uses the same two for many parties at once. Deterministic.
+ * Chooses a host for one party of VMs and explains the choice: among the hosts that {@link Fit}, the one that its
+ * {@link Wishes} put first. {@link Planner} uses the same two for many parties at once. Deterministic.
  */
 public final class Placement {
 

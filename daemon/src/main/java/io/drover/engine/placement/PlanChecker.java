@@ -22,10 +22,10 @@ import java.util.Set;
  * checker for each constraint.)
  *
  * <p>For each move it checks that the VM is on the source; the target is a different, known node that accepts VMs, may
- * own the VM and has its networks; no node exceeds its memory, processors or number of VMs; no two VMs
- * that an enforced rule keeps apart share a host, rack or site; and a VM that must share a rack or site with others joins one
- * of them. A move frees memory on its source for later moves. After the last move, VMs that shared a node under an
- * enforced rule must share one again.
+ * own the VM and has its networks; no node exceeds its memory, processors or number of VMs; no two VMs that an enforced
+ * rule keeps apart share a host, rack or site; and a VM that must share a rack or site with others joins one of them. A
+ * move frees memory on its source for later moves. After the last move, VMs that shared a node under an enforced rule
+ * must share one again.
  */
 public final class PlanChecker {
     private final Map<NodeId, Host> hosts = new HashMap<>();

@@ -16,9 +16,10 @@ import java.util.TreeSet;
 
 /**
  * Finds the fewest live migrations that restore the enforced rules, or as many of them as possible. One violation is
- * counted for each pair that must be apart or in one rack or site and is not, each extra node of a group that must be together, each VM on a
- * node that may not own it, and each VM that waits because the rules leave it no node. A plan is returned only if it
- * lowers the count. Among plans with equally few moves, preferred owners decide. Together with using the fewest moves, this ensures that repeated planning terminates.
+ * counted for each pair that must be apart or in one rack or site and is not, each extra node of a group that must be
+ * together, each VM on a node that may not own it, and each VM that waits because the rules leave it no node. A plan is
+ * returned only if it lowers the count. Among plans with equally few moves, preferred owners decide. Together with
+ * using the fewest moves, this ensures that repeated planning terminates.
  */
 public final class Repair {
     private Repair() {}

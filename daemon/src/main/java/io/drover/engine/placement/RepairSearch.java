@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Searches for the best combination of the units' options: fewest violations, then fewest moves, then preferred owners. It
- * allows no violations at first, then one, and so on, which prunes hopeless branches early. Single use.
+ * Searches for the best combination of the units' options: fewest violations, then fewest moves, then preferred owners.
+ * It allows no violations at first, then one, and so on, which prunes hopeless branches early. Single use.
  */
 final class RepairSearch {
     /** The most combinations examined for each violation count. */

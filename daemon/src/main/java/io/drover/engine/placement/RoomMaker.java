@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Makes room for a demand with the fewest and smallest moves that it finds. VMs leave one host for third hosts. If those
- * have no room either, VMs leave them first, possibly for the first host: a chain or a swap. Each move is feasible when
- * it is made. A VM moves at most once, and a group never. Single use.
+ * Makes room for a demand with the fewest and smallest moves that it finds. VMs leave one host for third hosts. If
+ * those have no room either, VMs leave them first, possibly for the first host: a chain or a swap. Each move is
+ * feasible when it is made. A VM moves at most once, and a group never. Single use.
  */
 final class RoomMaker {
 
@@ -139,7 +139,9 @@ final class RoomMaker {
         return false;
     }
 
-    /** Returns the VMs that a rule keeps from the demand; or else the smallest that suffices first, then the largest. */
+    /**
+     * Returns the VMs that a rule keeps from the demand; or else the smallest that suffices first, then the largest.
+     */
     private List<VmSpec> candidates(Host host, Demand demand) {
         List<VmSpec> here = new ArrayList<>(smallestFirst.computeIfAbsent(host.id(), this::residents));
         layout.spend(here.size() * 4L);

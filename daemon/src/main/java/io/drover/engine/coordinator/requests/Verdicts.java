@@ -76,7 +76,9 @@ final class Verdicts {
         return StartOrder.circle(view, vm).map(circle -> refused(what, circle, "take one of them out of startAfter"));
     }
 
-    /** Returns whether other VMs may move or shut down for a start. If room is to be kept spare, there is none to make. */
+    /**
+     * Returns whether other VMs may move or shut down for a start. If room is to be kept spare, there is none to make.
+     */
     static boolean makesRoom(Round round, VmSpec vm) {
         return round.view().settings().placement().spareHosts() == 0 && JointPlan.makesRoom(round, vm);
     }

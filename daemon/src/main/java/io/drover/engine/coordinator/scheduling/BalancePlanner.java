@@ -21,9 +21,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Plans a balance of memory use, and begins one by itself if {@code placement.balance} is automatic. Three things keep VMs
- * from going back and forth: it begins only far above the difference at which it ends, only after a quiet time, and it
- * moves a VM at most once a day.
+ * Plans a balance of memory use, and begins one by itself if {@code placement.balance} is automatic. Three things keep
+ * VMs from going back and forth: it begins only far above the difference at which it ends, only after a quiet time, and
+ * it moves a VM at most once a day.
  */
 public final class BalancePlanner {
     /** The difference between two hosts' shares of memory in use at which a balance begins by itself. */
@@ -36,7 +36,9 @@ public final class BalancePlanner {
 
     private BalancePlanner() {}
 
-    /** Begins a balance if one is due. A plan takes long in a large cluster, so it looks only at the start of a minute. */
+    /**
+     * Begins a balance if one is due. A plan takes long in a large cluster, so it looks only at the start of a minute.
+     */
     public static void advance(Round round) {
         ClusterView view = round.view();
         Instant quietSince = view.now().minus(QUIET);

@@ -36,7 +36,8 @@ import java.util.stream.Collectors;
 /**
  * Plans all VMs that wait to start or to leave a node together. While placing them one after the other finds room for
  * all, it does nothing. Otherwise it reserves each VM's place for this round, and moves or shuts down other VMs to make
- * room. Nothing of the plan is stored: every round plans anew, from the hosts as they will be when the current moves end.
+ * room. Nothing of the plan is stored: every round plans anew, from the hosts as they will be when the current moves
+ * end.
  */
 public final class JointPlan {
 

@@ -32,11 +32,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Decides which VMs an operation moves, in what order, and where each one goes. A {@link MovePreview} and the operation itself use the
- * same steps and the same choice of target. Only the operation waits for migration slots and {@link Links}.
+ * Decides which VMs an operation moves, in what order, and where each one goes. A {@link MovePreview} and the operation
+ * itself use the same steps and the same choice of target. Only the operation waits for migration slots and {@link
+ * Links}.
  *
- * <p>The order is priority, then largest memory, then name. Members of a group stay adjacent, and late arrivals come last.
- * Each round, {@link MoveSteps} begins the steps in that order and skips those that are blocked or wait for a retry.
+ * <p>The order is priority, then largest memory, then name. Members of a group stay adjacent, and late arrivals come
+ * last. Each round, {@link MoveSteps} begins the steps in that order and skips those that are blocked or wait for a
+ * retry.
  */
 public final class MovePlanner {
     private static final String NO_SLOT = "wait for other moves to end, or cancel one";
@@ -185,7 +187,9 @@ public final class MovePlanner {
                 .orElse(target);
     }
 
-    /** Chooses a target among some hosts. The others stay open, because the VMs on them still attract their partners. */
+    /**
+     * Chooses a target among some hosts. The others stay open, because the VMs on them still attract their partners.
+     */
     private static Optional<Target> among(
             Round round,
             List<Host> hosts,

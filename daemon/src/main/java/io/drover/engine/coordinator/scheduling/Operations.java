@@ -61,8 +61,8 @@ public final class Operations {
     }
 
     /**
-     * Advances the drains and evacuations. Where they compete for slots and links, the highest waiting priority goes first,
-     * and then the node with the most memory left to move, because it would finish last.
+     * Advances the drains and evacuations. Where they compete for slots and links, the highest waiting priority goes
+     * first, and then the node with the most memory left to move, because it would finish last.
      */
     public static void advanceLeaving(Round round) {
         round.running().stream()

@@ -36,7 +36,9 @@ final class Preemptions {
 
     private Preemptions() {}
 
-    /** Makes room for the most important VM that a plan leaves out. The next one follows once that room is in the plan. */
+    /**
+     * Makes room for the most important VM that a plan leaves out. The next one follows once that room is in the plan.
+     */
     static void advance(Round round, Solution plan) {
         if (!round.view().settings().placement().preempt()) {
             return;

@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Finds out for how many host failures the cluster has room, and guards the room that {@code placement.spareHosts} keeps. */
+/**
+ * Finds out for how many host failures the cluster has room, and guards the room that {@code placement.spareHosts}
+ * keeps.
+ */
 public final class SpareRoom {
 
     /** Enough to try every single host of the largest cluster, in about a tenth of a second. See {@link WhatIf}. */
@@ -35,7 +38,10 @@ public final class SpareRoom {
         return capacity(new Round(view), THOROUGH).worstUpTo(PlacementPolicy.SPARE_HOSTS_MAX);
     }
 
-    /** Returns why a VM may not start on a node, with the figures. A disarmed cluster fails nothing over, and admits all. */
+    /**
+     * Returns why a VM may not start on a node, with the figures. A disarmed cluster fails nothing over, and admits
+     * all.
+     */
     public static Optional<String> objection(ClusterView view, VmRecord vm, NodeId node) {
         int spare = view.settings().placement().spareHosts();
         Round round = new Round(view);

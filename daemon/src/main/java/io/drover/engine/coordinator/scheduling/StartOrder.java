@@ -17,7 +17,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** Holds a VM back until the VMs in its {@code startAfter} are ready. One that is off and not about to start holds nobody. */
+/**
+ * Holds a VM back until the VMs in its {@code startAfter} are ready. One that is off and not about to start holds
+ * nobody.
+ */
 public final class StartOrder {
 
     private StartOrder() {}
