@@ -133,9 +133,8 @@ class UsualMistakesLabTest {
 
     private void contradictoryRule() {
         said(0, "rules add apart separate web db --enforced");
-        String answer = said(0, "rules add near together web db --enforced");
-        assertThat(answer).contains("keeps db and web apart, and rule 'near' keeps them together");
-        follow(answer);
+        assertThat(said(REFUSED, "rules add near together web db --enforced"))
+                .contains("keeps db and web apart, and rule 'near' keeps them together");
         assertThat(drover("status").out()).doesNotContain("does not hold");
     }
 

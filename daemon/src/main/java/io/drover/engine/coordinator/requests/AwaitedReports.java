@@ -21,10 +21,23 @@ public final class AwaitedReports {
         return whereabouts(view, request).filter(Whereabouts::isPassing).isPresent()
                 || (choosesHosts(request)
                         && view.nodes().values().stream().anyMatch(node -> NodeStates.isJoining(node, view)))
+                || (request instanceof Request.MigrateVm move
+                        && view.vm(move.vm())
+                                .filter(vm -> hasJustArrived(view, vm))
+                                .isPresent())
                 || (request instanceof Request.RemoveVm remove
                         && view.vm(remove.vm())
                                 .flatMap(record -> VmRequests.unsettled(view, record))
                                 .isPresent());
+    }
+
+    /** A migration ends with the target's write, which may overtake the target's report. */
+    private static boolean hasJustArrived(ClusterView view, VmRecord vm) {
+        return VmRequests.unsettled(view, vm)
+                .filter(owner -> NodeStates.isHeard(owner, view.now()))
+                .flatMap(
+                        owner -> vm.lastMigration().filter(last -> last.target().equals(owner.id())))
+                .isPresent();
     }
 
     private static boolean choosesHosts(Request request) {
