@@ -156,6 +156,7 @@ public final class Machine {
 
     /** Clears the page as agents see it. */
     void wipePage() {
+        guard.readLastDeadlines();
         wipedDeadlines = latestDeadlines();
         page.begin(1 + powerCycles);
     }

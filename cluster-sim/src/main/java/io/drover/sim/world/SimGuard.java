@@ -27,6 +27,7 @@ final class SimGuard implements Grip {
     private final Machine machine;
     private final Program program;
     private final Journal journal;
+    private Runnable look = () -> {};
 
     SimGuard(Machine machine, Program program, Journal journal) {
         this.machine = machine;
@@ -41,8 +42,17 @@ final class SimGuard implements Grip {
         }
         program.start();
         JournalLog log = new JournalLog(journal, "guard of " + machine.id());
-        new Guard(new VirtualLoop(program), machine.page(), this, Watchdog.NONE, Duration.ZERO, VERSION, log)
-                .start(LOOK_EVERY);
+        Guard guard =
+                new Guard(new VirtualLoop(program), machine.page(), this, Watchdog.NONE, Duration.ZERO, VERSION, log);
+        guard.start(LOOK_EVERY);
+        look = guard::look;
+    }
+
+    /** Lets the guard read a page that is about to be cleared. A real one keeps its mapping of a deleted file. */
+    void readLastDeadlines() {
+        if (isWell()) {
+            look.run();
+        }
     }
 
     void end() {

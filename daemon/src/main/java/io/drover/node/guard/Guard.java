@@ -98,7 +98,8 @@ public final class Guard {
         isEnding = true;
     }
 
-    private void look() {
+    /** Polls once. */
+    public void look() {
         long now = loop.nanos();
         page.setBeat(now, version);
         page.read().ifPresent(found -> duties.read(found, page.killTime(), now));
