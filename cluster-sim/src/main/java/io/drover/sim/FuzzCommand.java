@@ -51,8 +51,8 @@ public final class FuzzCommand implements Callable<Integer> {
             paramLabel = "P",
             description = "Which faults may occur: swarm (all), crashes, partitions, freezes, zookeeper, hosts,"
                     + " releases, fencing, leases, voters, disks, moves, handovers, belonging, lengths,"
-                    + " minority, versions; default swarm, with --defect the one that meets it soonest. Each seed enables"
-                    + " a random subset.")
+                    + " minority, versions, replacements; default swarm, with --defect the one that meets it soonest."
+                    + " Each seed enables a random subset.")
     private @Nullable String profile;
 
     @Option(names = "--minutes", paramLabel = "M", description = "Run from A for this many minutes, ignoring B.")

@@ -16,7 +16,6 @@ import io.drover.proto.v1.ForceEnsembleResponse;
 import io.drover.proto.v1.RequestContext;
 import io.drover.tls.NodeTls;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
@@ -28,7 +27,6 @@ import org.slf4j.LoggerFactory;
 /** An agent's part in the embedded ensemble. Its rounds block, so they have a thread of their own. */
 final class AgentEnsemble implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AgentEnsemble.class);
-    private static final Duration EVERY = Duration.ofSeconds(2);
 
     private final Optional<EmbeddedServer> own;
     private final OwnServer process;
@@ -77,7 +75,7 @@ final class AgentEnsemble implements AutoCloseable {
                     "look at " + process.folder()));
         }
         loop = new EventLoop("drover-ensemble", clock, Thread.NORM_PRIORITY);
-        loop.every(EVERY, this::round);
+        loop.every(ServerDuty.EVERY, this::round);
     }
 
     private static boolean runsAtFirst(EmbeddedServer server, Optional<ServerList> known, OwnServer process) {

@@ -92,8 +92,10 @@ final class HistoryGenerator {
             guestFaults();
         }
         Dice crowding = dice.of("crowding");
+        ClusterPlan sized = crowding.chance(0.2) ? Crowding.of(plan, crowding) : plan;
+        Duration replaceAfter = Duration.ofSeconds(dice.of("servers").between(1, 30));
         return new History(
-                crowding.chance(0.2) ? Crowding.of(plan, crowding) : plan,
+                profile == Profile.REPLACEMENTS ? sized.replacingServersAfter(replaceAfter) : sized,
                 faultRates(on),
                 guestFaults,
                 moments,

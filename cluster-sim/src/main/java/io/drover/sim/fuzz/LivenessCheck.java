@@ -3,6 +3,7 @@ package io.drover.sim.fuzz;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.engine.coordinator.status.VmStates;
+import io.drover.engine.ensemble.ServerChoice;
 import io.drover.model.DesiredState;
 import io.drover.model.FencingState;
 import io.drover.model.LeaseState;
@@ -17,6 +18,7 @@ import io.drover.model.VoterSet;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.shell.SimAgent;
 import io.drover.sim.shell.SimCluster;
+import io.drover.sim.world.StoreMembers;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -42,6 +44,10 @@ final class LivenessCheck {
         if (cluster.agents().size() < cluster.plan().nodes().size()) {
             return Optional.of("an agent does not run");
         }
+        Optional<String> servers = servers(cluster);
+        if (servers.isPresent()) {
+            return servers;
+        }
         for (VmRecord vm : cluster.world().ensemble().truth(RecordKind.VMS)) {
             Optional<String> objection = vm(cluster, vm);
             if (objection.isPresent()) {
@@ -56,6 +62,24 @@ final class LivenessCheck {
                 .filter(operation -> !operation.state().isFinal())
                 .findFirst()
                 .map(LivenessCheck::text);
+    }
+
+    /** Where the agents choose the servers, as many members as possible must be alive, and no other server. */
+    static Optional<String> servers(SimCluster cluster) {
+        if (cluster.plan().replaceAfter().isEmpty()) {
+            return Optional.empty();
+        }
+        StoreMembers members = cluster.world().ensemble().members();
+        List<Integer> running = cluster.agents().stream()
+                .map(agent -> agent.machine().number())
+                .filter(members::isOnDuty)
+                .toList();
+        boolean isKept = members.servers().containsAll(running)
+                && running.size()
+                        == Math.min(ServerChoice.MOST, cluster.agents().size());
+        return isKept
+                ? Optional.empty()
+                : Optional.of("the ensemble is " + members.servers() + ", and the servers " + running + " run");
     }
 
     /** Returns the initial VMs that are no longer in the cluster. */

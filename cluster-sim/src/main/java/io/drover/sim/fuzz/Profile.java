@@ -187,7 +187,10 @@ public enum Profile {
             Trouble.RESTART,
             Trouble.KILL,
             Trouble.BAD_ZOOKEEPER,
-            Trouble.MIGRATE));
+            Trouble.MIGRATE)),
+
+    /** Everything, while the agents replace the ZooKeeper servers of nodes that are down. */
+    REPLACEMENTS(EnumSet.allOf(Trouble.class));
 
     @SuppressWarnings("ImmutableEnumChecker") // never modified, and only copies are returned
     private final EnumSet<Trouble> troubles;

@@ -3,6 +3,7 @@ package io.drover.sim.shell;
 import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
 import io.drover.model.VmSpec;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,15 +16,37 @@ import java.util.Optional;
  * @param driftPpm the maximum drift between clocks
  * @param hasRegistrations whether, as with Hyper-V, a live host that last ran a VM blocks others from starting it until
  *     it hands over the registration
+ * @param replaceAfter how long a node may be down before the agents replace its server; empty if the servers are fixed
  */
 public record ClusterPlan(
-        List<Node> nodes, List<Vm> vms, ClusterSettings settings, int servers, int driftPpm, boolean hasRegistrations) {
+        List<Node> nodes,
+        List<Vm> vms,
+        ClusterSettings settings,
+        int servers,
+        int driftPpm,
+        boolean hasRegistrations,
+        Optional<Duration> replaceAfter) {
+    /** Plans a cluster whose servers are fixed. */
+    public ClusterPlan(
+            List<Node> nodes,
+            List<Vm> vms,
+            ClusterSettings settings,
+            int servers,
+            int driftPpm,
+            boolean hasRegistrations) {
+        this(nodes, vms, settings, servers, driftPpm, hasRegistrations, Optional.empty());
+    }
+
     public ClusterPlan withNodes(List<Node> others) {
-        return new ClusterPlan(others, vms, settings, servers, driftPpm, hasRegistrations);
+        return new ClusterPlan(others, vms, settings, servers, driftPpm, hasRegistrations, replaceAfter);
     }
 
     public ClusterPlan withVms(List<Vm> others) {
-        return new ClusterPlan(nodes, others, settings, servers, driftPpm, hasRegistrations);
+        return new ClusterPlan(nodes, others, settings, servers, driftPpm, hasRegistrations, replaceAfter);
+    }
+
+    public ClusterPlan replacingServersAfter(Duration time) {
+        return new ClusterPlan(nodes, vms, settings, servers, driftPpm, hasRegistrations, Optional.of(time));
     }
 
     /**

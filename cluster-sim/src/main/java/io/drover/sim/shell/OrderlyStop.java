@@ -26,7 +26,7 @@ final class OrderlyStop {
                 return;
             }
             if (stopped.othersStay()) {
-                cluster.world().ensemble().leave(machine);
+                cluster.world().ensemble().members().leave(machine);
             }
             machine.page().setStopped(true);
             ended.accept(stopped.isOnRecord() ? "it has left" : "without a record that it has left");

@@ -10,7 +10,7 @@ final class QuorumRescue {
 
     /** Forces ZooKeeper if it lacks a majority, and switches off every host that the request would take for off. */
     static void prepare(SimCluster cluster) {
-        cluster.world().ensemble().force().forEach(QuorumRescue::switchOff);
+        cluster.world().ensemble().members().force().forEach(QuorumRescue::switchOff);
         cluster.coordinator()
                 .flatMap(coordinator -> coordinator.node().seat().view())
                 .filter(view -> !QuorumForcing.hasMajority(view) && !NodeStates.isSettling(view))

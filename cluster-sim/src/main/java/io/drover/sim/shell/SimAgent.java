@@ -37,6 +37,7 @@ public final class SimAgent {
     private final LeaseParts lease;
     private final VirtualLoop loop;
     private final Node node;
+    private final Optional<AgentServer> server;
 
     SimAgent(SimCluster cluster, Machine machine) {
         this.machine = machine;
@@ -81,6 +82,9 @@ public final class SimAgent {
                 new GuardCare(machine, check).begin(program);
             }
         }
+        this.server = cluster.plan()
+                .replaceAfter()
+                .map(after -> new AgentServer(cluster.world(), machine, store.client(), after));
         node.start();
     }
 
@@ -157,7 +161,9 @@ public final class SimAgent {
 
     /** Returns whether the agent has no work in progress. */
     boolean isAtRest() {
-        return node.isAtRest() && lease.desk().isIdle();
+        return node.isAtRest()
+                && lease.desk().isIdle()
+                && server.map(AgentServer::isAtRest).orElse(true);
     }
 
     /** Renews the lease now. The node rechecks it once all answers are counted. */

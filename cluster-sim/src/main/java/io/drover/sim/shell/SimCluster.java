@@ -78,6 +78,9 @@ public final class SimCluster {
         if (plan.hasRegistrations()) {
             world.registers();
         }
+        if (plan.replaceAfter().isPresent()) {
+            world.ensemble().members().manage(world.machines());
+        }
         this.leaper = new IdleSkipper(this);
         plan.nodes().forEach(this::prepare);
         new InitialState(this, world).seed(voters);

@@ -1,6 +1,5 @@
 package io.drover.sim.world;
 
-import io.drover.coordination.EnsembleMembers;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.model.Assignments;
@@ -59,15 +58,13 @@ public final class Ensemble {
     private final Journal journal;
     private final StoreSessions sessions;
     private final WritePipeline writes;
+    private final StoreMembers members;
     final Tree tree = new Tree();
     final List<StoreServer> servers = new ArrayList<>();
     final List<StoreClient> clients = new ArrayList<>();
 
     /** Servers that were stopped with the agents of their hosts. */
     private final Set<Integer> stopped = new HashSet<>();
-
-    /** The servers that count towards a majority. */
-    private EnsembleMembers members;
 
     int leader;
     int leadership;
@@ -82,12 +79,16 @@ public final class Ensemble {
         this.sessions = new StoreSessions(this, kernel);
         this.writes = new WritePipeline(this, kernel, dice, network);
         hosts.forEach(host -> servers.add(new StoreServer(host)));
-        this.members = new EnsembleMembers(numbers(server -> true));
+        this.members = new StoreMembers(this, journal);
         kernel.every(LOOK_EVERY, LOOK_EVERY, this::look);
     }
 
     public StoreSessions sessions() {
         return sessions;
+    }
+
+    public StoreMembers members() {
+        return members;
     }
 
     public WritePipeline writes() {
@@ -135,7 +136,6 @@ public final class Ensemble {
     public void run(int server, boolean isRunning) {
         servers.get(server).isRunning = isRunning;
         if (!isRunning) {
-            servers.get(server).isServing = false;
             hangUp(server);
         }
     }
@@ -169,7 +169,7 @@ public final class Ensemble {
 
     /** Returns whether nothing is in progress and no change is about to be detected. */
     public boolean isSettled() {
-        if (!writes.isIdle() || (leader < 0 && canElect())) {
+        if (!writes.isIdle() || !members.isSettled() || (leader < 0 && canElect())) {
             return false;
         }
         if (leader >= 0 && (!servers.get(leader).isAlive() || reached(leader) < majority())) {
@@ -187,7 +187,7 @@ public final class Ensemble {
                         .allMatch(session -> clients.stream().anyMatch(client -> client.link.isIn(session)));
     }
 
-    private boolean canElect() {
+    boolean canElect() {
         for (int i = 0; i < servers.size(); i++) {
             if (mayLead(i)) {
                 return true;
@@ -204,45 +204,11 @@ public final class Ensemble {
         clients.forEach(client -> client.link.leapt(nanos));
     }
 
-    private SortedSet<Integer> numbers(Predicate<StoreServer> kind) {
+    SortedSet<Integer> numbers(Predicate<StoreServer> kind) {
         return IntStream.range(0, servers.size())
                 .filter(number -> kind.test(servers.get(number)))
                 .boxed()
                 .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    /** Called before a host's server stops cleanly while others keep running. */
-    public void leave(Machine host) {
-        numbers(server -> server.host == host).forEach(number -> {
-            if (servers.get(number).isServing) {
-                members = members.beforeEndOf(number, numbers(server -> server.isServing));
-            }
-        });
-    }
-
-    /** Makes the members that one of them reaches the only ones, if none can lead. Returns the others' hosts. */
-    public List<Machine> force() {
-        Optional<Integer> asked = members.servers().stream()
-                .filter(number -> servers.get(number).isAlive())
-                .findFirst();
-        if (leader >= 0 || canElect() || asked.isEmpty()) {
-            return List.of();
-        }
-        SortedSet<Integer> dropped = new TreeSet<>(members.servers());
-        members = new EnsembleMembers(dropped.stream()
-                .filter(number -> isReached(asked.get(), number))
-                .collect(Collectors.toCollection(TreeSet::new)));
-        dropped.removeAll(members.servers());
-        journal.note("zookeeper: forced to go on with " + members.servers());
-        return dropped.stream().map(this::host).toList();
-    }
-
-    /** Restores the membership of servers that are serving but are not members. */
-    private void takeBack() {
-        SortedSet<Integer> all = new TreeSet<>(members.servers());
-        if (all.addAll(numbers(server -> server.isServing))) {
-            members = new EnsembleMembers(all);
-        }
     }
 
     int majority() {
@@ -257,6 +223,10 @@ public final class Ensemble {
         StoreServer one = servers.get(from);
         StoreServer other = servers.get(to);
         return one.isAlive() && other.isAlive() && network.links(one.host.number(), other.host.number());
+    }
+
+    boolean links(Machine client, int server) {
+        return network.linksToStore(client.number(), host(server).number());
     }
 
     int reached(int from) {
@@ -286,7 +256,7 @@ public final class Ensemble {
         for (int i = 0; i < servers.size(); i++) {
             lookAfter(i, now);
         }
-        takeBack();
+        members.look();
         sessions.expireSessions(now);
     }
 
@@ -300,7 +270,6 @@ public final class Ensemble {
                 catchUp(number, tree.zxid());
             }
         } else if (server.isServing && (!server.isAlive() || now - server.contactAt > SYNC_LIMIT)) {
-            server.isServing = false;
             hangUp(number);
         }
     }
@@ -311,18 +280,19 @@ public final class Ensemble {
         List.copyOf(clients).forEach(client -> client.watches.everythingChanged(number));
     }
 
-    private void dismiss(String why) {
+    void dismiss(String why) {
         journal.note("zookeeper: the leader on " + servers.get(leader).host.id() + " is gone: " + why);
         leader = -1;
         leadership++;
         for (int i = 0; i < servers.size(); i++) {
-            servers.get(i).isServing = false;
             hangUp(i);
         }
         electionAt = -1;
     }
 
-    private void hangUp(int server) {
+    /** Makes a server stop serving. */
+    void hangUp(int server) {
+        servers.get(server).isServing = false;
         servers.get(server).unanswered.clear();
         servers.get(server).hangUps++;
         List.copyOf(clients).forEach(client -> client.link.serverLost(server));

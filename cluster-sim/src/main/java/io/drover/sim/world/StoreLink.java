@@ -141,7 +141,7 @@ final class StoreLink {
     }
 
     private boolean isLinkedTo(int of) {
-        return network.linksToStore(host.number(), ensemble.host(of).number());
+        return ensemble.links(host, of);
     }
 
     private Pipe pipe(int from, int to) {

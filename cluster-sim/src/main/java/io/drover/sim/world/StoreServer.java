@@ -10,6 +10,13 @@ final class StoreServer {
     final Machine host;
     boolean isRunning = true;
     boolean isServing = true;
+    /** Its agent leaves it off, because the ensemble does not need it. */
+    boolean isSpare;
+
+    boolean hasEverRun = true;
+    /** Whether the last membership that reached its host lists it. */
+    boolean isListed = true;
+
     long applied;
     long contactAt;
     long busyUntil;
@@ -33,7 +40,7 @@ final class StoreServer {
     }
 
     boolean isAlive() {
-        return isRunning && host.isUp();
+        return isRunning && !isSpare && host.isUp();
     }
 
     record Unanswered(long zxid, Proposal proposal, Result result) {}

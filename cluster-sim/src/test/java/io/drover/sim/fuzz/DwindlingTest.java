@@ -13,6 +13,7 @@ import io.drover.sim.scenario.Stage;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.shell.Defects;
 import io.drover.sim.shell.SimCluster;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -25,7 +26,10 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Five hosts end one after another, each in order or by a crash, down to one. They return in another order. */
+/**
+ * Five to seven hosts end one after another, each in order or by a crash, down to one. They return in another order. In
+ * two of three runs, the agents replace the ZooKeeper servers.
+ */
 class DwindlingTest {
     private static final long SECOND = 1_000_000_000L;
     private static final long GIB = 1L << 30;
@@ -39,13 +43,16 @@ class DwindlingTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void theLastHostRunsAllVmsAndAllHostsReturn(long seed) {
-        List<NodeId> nodes = IntStream.rangeClosed(1, 5)
+        Random random = new Random(new SplittableRandom(seed).nextLong());
+        boolean replacesServers = random.nextInt(3) > 0;
+        List<NodeId> nodes = IntStream.rangeClosed(1, replacesServers ? 5 + random.nextInt(3) : 5)
                 .mapToObj(number -> new NodeId("node" + number))
                 .collect(Collectors.toCollection(ArrayList::new));
-        SimCluster cluster = new SimCluster(plan(nodes), seed, Defects.NONE, 0);
+        ClusterPlan plan = replacesServers ? plan(nodes).replacingServersAfter(Duration.ofSeconds(10)) : plan(nodes);
+        SimCluster cluster = new SimCluster(plan, seed, Defects.NONE, 0);
         Checks checks = Checks.of(cluster);
         Stage stage = new Stage(cluster);
-        Random random = new Random(new SplittableRandom(seed).nextLong());
+        cluster.leaps(!replacesServers);
         Collections.shuffle(nodes, random);
         List<NodeId> lost = nodes.subList(1, nodes.size());
         pass(cluster, 30);
@@ -60,6 +67,9 @@ class DwindlingTest {
             assertThat(runsAllVms(cluster))
                     .as("after the loss of %s: %s", node, stage.answers())
                     .isTrue();
+            assertThat(LivenessCheck.servers(cluster))
+                    .as("after the loss of %s", node)
+                    .isEmpty();
         }
         Collections.shuffle(lost, random);
         for (NodeId node : lost) {

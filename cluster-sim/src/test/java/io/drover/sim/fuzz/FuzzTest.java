@@ -28,8 +28,17 @@ class FuzzTest {
         play(FRESH, FRESH_SEEDS);
     }
 
+    @Test
+    void noPromiseIsBrokenWhileServersAreReplaced() {
+        play(Profile.REPLACEMENTS, FRESH, FRESH_SEEDS / 2);
+    }
+
     private static void play(long first, long seeds) {
-        Fuzz fuzz = new Fuzz(OptionalInt.empty(), Profile.SWARM, Defects.NONE);
+        play(Profile.SWARM, first, seeds);
+    }
+
+    private static void play(Profile profile, long first, long seeds) {
+        Fuzz fuzz = new Fuzz(OptionalInt.empty(), profile, Defects.NONE);
         LongStream.range(first, first + seeds).forEach(seed -> {
             Fuzz.Outcome outcome = fuzz.run(seed, 0);
             assertThat(outcome.failure())

@@ -1,5 +1,7 @@
 package io.drover.coordination.ensemble;
 
+import static java.util.Objects.requireNonNull;
+
 import io.drover.config.ZooKeeperConfig.EmbeddedServer;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
 import io.drover.coordination.RecordStore;
@@ -82,20 +84,13 @@ public final class EnsembleKeeper {
                 store.delete(server.getId());
             }
         }
-        SortedSet<Integer> wanted = choice.wanted(members, called, hosts, now);
-        if (wanted.equals(members) && called.isEmpty()) {
+        Optional<ServerChoice.Step> step = choice.step(
+                self, members, called, hosts, id -> admin.isServing(requireNonNull(addresses.get(id))), now);
+        if (step.isEmpty()) {
             return;
         }
-        addresses.keySet().removeIf(id -> !members.contains(id) && !wanted.contains(id));
-        Set<Integer> serving = addresses.entrySet().stream()
-                .filter(each -> admin.isServing(each.getValue()))
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
-        if (!ServerChoice.isKeeper(self, members, serving, hosts)) {
-            return;
-        }
-        call(without(wanted, members), called, members, offers);
-        Optional<SortedSet<Integer>> next = ServerChoice.next(members, wanted, serving);
+        call(step.get().called(), called, members, offers);
+        Optional<SortedSet<Integer>> next = step.get().members();
         if (next.isPresent()) {
             addresses.keySet().retainAll(next.get());
             change(current, addresses, offers);

@@ -12,6 +12,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,13 +36,44 @@ public final class ServerChoice {
     private final Map<Integer, Since> calls = new HashMap<>();
 
     /**
-     * Returns the members to aim for; never none.
+     * What the keeper does now.
+     *
+     * @param called the servers to ask to start, in place of those asked so far
+     * @param members the next membership; empty if it stays as it is for now
+     */
+    public record Step(Set<Integer> called, Optional<SortedSet<Integer>> members) {}
+
+    /**
+     * Decides one round of a member. Returns empty if nothing is to change, or another member makes the changes.
      *
      * @param called the servers that are asked to start
      * @param hosts a server that is missing here stays as it is
+     * @param isServing whether a server answers as leader or follower; asked only while a change is due
      * @param now from a clock that never jumps
      */
-    public SortedSet<Integer> wanted(
+    public Optional<Step> step(
+            int self,
+            Set<Integer> members,
+            Set<Integer> called,
+            SortedMap<Integer, ServerHost> hosts,
+            Predicate<Integer> isServing,
+            Instant now) {
+        SortedSet<Integer> wanted = wanted(members, called, hosts, now);
+        if (wanted.equals(members) && called.isEmpty()) {
+            return Optional.empty();
+        }
+        SortedSet<Integer> missing = new TreeSet<>(wanted);
+        missing.removeAll(members);
+        Set<Integer> serving = Stream.concat(members.stream().sorted(), missing.stream())
+                .filter(isServing)
+                .collect(Collectors.toSet());
+        return isKeeper(self, members, serving, hosts)
+                ? Optional.of(new Step(missing, next(members, wanted, serving)))
+                : Optional.empty();
+    }
+
+    /** Returns the members to aim for; never none. */
+    private SortedSet<Integer> wanted(
             Set<Integer> members, Set<Integer> called, SortedMap<Integer, ServerHost> hosts, Instant now) {
         note(members, called, hosts, now);
         List<Integer> dead = hosts.entrySet().stream()
@@ -85,7 +119,7 @@ public final class ServerChoice {
      * Returns whether this member makes the changes. Two that both think so do no harm, because each change names the
      * membership that it replaces.
      */
-    public static boolean isKeeper(
+    private static boolean isKeeper(
             int self, Set<Integer> members, Set<Integer> serving, Map<Integer, ServerHost> hosts) {
         return members.stream()
                         .filter(id -> serving.contains(id) && is(Standing.READY, id, hosts))
@@ -100,7 +134,7 @@ public final class ServerChoice {
      *
      * @param serving the servers that have just answered as leader or follower
      */
-    public static Optional<SortedSet<Integer>> next(
+    private static Optional<SortedSet<Integer>> next(
             Set<Integer> members, SortedSet<Integer> wanted, Set<Integer> serving) {
         Optional<Integer> joining = wanted.stream()
                 .filter(id -> !members.contains(id) && serving.contains(id))

@@ -5,6 +5,9 @@ import java.time.Instant;
 
 /** Decides whether a node's own server runs. Times come from a clock that never jumps. Not thread-safe. */
 public final class ServerDuty {
+    /** How often an agent asks the ensemble. */
+    public static final Duration EVERY = Duration.ofSeconds(2);
+
     /** Gives the clients of a server that has left time to learn of the others. */
     private static final Duration LINGER = Duration.ofSeconds(8);
 

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -224,16 +223,17 @@ final class EnsembleWorld {
         SortedMap<Integer, ServerHost> records = new TreeMap<>();
         hosts.forEach(host ->
                 records.put(host.id, host.isRetired ? ServerHost.RETIRED : ServerHost.of(host.record, REPLACE_AFTER)));
-        SortedSet<Integer> wanted = keeper.choice.wanted(members.ids(), called, records, now);
         Set<Integer> answering = new TreeSet<>(serving);
         answering.removeIf(id -> fails(8));
-        if (ServerChoice.isKeeper(keeper.id, members.ids(), answering, records)) {
-            called = wanted.stream().filter(id -> !members.ids().contains(id)).collect(Collectors.toSet());
-            ServerChoice.next(members.ids(), wanted, answering).ifPresent(next -> {
-                check(next);
-                underWay.add(new Request(members.version(), next));
-            });
-        }
+        keeper.choice
+                .step(keeper.id, members.ids(), called, records, answering::contains, now)
+                .ifPresent(step -> {
+                    called = step.called();
+                    step.members().ifPresent(next -> {
+                        check(next);
+                        underWay.add(new Request(members.version(), next));
+                    });
+                });
     }
 
     private void check(Set<Integer> next) {
