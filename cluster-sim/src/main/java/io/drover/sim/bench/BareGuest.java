@@ -41,6 +41,14 @@ final class BareGuest implements AutoCloseable {
      */
     record Figures(double wall, double prepare, double total, double downtime) {}
 
+    /**
+     * How to migrate.
+     *
+     * @param bandwidth bytes a second; 0 for no limit
+     * @param keys a folder of keys in QEMU's layout; empty for no TLS
+     */
+    record Terms(Duration downtimeLimit, long bandwidth, Optional<Path> keys) {}
+
     private BareGuest(GuestPlan plan, Path folder) throws IOException {
         this.plan = plan;
         this.folder = folder;
@@ -66,8 +74,9 @@ final class BareGuest implements AutoCloseable {
         }
     }
 
-    /** Migrates the guest to a new QEMU, with TLS if given a folder of keys in QEMU's layout. */
-    Figures migrate(Duration downtimeLimit, Optional<Path> keys) throws IOException, InterruptedException {
+    /** Migrates the guest to a new QEMU. */
+    Figures migrate(Terms terms) throws IOException, InterruptedException {
+        Optional<Path> keys = terms.keys();
         Machine source = machines.get(0);
         long begun = System.nanoTime();
         Machine target = launch(List.of("-incoming", "tcp:127.0.0.1:0"));
@@ -83,7 +92,7 @@ final class BareGuest implements AutoCloseable {
             secure(source, "client", keys.get());
         }
         double prepare = Waits.millisSince(begun);
-        JsonNode copy = copy(source, port, downtimeLimit);
+        JsonNode copy = copy(source, port, terms);
         while (!target.qmp.ask("query-status").path("status").asText().equals("running")) {
             target.qmp.await(event -> event.path("event").asText().equals("RESUME"));
         }
@@ -109,7 +118,7 @@ final class BareGuest implements AutoCloseable {
                 "migrate-set-parameters", Qmp.arguments().put("tls-creds", side).put("tls-hostname", "localhost"));
     }
 
-    private static JsonNode copy(Machine source, String port, Duration downtimeLimit) throws IOException {
+    private static JsonNode copy(Machine source, String port, Terms terms) throws IOException {
         ObjectNode capabilities = Qmp.arguments();
         capabilities
                 .putArray("capabilities")
@@ -119,7 +128,9 @@ final class BareGuest implements AutoCloseable {
         source.qmp.ask("migrate-set-capabilities", capabilities);
         source.qmp.ask(
                 "migrate-set-parameters",
-                Qmp.arguments().put("max-bandwidth", NO_LIMIT).put("downtime-limit", downtimeLimit.toMillis()));
+                Qmp.arguments()
+                        .put("max-bandwidth", terms.bandwidth() > 0 ? terms.bandwidth() : NO_LIMIT)
+                        .put("downtime-limit", terms.downtimeLimit().toMillis()));
         source.qmp.ask("migrate", Qmp.arguments().put("uri", "tcp:127.0.0.1:" + port));
         JsonNode end = source.qmp.await(event -> event.path("event").asText().equals("MIGRATION")
                 && event.path("data").path("status").asText().matches("completed|failed"));

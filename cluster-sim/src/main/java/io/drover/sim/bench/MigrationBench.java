@@ -1,23 +1,12 @@
 package io.drover.sim.bench;
 
 import io.drover.cli.shell.Sizes;
-import io.drover.proto.v1.Disk;
-import io.drover.proto.v1.FailbackMode;
-import io.drover.proto.v1.GetStatusResponse;
-import io.drover.proto.v1.MigrateVmRequest;
-import io.drover.proto.v1.OperationRecord;
-import io.drover.proto.v1.OperationState;
 import io.drover.proto.v1.OperationStep;
-import io.drover.proto.v1.VmPriority;
-import io.drover.proto.v1.VmSpec;
-import io.drover.proto.v1.VmState;
-import io.drover.proto.v1.WatchOperationRequest;
-import io.drover.proto.v1.WatchOperationResponse;
-import io.drover.sim.lab.Waits;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Iterator;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -29,10 +18,6 @@ import picocli.CommandLine.Option;
                 + " beyond the copy itself, and for how long the guest stands still.",
         mixinStandardHelpOptions = true)
 final class MigrationBench extends Bench {
-    private static final String VM = "vm1";
-    private static final Duration LIMIT = Duration.ofMinutes(1);
-    private static final Duration PAUSE = Duration.ofMillis(20);
-
     @Option(names = "--runs", defaultValue = "20", description = "Migrations of each kind. Default: 20.")
     private int runs;
 
@@ -56,9 +41,19 @@ final class MigrationBench extends Bench {
             description = "How much of it the guest fills and writes in. Default: 16MiB.")
     private long touched;
 
-    @Option(names = "--tls", description = "Let the cluster and bare QMP use mutual TLS.")
+    @Option(
+            names = "--bandwidth",
+            defaultValue = "0",
+            converter = Sizes.class,
+            description = "Bytes a second that a migration may use, such as 119MiB for 1 Gbit/s. Default: 0, no limit.")
+    private long bandwidth;
+
+    @Option(
+            names = "--tls",
+            description = "Let the cluster and bare QMP use mutual TLS, and compare with a second cluster without it.")
     private boolean tls;
 
+    private final Sample plainWall = new Sample();
     private final Sample wall = new Sample();
     private final Sample overhead = new Sample();
     private final Sample copy = new Sample();
@@ -75,68 +70,45 @@ final class MigrationBench extends Bench {
         require(runs > 0, "--runs", runs, "> 0");
         require(warmUp >= 0, "--warm-up", warmUp, ">= 0");
         GuestPlan plan = new GuestPlan(memory, touched);
-        try (BenchCluster cluster = BenchCluster.up(program(), folder, 3, "qemu", 0, "--tls=" + tls);
-                Client client = cluster.client();
+        try (ClusteredGuest guest = ClusteredGuest.start(program(), folder, plan, tls, bandwidth);
+                ClusteredGuest plain =
+                        tls ? ClusteredGuest.start(program(), folder.resolve("plain"), plan, false, bandwidth) : null;
                 BareGuest bare = BareGuest.start(plan, folder.resolve("bare"))) {
-            add(client, plan, folder.resolve("guest"));
-            Duration downtimeLimit = downtimeLimit(awaitRunning(client, "node1"));
-            Optional<Path> keys =
-                    Optional.of(cluster.folder().resolve("node1/tls/qemu")).filter(any -> tls);
+            BareGuest.Terms terms = new BareGuest.Terms(
+                    guest.downtimeLimit(), bandwidth, Optional.of(guest.keys()).filter(any -> tls));
+            // Drover goes first, because it writes QEMU's keys.
+            List<Turn> turns = new ArrayList<>();
+            turns.add(run -> byDrover(run, guest, figures));
+            turns.add(run -> byHand(run, folder.resolve("bare"), bare, terms, figures));
+            if (plain != null) {
+                turns.add(run -> withoutTls(run, plain, figures));
+            }
             for (int run = -warmUp; run < runs; run++) {
-                // Alternate the order from one pair to the next. Drover goes first, because it writes QEMU's keys.
-                if ((run + warmUp) % 2 == 0) {
-                    byDrover(run, cluster, client, figures);
-                    byHand(run, folder.resolve("bare"), bare, downtimeLimit, keys, figures);
-                } else {
-                    byHand(run, folder.resolve("bare"), bare, downtimeLimit, keys, figures);
-                    byDrover(run, cluster, client, figures);
+                for (Turn turn : turns) {
+                    turn.take(run);
                 }
+                // The order must favour none of them.
+                Collections.reverse(turns);
             }
         }
         print();
     }
 
-    private static Duration downtimeLimit(GetStatusResponse status) {
-        com.google.protobuf.Duration limit = status.getSettings().getDowntimeLimit();
-        return Duration.ofSeconds(limit.getSeconds(), limit.getNanos());
+    /** One migration. Runs below 0 warm up. */
+    private interface Turn {
+        void take(int run) throws IOException, InterruptedException;
     }
 
-    private static void add(Client client, GuestPlan plan, Path folder) throws IOException {
-        VmSpec spec = VmSpec.newBuilder()
-                .setName(VM)
-                .setMemory(plan.memory())
-                .setCpus(1)
-                .setPriority(VmPriority.VM_PRIORITY_MEDIUM)
-                .setLiveMigratable(true)
-                .setFailback(FailbackMode.FAILBACK_MODE_NONE)
-                .setBootImage(plan.image(folder).toString())
-                .addDisks(
-                        Disk.newBuilder().setPath(plan.disk(folder).toString()).setFormat("raw"))
-                .build();
-        client.add(spec, "node1");
+    private void withoutTls(int run, ClusteredGuest guest, RawFile figures) throws IOException, InterruptedException {
+        double took = guest.move().result().wall();
+        if (run >= 0) {
+            plainWall.add(took);
+        }
+        figures.write(figures.line("plain").put("run", run).put("wall_ms", took));
     }
 
-    private static GetStatusResponse awaitRunning(Client client, String node) {
-        Waits.until(VM + " runs on " + node, PAUSE, LIMIT, () -> isRunning(client.status(), node));
-        return client.status();
-    }
-
-    private static boolean isRunning(GetStatusResponse status, String node) {
-        return status.getVmsList().stream()
-                .anyMatch(vm -> vm.getName().equals(VM)
-                        && vm.getNode().equals(node)
-                        && vm.getState() == VmState.VM_STATE_RUNNING);
-    }
-
-    /** One migration as the client saw it. {@code accepted} is the time until the request was answered. */
-    private record Moved(double wall, double accepted, OperationStep step) {}
-
-    private void byDrover(int run, BenchCluster cluster, Client client, RawFile figures)
-            throws IOException, InterruptedException {
-        String source = client.status().getVms(0).getNode();
-        String target = "node" + (Integer.parseInt(source.substring("node".length())) % 3 + 1);
-        awaitRunning(client, source);
-        ObservedMove.Seen<Moved> seen = ObservedMove.during(cluster.folder(), VM, () -> migrate(client, target));
+    private void byDrover(int run, ClusteredGuest guest, RawFile figures) throws IOException, InterruptedException {
+        ObservedMove.Seen<ClusteredGuest.Moved> seen = guest.move();
         OperationStep step = seen.result().step();
         double total = millis(step.getHypervisorTime());
         double black = millis(step.getBlackout());
@@ -149,7 +121,7 @@ final class MigrationBench extends Bench {
         }
         figures.write(figures.line("drover")
                 .put("run", run)
-                .put("target", target)
+                .put("target", seen.result().target())
                 .put("wall_ms", seen.result().wall())
                 .put("accepted_ms", seen.result().accepted())
                 .put("total_ms", total)
@@ -159,39 +131,13 @@ final class MigrationBench extends Bench {
                 .put("attempts", step.getAttempts()));
     }
 
-    private static Moved migrate(Client client, String target) {
-        long begun = System.nanoTime();
-        String id = client.calls()
-                .migrateVm(MigrateVmRequest.newBuilder()
-                        .setContext(Client.context())
-                        .setVm(VM)
-                        .setTarget(target)
-                        .build())
-                .getOperation()
-                .getId();
-        double accepted = Waits.millisSince(begun);
-        Iterator<WatchOperationResponse> watch = client.calls()
-                .watchOperation(WatchOperationRequest.newBuilder().setId(id).build());
-        OperationRecord last = OperationRecord.getDefaultInstance();
-        while (watch.hasNext()) {
-            last = watch.next().getOperation();
-        }
-        double wall = Waits.millisSince(begun);
-        if (last.getState() != OperationState.OPERATION_STATE_COMPLETED) {
-            throw new IllegalStateException("the migration did not succeed: " + last);
-        }
-        return new Moved(wall, accepted, last.getSteps(0));
-    }
-
     private static double millis(com.google.protobuf.Duration duration) {
         return duration.getSeconds() * 1e3 + duration.getNanos() / 1e6;
     }
 
-    private void byHand(
-            int run, Path folder, BareGuest bare, Duration downtimeLimit, Optional<Path> keys, RawFile figures)
+    private void byHand(int run, Path folder, BareGuest bare, BareGuest.Terms terms, RawFile figures)
             throws IOException, InterruptedException {
-        ObservedMove.Seen<BareGuest.Figures> seen =
-                ObservedMove.during(folder, "bare", () -> bare.migrate(downtimeLimit, keys));
+        ObservedMove.Seen<BareGuest.Figures> seen = ObservedMove.during(folder, "bare", () -> bare.migrate(terms));
         BareGuest.Figures moved = seen.result();
         if (run >= 0) {
             bareWall.add(moved.wall());
@@ -219,6 +165,11 @@ final class MigrationBench extends Bench {
         row("overhead", overhead, bareOverhead);
         row("blackout reported", blackout, bareDowntime);
         row("gap seen by the guest", gap, bareGap);
+        if (tls) {
+            out().printf(
+                            "wall without TLS: %.1f ms; TLS costs %.1f %%%n",
+                            plainWall.median(), 100 * (wall.median() / plainWall.median() - 1));
+        }
     }
 
     private void row(String what, Sample drover, Sample bare) {
