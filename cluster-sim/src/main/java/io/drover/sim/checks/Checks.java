@@ -36,6 +36,7 @@ public final class Checks implements Truth, Ensemble.Observer {
         invariants.add(new OneEpoch(cluster, report));
         invariants.add(new ProofBeforeReassignment(cluster, executions, report));
         invariants.add(new OneGenerationOneHost(cluster, report));
+        invariants.add(new WritesItsOwn(cluster, report));
         invariants.add(new SaneRecords(cluster, report));
         invariants.add(new OneNameOneHost(cluster, executions, report));
         invariants.add(new DrainedIsEmpty(cluster, report));

@@ -7,6 +7,7 @@ import io.drover.config.ConfigFile;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
 import io.drover.coordination.ensemble.TestPorts;
 import io.drover.coordination.zookeeper.ServerList;
+import io.drover.model.VmId;
 import io.drover.proto.v1.VmSpec;
 import io.drover.tls.AccessRole;
 import io.drover.tls.CertificateLedger;
@@ -30,6 +31,7 @@ import java.util.stream.IntStream;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import org.apache.zookeeper.KeeperException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,7 +54,7 @@ class ClosedClusterLabTest {
     }
 
     @Test
-    void hostsJoinByTokenAndOnlyValidCredentialsGetIn() throws IOException {
+    void hostsJoinByTokenAndOnlyValidCredentialsGetIn() throws IOException, InterruptedException, KeeperException {
         synchronized (Lab.STARTING) {
             setUp("cluster", "create", "prod", "--node", "node1");
             admin("config", "set", "lease.duration=10s", "failover.suspectAfter=10s");
@@ -121,6 +123,9 @@ class ClosedClusterLabTest {
                         () -> assertThat(ServerList.parse(Files.readString(root.resolve("node3/zookeeper.members")))
                                         .servers())
                                 .hasSize(3));
+        for (LabNode node : nodes) {
+            RecordRights.assertThatItWritesOnlyItsOwn(node, new VmId("vm1"), node == nodes.get(0) ? "node2" : "node1");
+        }
         nodes.get(0).crash();
         awaitStatus(nodes.get(1), "(?s)coordinator +node[23].*vm1 +Running");
 

@@ -1,6 +1,8 @@
 package io.drover.coordination.ensemble;
 
+import io.drover.model.NodeId;
 import io.drover.tls.AccessRole;
+import io.drover.tls.CertificateSubject;
 import io.drover.tls.NodeTls;
 import io.drover.tls.TlsKeys;
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.server.NettyServerCnxnFactory;
 import org.apache.zookeeper.server.ServerCnxn;
 import org.apache.zookeeper.server.ServerCnxnFactory;
@@ -77,7 +80,7 @@ public final class EnsembleTls {
             LOG.debug("the previous keys stay in use, which the agent reports: {}", e.getMessage());
         }
         for (ServerCnxn client : clients.getConnections()) {
-            if (client.getClientCertificateChain() != null && !isAgent(client)) {
+            if (client.getClientCertificateChain() != null && agentOf(client).isEmpty()) {
                 client.close(ServerCnxn.DisconnectReason.SASL_AUTH_FAILURE);
             }
         }
@@ -110,13 +113,15 @@ public final class EnsembleTls {
         }
     }
 
-    private static boolean isAgent(ServerCnxn client) {
+    /** Returns the name of a client that has a certificate, or empty if it is no agent or is revoked. */
+    private static Optional<NodeId> agentOf(ServerCnxn client) {
         try {
-            keys.orElseThrow().requireRole((X509Certificate) client.getClientCertificateChain()[0], AccessRole.AGENT);
-            return true;
-        } catch (CertificateException e) {
+            X509Certificate certificate = (X509Certificate) client.getClientCertificateChain()[0];
+            keys.orElseThrow().requireRole(certificate, AccessRole.AGENT);
+            return Optional.of(new NodeId(CertificateSubject.of(certificate).name()));
+        } catch (CertificateException | IllegalArgumentException e) {
             LOG.warn("client {} is disconnected: {}", client.getRemoteSocketAddress(), e.getMessage());
-            return false;
+            return Optional.empty();
         }
     }
 
@@ -130,9 +135,9 @@ public final class EnsembleTls {
 
         @Override
         public KeeperException.Code handleAuthentication(ServerCnxn client, byte[] data) {
-            return client.getClientCertificateChain() != null && isAgent(client)
-                    ? KeeperException.Code.OK
-                    : KeeperException.Code.AUTHFAILED;
+            Optional<NodeId> agent = client.getClientCertificateChain() == null ? Optional.empty() : agentOf(client);
+            agent.ifPresent(name -> client.addAuthInfo(new Id(GuardedLeader.SCHEME, name.value())));
+            return agent.isPresent() ? KeeperException.Code.OK : KeeperException.Code.AUTHFAILED;
         }
     }
 

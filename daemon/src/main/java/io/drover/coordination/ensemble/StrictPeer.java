@@ -8,9 +8,11 @@ import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javax.security.sasl.SaslException;
+import org.apache.zookeeper.common.X509Exception;
 import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.server.quorum.Election;
+import org.apache.zookeeper.server.quorum.Leader;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
 import org.apache.zookeeper.server.quorum.flexible.QuorumVerifier;
 
@@ -36,6 +38,15 @@ final class StrictPeer extends QuorumPeer {
     public void setCnxnFactory(ServerCnxnFactory clients) {
         tls.ifPresent(own -> EnsembleTls.protect(clients, this, own));
         super.setCnxnFactory(clients);
+    }
+
+    @Override
+    protected Leader makeLeader(FileTxnSnapLog log) throws IOException, X509Exception {
+        if (tls.isEmpty()) {
+            return super.makeLeader(log);
+        }
+        String cluster = tls.get().keys().subject().cluster();
+        return new Leader(this, new GuardedLeader(log, this, getZkDb(), cluster));
     }
 
     @Override

@@ -6,8 +6,8 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
 
 /**
- * The single source of ACLs for stored records. Every client of the ensemble has full access. A closed cluster
- * admits only agents; any other ensemble must be reachable only from the cluster's own network.
+ * The single source of ACLs for stored records. They allow everything: a closed cluster's own servers
+ * admit only agents and check each write themselves. Any other ensemble must be reachable only from the cluster's own network.
  */
 final class Access implements ACLProvider {
     @Override

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  *
  * @param root the cluster's path, {@code /drover/<cluster>}
  */
-record PathLayout(String root) {
+public record PathLayout(String root) {
     private static final Pattern CLUSTER = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
 
     private static final List<RecordKind<?>> FOLDERS = List.of(
@@ -28,7 +28,7 @@ record PathLayout(String root) {
      *
      * @throws IllegalArgumentException if the cluster name is not valid in a path
      */
-    static PathLayout of(String cluster) {
+    public static PathLayout of(String cluster) {
         if (!CLUSTER.matcher(cluster).matches()) {
             throw new IllegalArgumentException("cluster name: '" + cluster
                     + "' (expected: 1 to 63 letters, digits, '.', '_' or '-', the first a letter or digit)");
@@ -41,7 +41,7 @@ record PathLayout(String root) {
         return SINGLES.stream().anyMatch(single -> single.kind().equals(kind));
     }
 
-    String path(RecordKey<?> key) {
+    public String path(RecordKey<?> key) {
         return root + "/" + key.path();
     }
 
@@ -61,7 +61,7 @@ record PathLayout(String root) {
     }
 
     /** Returns the key for a path, or empty if it is not a record path. */
-    Optional<RecordKey<?>> key(String path) {
+    public Optional<RecordKey<?>> key(String path) {
         if (!path.startsWith(root + "/")) {
             return Optional.empty();
         }

@@ -1,0 +1,43 @@
+package io.drover.sim.checks;
+
+import io.drover.coordination.RecordKey;
+import io.drover.coordination.RecordKind;
+import io.drover.coordination.WriteRights;
+import io.drover.model.NodeId;
+import io.drover.sim.shell.SimCluster;
+import io.drover.sim.world.Ensemble;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/** No agent needs a write that the servers of a closed cluster would refuse. */
+final class WritesItsOwn extends Invariant {
+    WritesItsOwn(SimCluster cluster, BiConsumer<String, String> report) {
+        super("writes its own", cluster, report);
+    }
+
+    @Override
+    void committed(NodeId writer, Optional<Long> epoch, List<Ensemble.Changed> changed) {
+        WriteRights.Records before = new WriteRights.Records() {
+            @Override
+            public <T> Optional<T> read(RecordKey<T> key) {
+                return changed.stream()
+                        .filter(change -> change.key().equals(key))
+                        .findFirst()
+                        .map(change -> Optional.ofNullable(key.kind().type().cast(change.before())))
+                        .orElseGet(() -> cluster.world().ensemble().truth(key));
+            }
+        };
+        for (Ensemble.Changed change : changed) {
+            if (!isExempt(change) && !WriteRights.allow(writer, change.key(), before)) {
+                broken(writer + " writes " + change.key());
+            }
+        }
+    }
+
+    /** The election is shared, and ZooKeeper itself removes the announcement of an expired session. */
+    private static boolean isExempt(Ensemble.Changed change) {
+        RecordKind<?> kind = change.key().kind();
+        return kind.folder().equals("leader") || (kind.equals(RecordKind.LIVE) && change.after() == null);
+    }
+}

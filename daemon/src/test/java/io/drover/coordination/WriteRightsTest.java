@@ -1,0 +1,81 @@
+package io.drover.coordination;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.model.Assignments;
+import io.drover.model.DesiredState;
+import io.drover.model.NodeId;
+import io.drover.model.OperationId;
+import io.drover.model.Phase;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.VmRecordBuilder;
+import io.drover.model.VmSpec;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class WriteRightsTest implements WriteRights.Records {
+    private static final NodeId A = new NodeId("a");
+    private static final NodeId B = new NodeId("b");
+    private static final NodeId C = new NodeId("c");
+    private static final List<NodeId> ALL = List.of(A, B, C);
+    private static final VmId VM = new VmId("vm");
+
+    private final Map<RecordKey<?>, Object> stored = new HashMap<>();
+
+    @Override
+    public <T> Optional<T> read(RecordKey<T> key) {
+        return Optional.ofNullable(key.kind().type().cast(stored.get(key)));
+    }
+
+    private List<NodeId> writersOf(RecordKey<?> key) {
+        return ALL.stream().filter(agent -> WriteRights.allow(agent, key, this)).toList();
+    }
+
+    private void store(Phase phase) {
+        VmRecord vm = VmRecordBuilder.builder(VmRecord.added(VmSpec.of(VM, 1L << 30), DesiredState.RUNNING))
+                .phase(phase)
+                .build();
+        stored.put(RecordKey.of(VM), vm);
+        ALL.forEach(node ->
+                stored.put(RecordKey.assignmentsOf(node), Assignments.none(node).follow(vm)));
+    }
+
+    @Test
+    void anAgentWritesItsNodeAndMayTakeTheEpoch() {
+        assertThat(writersOf(RecordKey.of(A))).containsExactly(A);
+        assertThat(writersOf(new RecordKey<>(RecordKind.LIVE, "b"))).containsExactly(B);
+        assertThat(writersOf(RecordKey.EPOCH)).isEqualTo(ALL);
+    }
+
+    @Test
+    void onlyTheCoordinatorWritesTheRest() {
+        stored.put(RecordKey.EPOCH, new Epoch(1, C, Instant.EPOCH, Instant.EPOCH));
+        for (RecordKey<?> key : List.of(
+                RecordKey.CONFIG, RecordKey.VOTERS, RecordKey.of(new OperationId("a")), RecordKey.of(new VmId("a")))) {
+            assertThat(writersOf(key)).as("%s", key).containsExactly(C);
+        }
+    }
+
+    @Test
+    void aVmBelongsToItsOwnerAlsoWhileItIsStopped() {
+        for (Phase phase : List.of(new Phase.Assigned(A), new Phase.Placed(A, 1), new Phase.Stopped(Optional.of(A)))) {
+            store(phase);
+            assertThat(writersOf(RecordKey.of(VM))).as("%s", phase).containsExactly(A);
+            assertThat(writersOf(RecordKey.assignmentsOf(A))).containsExactly(A);
+        }
+    }
+
+    @Test
+    void bothSidesOfAMigrationWriteTheVmAndEachOthersAssignments() {
+        store(new Phase.Migrating(A, 1, B, new OperationId("move"), 1));
+        assertThat(writersOf(RecordKey.of(VM))).containsExactly(A, B);
+        assertThat(writersOf(RecordKey.assignmentsOf(A))).containsExactly(A, B);
+        assertThat(writersOf(RecordKey.assignmentsOf(B))).containsExactly(A, B);
+        assertThat(writersOf(RecordKey.assignmentsOf(C))).containsExactly(C);
+    }
+}
