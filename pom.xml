@@ -31,7 +31,7 @@
     <zookeeper.version>3.10.0</zookeeper.version>
     <!-- The Netty that this ZooKeeper was released with. -->
     <zookeeper.netty.version>4.1.138.Final</zookeeper.netty.version>
-    <metrics.version>4.2.39</metrics.version>
+    <metrics.version>4.2.40</metrics.version>
     <prometheus.version>1.10.0</prometheus.version>
     <logback.version>1.5.36</logback.version>
     <record-builder.version>52</record-builder.version>
@@ -66,7 +66,7 @@
       <dependency>
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
-        <version>2.22.1</version>
+        <version>2.23.1</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

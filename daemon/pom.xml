@@ -85,7 +85,7 @@
       <!-- The page's templates. PageFiles names the version too. -->
       <groupId>org.webjars.npm</groupId>
       <artifactId>lit-html</artifactId>
-      <version>3.3.1</version>
+      <version>3.3.2</version>
       <scope>runtime</scope>
       <exclusions>
         <exclusion>
@@ -124,7 +124,7 @@
       <!-- Only for the Windows event log. -->
       <groupId>net.java.dev.jna</groupId>
       <artifactId>jna-platform</artifactId>
-      <version>5.18.1</version>
+      <version>5.19.1</version>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

@@ -33,7 +33,7 @@ final class PageFiles {
         Map<String, Supplier<Page>> assets = new HashMap<>();
         MODULES.forEach(name -> assets.put("/" + name + ".js", () -> Page.resource(name + ".js", SCRIPT)));
         assets.put(
-                "/lit-html.js", () -> Page.resource("/META-INF/resources/webjars/lit-html/3.3.1/lit-html.js", SCRIPT));
+                "/lit-html.js", () -> Page.resource("/META-INF/resources/webjars/lit-html/3.3.2/lit-html.js", SCRIPT));
         assets.put("/page.css", () -> Page.resource("page.css", "text/css; charset=utf-8"));
         assets.put("/icon.svg", () -> Page.resource("icon.svg", "image/svg+xml"));
         return assets;
