@@ -1,59 +1,61 @@
 package io.drover.coordination;
 
-import io.drover.model.Assignment;
-import io.drover.model.AssignmentRole;
-import io.drover.model.Assignments;
+import io.drover.model.MigrationResult;
 import io.drover.model.NodeId;
 import io.drover.model.VmRecord;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * Decides which records an agent may write. The coordinator may write all of them. Any agent may write the epoch, because
- * that is how it becomes the coordinator.
+ * Decides which records an agent may write in one transaction. The coordinator may write all of them. Any agent may write
+ * the epoch, because that is how it becomes the coordinator. Not thread-safe.
  */
 public final class WriteRights {
-    /** The records before the write. */
+    /** The records before the transaction. */
     public interface Records {
         /** Returns empty if the record is missing or unreadable. */
         <T> Optional<T> read(RecordKey<T> key);
     }
 
-    private WriteRights() {}
+    private final NodeId agent;
+    private final Records records;
 
-    /** Returns whether an agent may create, change or delete a record. */
-    public static boolean allow(NodeId agent, RecordKey<?> key, Records records) {
+    /** The nodes of the VMs written so far. Their assignments change with those VMs. */
+    private final Set<String> affected = new HashSet<>();
+
+    public WriteRights(NodeId agent, Records records) {
+        this.agent = agent;
+        this.records = records;
+    }
+
+    /** Returns whether the agent may create, change or delete a record. Takes the transaction's writes in order. */
+    public boolean allow(RecordKey<?> key) {
         return key.equals(RecordKey.EPOCH)
                 || records.read(RecordKey.EPOCH)
                         .filter(epoch -> epoch.coordinator().equals(agent))
                         .isPresent()
-                || isOwn(agent, key, records);
+                || isOwn(key);
     }
 
-    private static boolean isOwn(NodeId agent, RecordKey<?> key, Records records) {
+    private boolean isOwn(RecordKey<?> key) {
         RecordKind<?> kind = key.kind();
         boolean hasItsName = key.name().equals(agent.value());
         if (kind.equals(RecordKind.VMS)) {
-            return hasVm(agent, new RecordKey<>(RecordKind.VMS, key.name()), records);
+            Optional<VmRecord> own =
+                    records.read(new RecordKey<>(RecordKind.VMS, key.name())).filter(this::isOwn);
+            own.ifPresent(vm -> vm.phase().nodes().forEach(node -> affected.add(node.value())));
+            return own.isPresent();
         } else if (kind.equals(RecordKind.ASSIGNMENTS)) {
-            return hasItsName || sharesMigration(agent, new RecordKey<>(RecordKind.ASSIGNMENTS, key.name()), records);
+            return hasItsName || affected.contains(key.name());
         }
         return hasItsName && (kind.equals(RecordKind.NODES) || kind.equals(RecordKind.LIVE));
     }
 
-    /** A VM belongs to its owner, to both sides of its migration, and while it is stopped to its last owner. */
-    private static boolean hasVm(NodeId agent, RecordKey<VmRecord> key, Records records) {
-        return records.read(key)
-                .map(VmRecord::phase)
-                .filter(phase -> phase.nodes().contains(agent) || phase.node().equals(Optional.of(agent)))
-                .isPresent();
-    }
-
-    /** The side that ends a migration updates the assignments of both. */
-    private static boolean sharesMigration(NodeId agent, RecordKey<Assignments> other, Records records) {
-        return records.read(other).stream()
-                .flatMap(assignments -> assignments.byVm().values().stream())
-                .filter(each -> each.role() == AssignmentRole.SOURCE || each.role() == AssignmentRole.TARGET)
-                .map(Assignment::vm)
-                .anyMatch(vm -> hasVm(agent, RecordKey.of(vm), records));
+    /** A stopped VM belongs to its last owner. The source of a migration adds its figures after the target has taken over. */
+    private boolean isOwn(VmRecord vm) {
+        return vm.phase().nodes().contains(agent)
+                || vm.phase().node().equals(Optional.of(agent))
+                || vm.lastMigration().map(MigrationResult::source).equals(Optional.of(agent));
     }
 }

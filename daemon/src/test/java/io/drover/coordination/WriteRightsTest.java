@@ -2,8 +2,10 @@ package io.drover.coordination;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.Assignments;
 import io.drover.model.DesiredState;
+import io.drover.model.MigrationResult;
+import io.drover.model.MigrationResult.Outcome;
+import io.drover.model.MigrationResultBuilder;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.Phase;
@@ -16,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class WriteRightsTest implements WriteRights.Records {
@@ -24,6 +27,7 @@ class WriteRightsTest implements WriteRights.Records {
     private static final NodeId C = new NodeId("c");
     private static final List<NodeId> ALL = List.of(A, B, C);
     private static final VmId VM = new VmId("vm");
+    private static final Phase.Migrating MOVE = new Phase.Migrating(A, 1, B, new OperationId("move"), 1);
 
     private final Map<RecordKey<?>, Object> stored = new HashMap<>();
 
@@ -32,17 +36,18 @@ class WriteRightsTest implements WriteRights.Records {
         return Optional.ofNullable(key.kind().type().cast(stored.get(key)));
     }
 
-    private List<NodeId> writersOf(RecordKey<?> key) {
-        return ALL.stream().filter(agent -> WriteRights.allow(agent, key, this)).toList();
+    private List<NodeId> writersOf(RecordKey<?>... transaction) {
+        return ALL.stream()
+                .filter(agent -> Stream.of(transaction).allMatch(new WriteRights(agent, this)::allow))
+                .toList();
     }
 
-    private void store(Phase phase) {
+    private VmRecord store(Phase phase) {
         VmRecord vm = VmRecordBuilder.builder(VmRecord.added(VmSpec.of(VM, 1L << 30), DesiredState.RUNNING))
                 .phase(phase)
                 .build();
         stored.put(RecordKey.of(VM), vm);
-        ALL.forEach(node ->
-                stored.put(RecordKey.assignmentsOf(node), Assignments.none(node).follow(vm)));
+        return vm;
     }
 
     @Test
@@ -71,11 +76,21 @@ class WriteRightsTest implements WriteRights.Records {
     }
 
     @Test
-    void bothSidesOfAMigrationWriteTheVmAndEachOthersAssignments() {
-        store(new Phase.Migrating(A, 1, B, new OperationId("move"), 1));
-        assertThat(writersOf(RecordKey.of(VM))).containsExactly(A, B);
-        assertThat(writersOf(RecordKey.assignmentsOf(A))).containsExactly(A, B);
-        assertThat(writersOf(RecordKey.assignmentsOf(B))).containsExactly(A, B);
-        assertThat(writersOf(RecordKey.assignmentsOf(C))).containsExactly(C);
+    void bothSidesOfAMigrationWriteTheVmAndWithItEachOthersAssignments() {
+        store(MOVE);
+        assertThat(writersOf(RecordKey.of(VM), RecordKey.assignmentsOf(A), RecordKey.assignmentsOf(B)))
+                .containsExactly(A, B);
+        assertThat(writersOf(RecordKey.assignmentsOf(B))).containsExactly(B);
+        assertThat(writersOf(RecordKey.of(VM), RecordKey.assignmentsOf(C))).isEmpty();
+    }
+
+    @Test
+    void theSourceMayAddItsFiguresAfterTheTargetHasTakenOver() {
+        MigrationResult moved = MigrationResultBuilder.builder(
+                        MigrationResult.notMoved(MOVE, Outcome.FAILED, "", "", true))
+                .outcome(Outcome.SUCCEEDED)
+                .build();
+        stored.put(RecordKey.of(VM), store(MOVE).arrivedAt(B, 1, moved));
+        assertThat(writersOf(RecordKey.of(VM), RecordKey.assignmentsOf(B))).containsExactly(A, B);
     }
 }

@@ -28,8 +28,9 @@ final class WritesItsOwn extends Invariant {
                         .orElseGet(() -> cluster.world().ensemble().truth(key));
             }
         };
+        WriteRights rights = new WriteRights(writer, before);
         for (Ensemble.Changed change : changed) {
-            if (!isExempt(change) && !WriteRights.allow(writer, change.key(), before)) {
+            if (!isExempt(change) && !rights.allow(change.key())) {
                 broken(writer + " writes " + change.key());
             }
         }

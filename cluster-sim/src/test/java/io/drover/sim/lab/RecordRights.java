@@ -13,6 +13,7 @@ import io.drover.coordination.codec.RecordCodec;
 import io.drover.coordination.zookeeper.ClientSettings;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.VmRecord;
 import io.drover.tls.NodeTls;
 import io.drover.tls.TlsFolder;
 import io.drover.tls.TlsKeys;
@@ -44,7 +45,7 @@ final class RecordRights {
         this.self = config.node();
     }
 
-    /** Needs a cluster at rest in which the VM runs, and which has another node of the given name. */
+    /** Needs a cluster at rest in which the VM runs after a migration, and which has another node of the given name. */
     static void assertThatItWritesOnlyItsOwn(LabNode node, VmId vm, String other)
             throws IOException, InterruptedException, KeeperException {
         AgentConfig config = ConfigFile.read(node.config());
@@ -64,8 +65,11 @@ final class RecordRights {
     private void check(VmId vm, String other) throws InterruptedException, KeeperException {
         List<String> own = new ArrayList<>(List.of("nodes/" + self, "live/" + self, "epoch"));
         List<String> foreign = new ArrayList<>(List.of("nodes/" + other, "live/" + other, "config", "voters"));
-        NodeId owner = read(RecordKey.of(vm)).phase().node().orElseThrow();
-        (owner.equals(self) ? own : foreign).addAll(List.of("vms/" + vm, "assignments/" + owner));
+        VmRecord record = read(RecordKey.of(vm));
+        NodeId owner = record.phase().node().orElseThrow();
+        NodeId source = record.lastMigration().orElseThrow().source();
+        (owner.equals(self) ? own : foreign).add("assignments/" + owner);
+        (owner.equals(self) || source.equals(self) ? own : foreign).add("vms/" + vm);
         boolean coordinates = read(RecordKey.EPOCH).coordinator().equals(self);
 
         assertThat(own).allMatch(this::mayWrite);

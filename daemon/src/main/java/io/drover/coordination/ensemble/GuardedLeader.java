@@ -37,7 +37,12 @@ final class GuardedLeader extends LeaderZooKeeperServer implements WriteRights.R
     private static final Logger LOG = LoggerFactory.getLogger(GuardedLeader.class);
     private static final int WRITES = Perms.CREATE | Perms.WRITE | Perms.DELETE;
 
+    private record Current(List<Id> request, WriteRights rights) {}
+
     private final PathLayout layout;
+
+    /** One thread checks all writes, a transaction at a time. */
+    private @Nullable Current current;
 
     GuardedLeader(FileTxnSnapLog log, QuorumPeer peer, ZKDatabase data, String cluster) throws IOException {
         super(log, peer, data);
@@ -59,7 +64,7 @@ final class GuardedLeader extends LeaderZooKeeperServer implements WriteRights.R
             return;
         }
         for (Id id : ids) {
-            if (id.getScheme().equals(SCHEME) && !isAllowed(id.getId(), needed, path)) {
+            if (id.getScheme().equals(SCHEME) && !isAllowed(id, ids, needed, path)) {
                 LOG.info("{} may not write {}: it is not, or no longer, its own", id.getId(), path);
                 throw new NoAuthException();
             }
@@ -67,13 +72,15 @@ final class GuardedLeader extends LeaderZooKeeperServer implements WriteRights.R
     }
 
     /** No agent changes ACLs, which could lock others out. The election, offers and notifications are shared. */
-    private boolean isAllowed(String agent, int needed, String path) {
+    @SuppressWarnings("ReferenceEquality") // each request has a list of its own
+    private boolean isAllowed(Id agent, List<Id> request, int needed, String path) {
         if ((needed & WRITES) == 0) {
             return needed != Perms.ADMIN;
         }
-        return layout.key(path)
-                .map(key -> WriteRights.allow(new NodeId(agent), key, this))
-                .orElse(true);
+        if (current == null || current.request != request) {
+            current = new Current(request, new WriteRights(new NodeId(agent.getId()), this));
+        }
+        return layout.key(path).map(current.rights::allow).orElse(true);
     }
 
     @Override
