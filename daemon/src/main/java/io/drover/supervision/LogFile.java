@@ -46,7 +46,13 @@ public final class LogFile {
         return executor.scheduleWithFixedDelay(this::rotateIfFull, CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
     }
 
-    synchronized void rotateIfFull() {
+    /** Returns where the earlier part of a log is kept. */
+    public static Path older(Path file) {
+        return file.resolveSibling(file.getFileName() + ".1");
+    }
+
+    /** Checks the size once. A failure is logged, not thrown. */
+    public synchronized void rotateIfFull() {
         try {
             if (Files.isRegularFile(file) && Files.size(file) > BYTES_MAX) {
                 rotate();
@@ -62,7 +68,7 @@ public final class LogFile {
 
     private void rotate() throws IOException {
         try (RandomAccessFile log = new RandomAccessFile(file.toFile(), "rw")) {
-            try (OutputStream older = Files.newOutputStream(file.resolveSibling(file.getFileName() + ".1"))) {
+            try (OutputStream older = Files.newOutputStream(older(file))) {
                 // A log that has grown unchecked, while no agent ran, keeps only its end.
                 log.seek(log.length() > 2 * BYTES_MAX ? log.length() - BYTES_MAX : 0);
                 Channels.newInputStream(log.getChannel()).transferTo(older);

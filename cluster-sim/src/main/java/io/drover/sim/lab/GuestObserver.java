@@ -78,6 +78,10 @@ public final class GuestObserver {
 
     private void read(Log log) {
         try {
+            if (log.channel.size() < log.position) {
+                // The agent has rotated it.
+                log.position = 0;
+            }
             log.buffer.clear();
             int count = log.channel.read(log.buffer, log.position);
             if (count > 0) {

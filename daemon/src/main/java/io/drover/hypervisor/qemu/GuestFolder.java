@@ -7,6 +7,7 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
+import io.drover.supervision.LogFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -276,6 +277,7 @@ final class GuestFolder {
         int last = logs.isEmpty() ? 0 : serialNumber(logs.get(logs.size() - 1));
         attempt("delete old serial logs", () -> {
             while (logs.size() >= SERIAL_LOGS_KEPT) {
+                Files.deleteIfExists(LogFile.older(logs.get(0)));
                 Files.deleteIfExists(logs.remove(0));
             }
         });

@@ -13,6 +13,9 @@ import java.util.Set;
  * Builds QEMU command lines. A migration needs identical machines on both sides, so nothing here depends on the host.
  */
 final class QemuCommandLine {
+    /** Precedes the path of the serial log. QEMU appends, so that a full log can be emptied under it. */
+    static final String SERIAL_PORT = "file,id=serial0,append=on,path=";
+
     /** The versioned machine type of all guests. */
     static final String MACHINE = "pc-i440fx-7.2";
 
@@ -38,7 +41,7 @@ final class QemuCommandLine {
         add(line, "-name", "guest=" + vm.id().plain());
         add(line, "-machine", MACHINE, "-cpu", PROCESSOR, "-vga", "none", "-rtc", "base=utc");
         add(line, "-m", "size=" + vm.memory() + "B", "-smp", Integer.toString(vm.cpus()));
-        add(line, "-chardev", "file,id=serial0,path=" + serial, "-serial", "chardev:serial0");
+        add(line, "-chardev", SERIAL_PORT + serial, "-serial", "chardev:serial0");
         if (!vm.bootImage().isEmpty()) {
             ObjectNode image = Json.object().put("driver", "raw").put("node-name", "boot");
             image.put("read-only", true).putObject("file").put("driver", "file").put("filename", vm.bootImage());

@@ -13,11 +13,13 @@ import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
+import io.drover.supervision.LogFile;
 import io.drover.tls.NodeTls;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +29,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Manages this machine's QEMU guests. Each is a background process with a folder in the configured directory and one
@@ -34,6 +38,7 @@ import java.util.function.BooleanSupplier;
  * one.
  */
 public final class QemuHypervisor implements Hypervisor {
+    private static final Logger LOG = LoggerFactory.getLogger(QemuHypervisor.class);
     private static final Duration REPORT_DEADLINE = Duration.ofMillis(900);
 
     private final HypervisorConfig.Qemu config;
@@ -117,6 +122,24 @@ public final class QemuHypervisor implements Hypervisor {
     private record Asked(QemuGuest guest, VmSpec spec, QmpConnection connection, CompletableFuture<RunState> answer) {
         GuestStatus report() {
             return guest.report(spec, connection, answer);
+        }
+    }
+
+    /**
+     * Rotates the serial logs that are full, so that no guest can fill the host's disk. Guests that an earlier release
+     * started do not append to theirs, and are left alone. Blocks; a failure is logged, not thrown.
+     */
+    public void limitSerialLogs() {
+        try {
+            GuestFolder.guests(root).stream()
+                    .flatMap(vm ->
+                            guest(vm).process().flatMap(qemu -> qemu.info().arguments()).stream())
+                    .flatMap(Arrays::stream)
+                    .filter(argument -> argument.startsWith(QemuCommandLine.SERIAL_PORT))
+                    .map(argument -> Path.of(argument.substring(QemuCommandLine.SERIAL_PORT.length())))
+                    .forEach(log -> new LogFile(log).rotateIfFull());
+        } catch (HypervisorException e) {
+            LOG.debug("the serial logs are not checked: {}", e.getMessage());
         }
     }
 

@@ -20,11 +20,13 @@ import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
+import io.drover.supervision.LogFile;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -129,6 +131,21 @@ class QemuHypervisorTest extends HypervisorContract {
 
         assertThat(state(A)).contains(GuestState.RUNNING);
         assertThat(asked).hasValueGreaterThanOrEqualTo(3);
+    }
+
+    @Test
+    void fullSerialLogIsRotatedUnderItsRunningGuest() throws IOException {
+        host(A).start(vm(VM));
+        awaitCounting(A);
+        Path log = guestFolder(A, VM).serialLogs().get(0);
+        int tooMuch = 17 << 20;
+        Files.write(log, new byte[tooMuch], StandardOpenOption.APPEND);
+
+        ((QemuHypervisor) host(A)).limitSerialLogs();
+
+        awaitCounting(A);
+        assertThat(Files.size(log)).isLessThan(1 << 20);
+        assertThat(Files.size(LogFile.older(log))).isGreaterThan(tooMuch);
     }
 
     @Test
