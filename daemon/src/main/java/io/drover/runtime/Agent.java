@@ -21,6 +21,7 @@ import io.drover.hypervisor.hyperv.HypervHypervisor;
 import io.drover.hypervisor.qemu.QemuHypervisor;
 import io.drover.hypervisor.simulated.SimulatedHypervisor;
 import io.drover.metrics.DroverMetrics;
+import io.drover.model.ProbeStatus;
 import io.drover.model.Problem;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
@@ -51,6 +52,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -130,6 +132,11 @@ final class Agent implements AutoCloseable {
                         config.node(),
                         device -> new MeasuredDevice(new RedfishDevice(device), metrics.fencing()),
                         device -> new MeasuredDevice(new FenceAgentDevice(device), metrics.fencing())));
+        // The ports are opened before any process is started.
+        CompletableFuture<AgentEnsemble> ensemble = new CompletableFuture<>();
+        Supplier<Stream<ProbeStatus>> ownProbes = () -> Stream.concat(
+                security.map(AgentTls::probe).stream(),
+                Stream.ofNullable(ensemble.getNow(null)).flatMap(own -> own.warning().stream()));
         AgentNode node = new AgentNode(
                 config,
                 loop,
@@ -144,7 +151,7 @@ final class Agent implements AutoCloseable {
                 lease,
                 clock,
                 folder,
-                () -> security.map(AgentTls::probe),
+                ownProbes,
                 new End());
         AgentAccess access = new AgentAccess(
                 config.cluster(),
@@ -155,8 +162,6 @@ final class Agent implements AutoCloseable {
                 coordination.records(),
                 channels::to);
         ClusterServiceServer service = new ClusterServiceServer(access, new EventFeed(config.node(), journal, clock));
-        // The ports are opened before any process is started.
-        CompletableFuture<AgentEnsemble> ensemble = new CompletableFuture<>();
         List<BindableService> services = new ArrayList<>(List.of(
                 service,
                 new ReportServer(node),
@@ -172,7 +177,7 @@ final class Agent implements AutoCloseable {
         closing.add(
                 "status mailbox",
                 new StatusMailbox(data.path(), new File(System.getProperty("java.class.path"))).start());
-        OwnServer server = closing.add("zookeeper", supervise(config, configFile, data, clock, node));
+        OwnServer server = closing.add("zookeeper", supervise(config, configFile, data, clock, node, hypervisor));
         LeaveForGood leave = new LeaveForGood(
                 new LeaveMarks(data.path()),
                 config.node(),
@@ -224,7 +229,12 @@ final class Agent implements AutoCloseable {
 
     /** Starts the guard, and returns the ZooKeeper server without starting it. */
     private OwnServer supervise(
-            AgentConfig config, Path configFile, DataDirectory data, InstantSource clock, AgentNode node) {
+            AgentConfig config,
+            Path configFile,
+            DataDirectory data,
+            InstantSource clock,
+            AgentNode node,
+            Hypervisor hypervisor) {
         ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(task -> {
             Thread thread = new Thread(task, "drover-supervisor");
             thread.setDaemon(true);
@@ -232,6 +242,9 @@ final class Agent implements AutoCloseable {
         });
         closing.add("supervisor thread", executor::shutdownNow);
         var unusedRotation = LogFile.namedIn(System.getenv()).map(log -> new LogFile(log).keepLimited(executor));
+        if (hypervisor instanceof QemuHypervisor qemu) {
+            var unused = executor.scheduleWithFixedDelay(qemu::limitSerialLogs, 10, 10, TimeUnit.SECONDS);
+        }
         if (!config.isWitness()) {
             Path folder = GuardProcess.folder(data.path());
             Supervisor guard =

@@ -5,13 +5,20 @@ import io.drover.config.ZooKeeperConfig.EmbeddedServer;
 import io.drover.coordination.ensemble.EnsembleFollower;
 import io.drover.coordination.ensemble.EnsembleKeeper;
 import io.drover.coordination.ensemble.ServerOffers;
+import io.drover.coordination.ensemble.ServerProbe;
 import io.drover.coordination.zookeeper.EnsembleStore;
 import io.drover.coordination.zookeeper.ServerList;
 import io.drover.coordination.zookeeper.ZooKeeperCoordination;
 import io.drover.engine.ensemble.ServerDuty;
+import io.drover.engine.ensemble.ServerHealth;
+import io.drover.model.NodeId;
+import io.drover.model.ProbeStatus;
 import io.drover.model.Problem;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
 import io.drover.proto.v1.ForceEnsembleResponse;
 import io.drover.proto.v1.RequestContext;
 import io.drover.tls.NodeTls;
@@ -35,6 +42,10 @@ final class AgentEnsemble implements AutoCloseable {
     private final ServerOffers offers;
     private final Optional<EnsembleKeeper> keeper;
     private final ServerDuty duty;
+    private final ServerHealth health;
+    private final ServerProbe probe;
+    private final Reasons reasons;
+    private final NodeId node;
     private final LeaveForGood leave;
     private final EnsembleRescue rescue;
     private final EventLoop loop;
@@ -56,6 +67,10 @@ final class AgentEnsemble implements AutoCloseable {
             Reasons reasons) {
         this.process = process;
         this.leave = leave;
+        this.reasons = reasons;
+        node = config.node();
+        health = new ServerHealth(clock.instant());
+        probe = new ServerProbe(tls, ServerDuty.EVERY);
         own = config.zookeeper().embedded();
         store = coordination.ensemble();
         follower = new EnsembleFollower(config.zookeeper(), process.folder(), store);
@@ -90,6 +105,11 @@ final class AgentEnsemble implements AutoCloseable {
         return CompletableFuture.supplyAsync(() -> rescue.force(context), loop::execute);
     }
 
+    /** Returns a probe while the node's server is broken. Thread-safe. */
+    Optional<ProbeStatus> warning() {
+        return health.warning();
+    }
+
     private void round() {
         try {
             Optional<ServerList> members = follower.refresh();
@@ -103,6 +123,7 @@ final class AgentEnsemble implements AutoCloseable {
             }
         } catch (IOException e) {
             LOG.debug("the ensemble is not read: {}", e.getMessage());
+            health.excuse(loop.instant());
             duty.unanswered(keeper.isPresent() && process.hasEverRun(), loop.instant());
         }
         try {
@@ -114,6 +135,11 @@ final class AgentEnsemble implements AutoCloseable {
 
     private void takePart(EmbeddedServer server, ServerList members, boolean isLeaving) throws IOException {
         boolean isMember = members.servers().containsKey(server.id());
+        if (isMember) {
+            watch(server);
+        } else {
+            health.excuse(loop.instant());
+        }
         Optional<String> rival = offers.publish(server, isLeaving);
         if (rival.isPresent()) {
             warn("this node runs no ZooKeeper server, because " + rival.get() + " has the ID " + server.id()
@@ -126,6 +152,15 @@ final class AgentEnsemble implements AutoCloseable {
                 keeper.get().round(members, called, loop.instant());
             }
         }
+    }
+
+    private void watch(EmbeddedServer server) {
+        boolean wasWell = health.warning().isEmpty();
+        health.member(() -> probe.isServing(server.address()), loop.instant());
+        health.warning()
+                .filter(warning -> wasWell)
+                .ifPresent(
+                        warning -> reasons.tell(Reason.of(Severity.WARNING, Topic.HEALTH, node, warning.evidence())));
     }
 
     private void warn(String text) {

@@ -81,7 +81,7 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
             LeaseParts lease,
             InstantSource clock,
             Folder folder,
-            Supplier<Optional<ProbeStatus>> tlsProbe,
+            Supplier<Stream<ProbeStatus>> ownProbes,
             ExitListener ending) {
         this.config = config;
         this.loop = loop;
@@ -96,8 +96,8 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
                 new HostMemory(),
                 clock,
                 (before, after) -> probeChanged(after));
-        Supplier<List<ProbeStatus>> statuses = () -> Stream.concat(probes.statuses().stream(), tlsProbe.get().stream())
-                .toList();
+        Supplier<List<ProbeStatus>> statuses =
+                () -> Stream.concat(probes.statuses().stream(), ownProbes.get()).toList();
         MovePlace place = new MovePlace(coordination.records(), hypervisor, workers, this);
         TargetInquiries targets = new TargetInquiries(place, channels);
         HostGuests guests = new HostGuests(hypervisor, targets, workers, urgent);

@@ -204,6 +204,20 @@ class ChangingHostsLabTest {
     }
 
     @Test
+    void hungServerOfALivingNodeIsShownUntilItServesAgain() throws IOException {
+        grow(3, "15m");
+        ProcessHandle server = node(3).zookeeper().orElseThrow();
+
+        LabNode.signal("STOP", List.of(server));
+        awaitStatus("node3.*its ZooKeeper server does not serve");
+
+        LabNode.signal("CONT", List.of(server));
+        await().atMost(Lab.LIMIT)
+                .untilAsserted(
+                        () -> assertThat(admin("status")).contains("Healthy").doesNotContain("does not serve"));
+    }
+
+    @Test
     void ensembleFormsAndChangesAgainAfterAllItsDataIsLost() throws IOException {
         grow(3, "15m");
         for (LabNode node : nodes) {

@@ -20,9 +20,9 @@ import javax.net.SocketFactory;
  *
  * @param patience how long a server may take to connect, and then to answer
  */
-record ServerProbe(Optional<NodeTls> tls, Duration patience) {
+public record ServerProbe(Optional<NodeTls> tls, Duration patience) {
     /** Returns whether a server leads or follows. One that is not a member yet follows without a vote. */
-    boolean isServing(ServerAddress address) {
+    public boolean isServing(ServerAddress address) {
         return ask(address, "srvr").contains("Mode: ");
     }
 
