@@ -28,7 +28,7 @@ public final class Namesake {
         this.world = world;
         this.host = host;
         this.first = first;
-        this.client = new StoreClient(world, host);
+        this.client = new StoreClient(world, host, first.id());
         this.membership = new StoreMembership(client, host, first.id());
         tryToJoin(1);
     }

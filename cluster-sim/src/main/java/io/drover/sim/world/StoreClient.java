@@ -11,6 +11,7 @@ import io.drover.coordination.Transaction;
 import io.drover.coordination.UnreadableRecordException;
 import io.drover.coordination.Versioned;
 import io.drover.coordination.WriteEvidence.Fate;
+import io.drover.model.NodeId;
 import io.drover.node.port.Failures;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.kernel.Kernel;
@@ -43,6 +44,7 @@ public final class StoreClient implements RecordStore {
     private final Kernel kernel;
     private final Ensemble ensemble;
     private final Machine host;
+    private final NodeId writer;
     private final Program program;
     private final Dice dice;
     final StoreLink link;
@@ -55,10 +57,14 @@ public final class StoreClient implements RecordStore {
 
     /** Creates a client, which starts connecting immediately. */
     public StoreClient(World world, Machine host) {
+        this(world, host, host.id());
+    }
+
+    StoreClient(World world, Machine host, NodeId writer) {
         this.kernel = world.kernel();
         this.ensemble = world.ensemble();
-
         this.host = host;
+        this.writer = writer;
         this.program = host.agent();
         this.dice = host.dice().of("store client " + program.life());
         this.link = new StoreLink(world, host, dice, this::connected, this::giveUpOverdue);
@@ -281,16 +287,13 @@ public final class StoreClient implements RecordStore {
         int of = link.server;
         int mine = link.connection;
         link.send(() -> ensemble.writes()
-                .propose(
-                        of,
-                        mine,
-                        new WritePipeline.Proposal(writes, writeId, mySession, host.id(), epoch, of, result -> {
-                            long zxid = ensemble.appliedBy(of);
-                            link.reply(id, () -> {
-                                link.saw(zxid);
-                                answer.complete(result);
-                            });
-                        })));
+                .propose(of, mine, new WritePipeline.Proposal(writes, writeId, mySession, writer, epoch, of, result -> {
+                    long zxid = ensemble.appliedBy(of);
+                    link.reply(id, () -> {
+                        link.saw(zxid);
+                        answer.complete(result);
+                    });
+                })));
         return answer;
     }
 
@@ -321,7 +324,7 @@ public final class StoreClient implements RecordStore {
                                     List.of(),
                                     ensemble.writes().nextWriteId(),
                                     link.session,
-                                    host.id(),
+                                    writer,
                                     Optional.empty(),
                                     of,
                                     result -> {
