@@ -189,9 +189,11 @@ public final class Affinity {
                 .orElseGet(() -> named.values().stream().findFirst().orElse(""));
     }
 
-    /** Describes the pairs that must be both together and apart, which no placement can satisfy. */
-    public static List<String> contradictions(List<AffinityRule> rules) {
-        List<String> found = new ArrayList<>();
+    /** Two VMs that must be both together and apart, which no placement can satisfy. The text names both rules. */
+    public record Contradiction(VmId one, VmId other, String text) {}
+
+    public static List<Contradiction> contradictions(List<AffinityRule> rules) {
+        List<Contradiction> found = new ArrayList<>();
         for (RuleScope scope : RuleScope.values()) {
             // VMs that share a host share its rack and its site too.
             Affinity joined = of(enforced(rules, AffinityRule.Kind.TOGETHER)
@@ -209,14 +211,17 @@ public final class Affinity {
         return rules.stream().filter(rule -> rule.enforced() && rule.kind() == kind);
     }
 
-    private List<String> contradictions(AffinityRule separating) {
-        List<String> found = new ArrayList<>();
+    private List<Contradiction> contradictions(AffinityRule separating) {
+        List<Contradiction> found = new ArrayList<>();
         Map<VmId, VmId> firstOfGroup = new HashMap<>();
         for (VmId vm : new TreeSet<>(separating.vms())) {
             VmId other = firstOfGroup.putIfAbsent(group(vm).first(), vm);
             if (other != null) {
-                found.add("rule '" + separating.name() + "' keeps " + other + " and " + vm + " apart, and rule '"
-                        + groupRule(other, vm) + "' keeps them together");
+                found.add(new Contradiction(
+                        other,
+                        vm,
+                        "rule '" + separating.name() + "' keeps " + other + " and " + vm + " apart, and rule '"
+                                + groupRule(other, vm) + "' keeps them together"));
             }
         }
         return found;

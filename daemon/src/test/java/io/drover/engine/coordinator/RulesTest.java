@@ -194,6 +194,19 @@ class RulesTest extends AffinityRulesFixture {
     }
 
     @Test
+    void aContradictionIsNotBlamedForAVmWhoseNameItMerelyContains() {
+        ClusterModel cluster = with(
+                        ClusterModel.of(1), apart("vm1", "vm2"), together("vm10", "vm20"), apart("vm10", "vm20"))
+                .running("vm1", "hv1", 4)
+                .running("vm2", "hv1", 4);
+        cluster.ticks(60);
+
+        assertThat(RuleStates.broken(cluster.view()))
+                .singleElement()
+                .satisfies(broken -> assertThat(broken.why()).isNotEmpty().doesNotContain("vm10"));
+    }
+
+    @Test
     void aVmOnANodeThatMayNotOwnItAnyMoreMovesAway() {
         ClusterModel cluster = ClusterModel.of(2).running("vm1", "hv1", 4);
         cluster.ask(Requests.set("vm1", "possibleOwners", "hv2"));

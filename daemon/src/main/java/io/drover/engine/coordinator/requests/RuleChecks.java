@@ -36,9 +36,11 @@ final class RuleChecks {
         if (added.isEmpty() || !view.settings().failover().isArmed(view.now())) {
             return Optional.empty();
         }
-        Set<String> old = Set.copyOf(Affinity.contradictions(known));
+        Set<Affinity.Contradiction> old = Set.copyOf(Affinity.contradictions(known));
         return Stream.concat(
-                        Affinity.contradictions(rules).stream().filter(text -> !old.contains(text)),
+                        Affinity.contradictions(rules).stream()
+                                .filter(found -> !old.contains(found))
+                                .map(Affinity.Contradiction::text),
                         added.stream().flatMap(rule -> againstOwners(view, rule).stream()))
                 .findFirst()
                 .map(why -> Verdicts.refused(what, why, "change or remove one of the two", "drover rules list"));

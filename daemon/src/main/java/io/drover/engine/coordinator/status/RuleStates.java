@@ -90,7 +90,8 @@ public final class RuleStates {
         Optional<String> contradiction = Affinity.contradictions(
                         round.view().settings().rules())
                 .stream()
-                .filter(text -> rule.vms().stream().anyMatch(vm -> text.contains(vm.value())))
+                .filter(found -> rule.vms().contains(found.one()) || rule.vms().contains(found.other()))
+                .map(Affinity.Contradiction::text)
                 .findFirst();
         if (contradiction.isPresent()) {
             return contradiction.get();
