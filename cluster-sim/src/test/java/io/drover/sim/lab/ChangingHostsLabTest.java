@@ -10,6 +10,7 @@ import io.drover.coordination.zookeeper.ServerList;
 import io.drover.tls.AccessRole;
 import io.drover.tls.TlsFolder;
 import io.drover.tls.TlsKeys;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -215,6 +216,22 @@ class ChangingHostsLabTest {
         await().atMost(Lab.LIMIT)
                 .untilAsserted(
                         () -> assertThat(admin("status")).contains("Healthy").doesNotContain("does not serve"));
+    }
+
+    @Test
+    void voterTakesABackupByItselfThatRestoresARemovedVm() throws IOException {
+        grow(1, "15m");
+        admin("vm", "add", "vm1", "--memory", "32MiB", "--state", "off");
+        File backups = root.resolve("node1/backups").toFile();
+        File[] taken = await().atMost(Duration.ofMinutes(3))
+                .until(
+                        () -> backups.listFiles((folder, name) -> name.endsWith(".backup")),
+                        found -> found != null && found.length > 0);
+
+        admin("vm", "remove", "vm1", "--yes");
+        admin("restore", taken[0].toString(), "--yes");
+
+        awaitStatus("vm1 +Off");
     }
 
     @Test
