@@ -34,6 +34,6 @@ public record GuestReport(
 
     /** Whether the guest takes memory on its node. */
     public boolean isInMemory() {
-        return state != GuestState.OFF && state != GuestState.SAVED;
+        return state.isInMemory();
     }
 }

@@ -28,6 +28,11 @@ public enum GuestState {
         return this == RUNNING || this == PAUSED || this == INCOMING || this == ARRIVED || this == DEPARTED;
     }
 
+    /** Returns whether the guest takes memory on this node, or may. */
+    public boolean isInMemory() {
+        return this != OFF && this != SAVED;
+    }
+
     /** Returns whether the guest is running now. */
     public boolean isExecuting() {
         return this == RUNNING;

@@ -7,7 +7,6 @@ import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
 import io.drover.model.FeatureLevel;
 import io.drover.model.GuestReport;
-import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.NodeReport;
 import io.drover.model.ProbeStatus;
@@ -152,7 +151,7 @@ final class Reporting {
     private Set<VmId> inMemory() {
         return subject.stream()
                 .flatMap(now -> now.keeper.inventory().stream())
-                .filter(guest -> guest.state() != GuestState.OFF && guest.state() != GuestState.SAVED)
+                .filter(guest -> guest.state().isInMemory())
                 .map(GuestStatus::vm)
                 .collect(Collectors.toSet());
     }

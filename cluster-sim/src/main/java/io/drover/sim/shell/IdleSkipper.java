@@ -6,7 +6,6 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.lease.LeaseVoter;
 import io.drover.model.DesiredState;
-import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.LeaseState;
 import io.drover.model.LeaseTerms;
@@ -140,7 +139,7 @@ final class IdleSkipper {
 
     private static boolean hasGuestsInMemory(Machine machine) {
         for (GuestStatus guest : machine.hypervisor().guests()) {
-            if (guest.state() != GuestState.OFF && guest.state() != GuestState.SAVED) {
+            if (guest.state().isInMemory()) {
                 return true;
             }
         }

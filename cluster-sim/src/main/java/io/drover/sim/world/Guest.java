@@ -33,7 +33,7 @@ final class Guest {
     }
 
     boolean hasMemory() {
-        return state != GuestState.OFF && state != GuestState.SAVED;
+        return state.isInMemory();
     }
 
     /** Returns whether the guest has its disks open. */

@@ -88,7 +88,7 @@ final class SimGuard implements Grip {
         for (GuestStatus guest : machine.hypervisor().guests()) {
             boolean isClustered =
                     clustered.map(names -> names.contains(guest.vm())).orElse(true);
-            if (isClustered && guest.state() != GuestState.OFF && guest.state() != GuestState.SAVED) {
+            if (isClustered && guest.state().isInMemory()) {
                 found.put(guest.vm(), CompletableFuture.completedStage(guest.state() == GuestState.RUNNING));
             }
         }

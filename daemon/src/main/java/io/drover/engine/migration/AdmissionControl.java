@@ -189,7 +189,7 @@ public final class AdmissionControl {
 
     private static Optional<Refusal> leftover(VmSpec vm, Target target) {
         return target.present()
-                .filter(state -> state != GuestState.OFF && state != GuestState.SAVED)
+                .filter(GuestState::isInMemory)
                 .flatMap(state -> refuse(
                         RefusalCause.HYPERVISOR_FAILED,
                         "node " + target.node() + " still has a copy of VM '" + vm.id() + "' (" + state + ")",

@@ -36,7 +36,7 @@ record SimulatedGuest(VmSpec spec, GuestState state, long counterThen, long sinc
     /** Whether it has memory on its host. */
     @JsonIgnore
     boolean hasMemory() {
-        return state != GuestState.OFF && state != GuestState.SAVED;
+        return state.isInMemory();
     }
 
     GuestStatus toStatus(boolean sending) {
