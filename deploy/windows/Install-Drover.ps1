@@ -5,8 +5,8 @@ Prepares this Hyper-V host for Drover and installs the agent as a service.
 .DESCRIPTION
 Safe to run again: anything already set up stays that way. In order, the script:
 
- 1  checks the system, the Hyper-V role, Java, and the account
- 2  sets WinRM to start automatically, checks the certificate, and creates an HTTPS listener with it
+ 1  checks the system, the Hyper-V role, the account, the certificate, Java and the configuration
+ 2  sets WinRM to start automatically, and creates an HTTPS listener with the certificate
  3  lets the account log on as a service and adds it to the local group given by -Group
  4  opens the firewall for Drover, WinRM over HTTPS and live migration
  5  enables live migrations with Kerberos
@@ -98,17 +98,9 @@ $computer = Get-CimInstance -ClassName 'Win32_ComputerSystem'
 $isInDomain = $computer.PartOfDomain
 Assert-Login
 $fullName = Get-FullName
-if (-not $JavaHome) {
-    $runtime = Join-Path -Path $root -ChildPath 'runtime'
-    $JavaHome = if (Test-Path -LiteralPath $runtime) { $runtime } else { $env:JAVA_HOME }
-}
-if (-not $JavaHome) {
-    throw 'JAVA_HOME is not set. Install a 64-bit Java 17 or newer and pass its folder with -JavaHome.'
-}
-# Windows PowerShell quotes a trailing backslash wrongly, and Temurin's installer puts one into JAVA_HOME.
-$JavaHome = $JavaHome.TrimEnd('\')
-$env:JAVA_HOME = $JavaHome
 $accountSid = Get-AccountSid
+Assert-Password -Sid $accountSid
+Assert-RemoteAddress
 Assert-Certificate -FullName $fullName
 if (-not (Test-Path -LiteralPath $ConfigPath -PathType 'Leaf')) {
     throw "Configuration file $ConfigPath was not found. Copy $(Join-Path -Path $root -ChildPath 'conf\agent.example.yaml') there and edit it."

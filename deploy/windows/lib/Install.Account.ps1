@@ -52,14 +52,7 @@ function Add-ToGroup {
     [CmdletBinding(SupportsShouldProcess)]
     param([string] $Sid)
 
-    $localGroup = Get-LocalGroup -SID $groupSids[$Group]
-    try {
-        $members = @(Get-LocalGroupMember -SID $groupSids[$Group] | ForEach-Object { $_.SID.Value })
-    } catch {
-        # Listing fails if any member no longer exists. Add-LocalGroupMember detects an existing member anyway.
-        $members = @()
-    }
-    if ($Sid -in $members -or -not $PSCmdlet.ShouldProcess($localGroup.Name, "add $ServiceAccount")) {
+    if (-not $PSCmdlet.ShouldProcess("local group $Group", "add $ServiceAccount")) {
         return
     }
     try {
@@ -80,13 +73,9 @@ function Protect-DataFolder {
         return
     }
     New-Item -Path $dataFolder -ItemType 'Directory' -Force | Out-Null
-    $security = [System.Security.AccessControl.DirectorySecurity]::new()
-    # Stop inheriting the access that the parent folder grants to all users.
-    $security.SetAccessRuleProtection($true, $false)
-    foreach ($identity in @('S-1-5-18', 'S-1-5-32-544', $Sid)) {
-        $security.AddAccessRule([System.Security.AccessControl.FileSystemAccessRule]::new(
-                [System.Security.Principal.SecurityIdentifier]::new($identity),
-                'FullControl', 'ContainerInherit, ObjectInherit', 'None', 'Allow'))
-    }
+    # Administrators take ownership, because any user may create this folder first and an owner can grant itself access.
+    # P stops the inheritance from ProgramData. Each entry passes full access on to files and subfolders.
+    $security = Get-Acl -LiteralPath $dataFolder
+    $security.SetSecurityDescriptorSddlForm("O:BAD:P(A;OICI;FA;;;SY)(A;OICI;FA;;;BA)(A;OICI;FA;;;$Sid)", 'Owner, Access')
     Set-Acl -LiteralPath $dataFolder -AclObject $security
 }

@@ -1,4 +1,4 @@
-# Part of Install-Drover.ps1: read-only checks of the host, Java, account, certificate and delegation.
+# Part of Install-Drover.ps1: read-only checks of the host, account, addresses, certificate and delegation.
 
 function Get-FullName {
     $name = $computer.DNSHostName
@@ -45,8 +45,26 @@ function Get-AccountSid {
     try {
         $account = [System.Security.Principal.NTAccount]::new($ServiceAccount)
         $account.Translate([System.Security.Principal.SecurityIdentifier]).Value
-    } catch [System.Security.Principal.IdentityNotMappedException] {
-        throw "The account $ServiceAccount was not found. Check the name (DOMAIN\name; a group managed service account ends in `$), and that a domain controller can be reached."
+    } catch {
+        throw "The account $ServiceAccount was not found. Check the name (DOMAIN\name; a group managed service account ends in `$), and that a domain controller can be reached. $_"
+    }
+}
+
+# Managed and built-in accounts have no password, and an installed service keeps the one it has.
+function Assert-Password {
+    param([string] $Sid)
+
+    $isUser = $Sid -like 'S-1-5-21-*' -and $ServiceAccount -notlike '*$'
+    if ($isUser -and $null -eq $ServicePassword -and $null -eq (Get-Service -Name $serviceName -ErrorAction SilentlyContinue)) {
+        throw "$ServiceAccount is not a managed account, so the service needs its password. Pass it with -ServicePassword."
+    }
+}
+
+function Assert-RemoteAddress {
+    $keywords = 'Any|LocalSubnet|DNS|DHCP|WINS|DefaultGateway|Internet|Intranet|IntranetRemoteAccess|PlayToDevice'
+    $wrong = @($RemoteAddress -notmatch "^([\d./-]+|[\da-f]*:[\da-f:./-]+|($keywords)[46]?)`$")
+    if ($wrong.Count -gt 0) {
+        throw "The firewall does not accept $($wrong -join ', '). Give -RemoteAddress addresses, subnets, ranges or LocalSubnet, not host names."
     }
 }
 
@@ -65,6 +83,11 @@ function Assert-Certificate {
     if (-not $certificate.HasPrivateKey) {
         throw "Certificate $CertificateThumbprint has no private key here. Import it with its key (a .pfx file)."
     }
+    # A certificate that lists no purpose serves all of them.
+    $purposes = @($certificate.EnhancedKeyUsageList | ForEach-Object { $_.ObjectId })
+    if ($purposes.Count -gt 0 -and '1.3.6.1.5.5.7.3.1' -notin $purposes) {
+        throw "Certificate $CertificateThumbprint is not for server authentication, which WinRM requires. Get one that is."
+    }
     if ($certificate.NotAfter -lt (Get-Date)) {
         throw "Certificate $CertificateThumbprint has expired. Get a new one and pass its thumbprint."
     }
@@ -73,7 +96,13 @@ function Assert-Certificate {
 function Test-Delegation {
     param([string] $FullName)
 
-    $found = Find-ComputerAccount -Filter "dNSHostName=$FullName"
+    try {
+        $found = Find-ComputerAccount -Filter "dNSHostName=$FullName"
+    } catch {
+        # A local administrator or a remote session may have no access to the domain. The service must still start.
+        Write-Warning "Delegation was not checked; use drover host verify. $_"
+        return
+    }
     if ($null -eq $found) {
         Write-Warning "Delegation was not checked: no computer named $FullName was found in the domain."
         return

@@ -49,18 +49,20 @@ function Set-Listener {
     [CmdletBinding(SupportsShouldProcess)]
     param([string] $FullName)
 
-    $listener = @(Get-ChildItem -Path 'WSMan:\localhost\Listener' | Where-Object { $_.Keys -contains 'Transport=HTTPS' })
-    if ($listener.Count -gt 0) {
-        $thumbprint = Get-Item -Path "WSMan:\localhost\Listener\$($listener[0].Name)\CertificateThumbprint"
-        if (($thumbprint.Value -replace '\s', '') -eq $CertificateThumbprint) {
-            Write-Verbose 'The HTTPS listener already uses this certificate.'
-            return
-        }
-        if ($PSCmdlet.ShouldProcess('WinRM listener for HTTPS', "use certificate $CertificateThumbprint")) {
-            Remove-Item -Path "WSMan:\localhost\Listener\$($listener[0].Name)" -Recurse
+    # Ask before reading, because even a read of the WSMan drive tries to start a stopped WinRM.
+    if (-not $PSCmdlet.ShouldProcess("WinRM listener for HTTPS, $FullName", "use certificate $CertificateThumbprint")) {
+        return
+    }
+    $isListening = $false
+    foreach ($listener in @(Get-ChildItem -Path 'WSMan:\localhost\Listener' | Where-Object { $_.Keys -contains 'Transport=HTTPS' })) {
+        $path = "WSMan:\localhost\Listener\$($listener.Name)"
+        if (((Get-Item -Path "$path\CertificateThumbprint").Value -replace '\s', '') -eq $CertificateThumbprint) {
+            $isListening = $true
+        } else {
+            Remove-Item -Path $path -Recurse
         }
     }
-    if ($PSCmdlet.ShouldProcess("WinRM listener for HTTPS, $FullName", 'create')) {
+    if (-not $isListening) {
         $parameters = @{
             Path                  = 'WSMan:\localhost\Listener'
             Transport             = 'HTTPS'
@@ -77,18 +79,12 @@ function Set-FirewallRule {
     [CmdletBinding(SupportsShouldProcess)]
     param([string] $Name, [string] $DisplayName, [int[]] $LocalPort)
 
-    $existing = Get-NetFirewallRule -Name $Name -ErrorAction SilentlyContinue
     if (-not $PSCmdlet.ShouldProcess("firewall rule $Name", "allow TCP $($LocalPort -join ', ') from $($RemoteAddress -join ', ')")) {
         return
     }
-    # Recreate the rule so it matches the current parameters.
-    if ($null -ne $existing) {
-        Remove-NetFirewallRule -Name $Name
-    }
     $rule = @{
         Name          = $Name
-        DisplayName   = $DisplayName
-        Group         = 'Drover'
+        Enabled       = 'True'
         Direction     = 'Inbound'
         Action        = 'Allow'
         Protocol      = 'TCP'
@@ -96,7 +92,12 @@ function Set-FirewallRule {
         RemoteAddress = $RemoteAddress
         Profile       = if ($isInDomain) { 'Domain' } else { 'Private' }
     }
-    New-NetFirewallRule @rule | Out-Null
+    # Change an existing rule in place, so that the ports of a running agent never close.
+    if ($null -eq (Get-NetFirewallRule -Name $Name -ErrorAction SilentlyContinue)) {
+        New-NetFirewallRule @rule -DisplayName $DisplayName -Group 'Drover' | Out-Null
+    } else {
+        Set-NetFirewallRule @rule
+    }
 }
 
 function Set-Migration {

@@ -4,12 +4,26 @@
 function Invoke-ServiceInstall {
     param([string[]] $Option = @())
 
-    # In a remote session, whatever a program writes to its error stream would otherwise end the script.
-    $ErrorActionPreference = 'Continue'
+    # The launcher is a batch file. PowerShell quotes only arguments with spaces, and cmd.exe would end a path at "&".
+    $arguments = @('service', 'install', '--config', """$ConfigPath""")
     $launcher = Join-Path -Path $root -ChildPath 'bin\drover.cmd'
-    & $launcher 'service' 'install' '--config' $ConfigPath '--java-home' $JavaHome @Option | Out-Null
+    $ownJavaHome = $env:JAVA_HOME
+    try {
+        if ($JavaHome) {
+            # A trailing backslash would escape the closing quote.
+            $env:JAVA_HOME = $JavaHome.TrimEnd('\')
+            $arguments += '--java-home', """$env:JAVA_HOME"""
+        }
+        # In a remote session, whatever a program writes to its error stream would otherwise end the script.
+        $ErrorActionPreference = 'Continue'
+        & $launcher @arguments @Option | Out-Null
+    } catch {
+        throw "$launcher could not be run. Unpack the whole zip, and run this script from its folder windows. $_"
+    } finally {
+        $env:JAVA_HOME = $ownJavaHome
+    }
     if ($LASTEXITCODE -ne 0) {
-        throw "The service cannot be installed (drover exited with $LASTEXITCODE)."
+        throw "The service cannot be installed (drover exited with $LASTEXITCODE; see its message above)."
     }
 }
 
@@ -17,9 +31,22 @@ function Install-AgentService {
     [CmdletBinding(SupportsShouldProcess)]
     param()
 
-    if ($PSCmdlet.ShouldProcess("service $serviceName", 'install or update')) {
-        Invoke-ServiceInstall
-        Set-ServiceAccount -Name $serviceName
+    if (-not $PSCmdlet.ShouldProcess("service $serviceName", "install or update, to run as $ServiceAccount")) {
+        return
+    }
+    Invoke-ServiceInstall
+    # Pass the password through CIM because other users can read command lines. Managed accounts have no password.
+    $password = $null
+    if ($null -ne $ServicePassword) {
+        $password = [System.Net.NetworkCredential]::new('', $ServicePassword).Password
+    }
+    $service = Get-CimInstance -ClassName 'Win32_Service' -Filter "Name = '$serviceName'"
+    $result = Invoke-CimMethod -InputObject $service -MethodName 'Change' -Arguments @{
+        StartName     = $ServiceAccount
+        StartPassword = $password
+    }
+    if ($result.ReturnValue -ne 0) {
+        throw "Could not set service $serviceName to run as $ServiceAccount (Win32_Service.Change returned $($result.ReturnValue)). Check the password, or, for a managed account, that this host may retrieve it (Test-ADServiceAccount)."
     }
 }
 
@@ -30,27 +57,5 @@ function Register-EventSource {
 
     if (-not [System.Diagnostics.EventLog]::SourceExists('Drover') -and $PSCmdlet.ShouldProcess('event source Drover', 'register')) {
         [System.Diagnostics.EventLog]::CreateEventSource('Drover', 'Application')
-    }
-}
-
-function Set-ServiceAccount {
-    [CmdletBinding(SupportsShouldProcess)]
-    param([string] $Name)
-
-    # Pass the password through CIM because other users can read command lines. Managed accounts have no password.
-    $password = $null
-    if ($null -ne $ServicePassword) {
-        $password = [System.Net.NetworkCredential]::new('', $ServicePassword).Password
-    }
-    if (-not $PSCmdlet.ShouldProcess("service $Name", "run as $ServiceAccount")) {
-        return
-    }
-    $service = Get-CimInstance -ClassName 'Win32_Service' -Filter "Name = '$Name'"
-    $result = Invoke-CimMethod -InputObject $service -MethodName 'Change' -Arguments @{
-        StartName     = $ServiceAccount
-        StartPassword = $password
-    }
-    if ($result.ReturnValue -ne 0) {
-        throw "Could not set service $Name to run as $ServiceAccount (Win32_Service.Change returned $($result.ReturnValue)). Check the password, or, for a managed account, that this host may retrieve it (Test-ADServiceAccount)."
     }
 }
