@@ -3,9 +3,10 @@
 Removes Drover's service and firewall rules from this host. Data stays unless -RemoveData is given.
 
 .DESCRIPTION
-VMs keep running under Hyper-V. Drain the host first (drover node drain), or its VMs are left unprotected.
+Drain the host first (drover node drain). The agent's guard outlives the service, and pauses clustered VMs that are
+still here when the lease ends.
 The WinRM listener, live migration settings and account rights stay, because other programs may now rely on them.
-Safe to run again.
+Safe to run again. Asks before each step, unless given -Confirm:$false.
 
 .PARAMETER RemoveData
 Also deletes ProgramData\Drover, which holds the logs, the configuration, the node's promises to its cluster and any
@@ -22,6 +23,23 @@ Set-StrictMode -Version 3.0
 $ErrorActionPreference = 'Stop'
 
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Layout.ps1')
+
+# A guard keeps its lock file open. Without guests, it ends soon after the agent.
+function Wait-Guard {
+    foreach ($lock in @(Get-ChildItem -LiteralPath $dataFolder -Filter 'guard.lock' -Recurse)) {
+        for ($seconds = 0; ; $seconds++) {
+            try {
+                [System.IO.File]::Open($lock.FullName, 'Open', 'Read', 'None').Dispose()
+                break
+            } catch [System.IO.IOException] {
+                if ($seconds -ge 15) {
+                    throw "The guard still watches VMs on this host and needs $dataFolder, so no data was deleted. Move the VMs away or turn them off, then run this script again."
+                }
+                Start-Sleep -Seconds 1
+            }
+        }
+    }
+}
 
 $service = Get-Service -Name $serviceName -ErrorAction SilentlyContinue
 if ($null -ne $service -and $PSCmdlet.ShouldProcess("service $serviceName", 'stop and remove')) {
@@ -40,6 +58,7 @@ foreach ($rule in $firewallRules.Values) {
     }
 }
 if ($RemoveData -and (Test-Path -LiteralPath $dataFolder) -and $PSCmdlet.ShouldProcess($dataFolder, 'delete all node data')) {
+    Wait-Guard
     Remove-Item -LiteralPath $dataFolder -Recurse -Force
 } elseif (Test-Path -LiteralPath $dataFolder) {
     Write-Output "Data and logs were left in $dataFolder."
