@@ -102,9 +102,14 @@ $runs = [ordered] @{
     J = { Test-Locale }
 }
 
+# .NET and Hyper-V do not know PowerShell's current folder.
+$OutputFolder = $PSCmdlet.GetUnresolvedProviderPathFromPSPath($OutputFolder)
+if ($ConfigurationFile) {
+    $ConfigurationFile = $PSCmdlet.GetUnresolvedProviderPathFromPSPath($ConfigurationFile)
+}
 # Create the output folder even with -WhatIf.
 [System.IO.Directory]::CreateDirectory($OutputFolder) | Out-Null
-$recordFile = Join-Path -Path (Get-Item -LiteralPath $OutputFolder).FullName -ChildPath 'records.jsonl'
+$recordFile = Join-Path -Path $OutputFolder -ChildPath 'records.jsonl'
 Initialize-Placeholder
 $failed = @()
 foreach ($letter in $runs.Keys) {

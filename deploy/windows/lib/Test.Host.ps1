@@ -126,7 +126,7 @@ function Test-Load {
     $rounds = 0
     while (($IncludeLoad -and $watch.Elapsed -lt $LoadDuration) -or (-not $IncludeLoad -and $rounds -lt 20)) {
         $lap = [System.Diagnostics.Stopwatch]::StartNew()
-        Invoke-CimMethod -InputObject $service -MethodName 'GetSummaryInformation' -Arguments @{ RequestedInformation = [uint32[]] @(0, 100, 101) } | Out-Null
+        Invoke-CimMethod -InputObject $service -MethodName 'GetSummaryInformation' -Arguments @{ RequestedInformation = [uint32[]] @(0, 100, 101) } -WhatIf:$false | Out-Null
         $times.summary.Add($lap.Elapsed.TotalMilliseconds)
         $lap.Restart()
         Get-CimInstance -Namespace $namespace -Query 'SELECT * FROM Msvm_ComputerSystem' | Out-Null

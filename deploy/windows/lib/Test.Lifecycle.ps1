@@ -12,7 +12,9 @@ function Test-PowerState {
     }
     $walk = @('Disabled', 'Enabled', 'Enabled', 'Quiesce', 'Quiesce', 'Enabled', 'Offline', 'Enabled', 'Reset', 'Disabled', 'Disabled')
     foreach ($step in $walk) {
-        Invoke-Method -Instance $vm -Method 'RequestStateChange' -Arguments @{ RequestedState = [uint16] $requested[$step] } | Out-Null
+        $result = Invoke-Method -Instance $vm -Method 'RequestStateChange' -Arguments @{ RequestedState = [uint16] $requested[$step] }
+        # Until the job ends, the VM may still show its old state, and another request could replace this one.
+        Watch-Job -Result $result | Out-Null
         $settled = Wait-Until -Condition {
             $now = Get-CimInstance -InputObject $vm
             # During a transition, Hyper-V reports 10 (starting) or a vendor-specific value.

@@ -55,13 +55,16 @@ function Test-Setting {
     Invoke-Query -Query 'SELECT * FROM Msvm_VirtualSystemMigrationServiceSettingData' | Out-Null
 }
 
-# Records migration jobs until the given PowerShell job ends. Requests cancellation at CancelAt percent.
+# Records migration jobs until the given PowerShell job ends. Cancels that of the given VM at CancelAt percent.
 function Watch-Migration {
-    param($Job, [int] $CancelAt = 101)
+    param($Job, [string] $VmId, [int] $CancelAt = 101)
 
     $once = @{ Cancelled = $false }
     $ended = Wait-Until -Condition {
         foreach ($migration in @(Invoke-Query -Query 'SELECT * FROM Msvm_MigrationJob')) {
+            if ($migration.VirtualSystemName -ne $VmId) {
+                continue
+            }
             if (-not $once.Cancelled -and $migration.PercentComplete -ge $CancelAt -and $migration.PercentComplete -lt 100) {
                 $once.Cancelled = $true
                 foreach ($way in @('Terminate', 'Kill')) {
@@ -97,10 +100,10 @@ function Move-AsAgent {
 function Test-Move {
     if ($IncludeMoves -and $TestVM -and $OtherHost -and
         $PSCmdlet.ShouldProcess($TestVM, "move to $OtherHost")) {
-        $vm = Get-VM -Name $TestVM
-        $jobs = @(Invoke-Cmdlet -Name 'Move-VM' -Action { Move-VM -VM $vm -DestinationHost $OtherHost -AsJob })
+        $id = (Get-TestComputer).Name
+        $jobs = @(Invoke-Cmdlet -Name 'Move-VM' -Action { Move-VM -Name $TestVM -DestinationHost $OtherHost -AsJob })
         if ($jobs.Count -eq 1) {
-            Watch-Migration -Job $jobs[0] -CancelAt 30
+            Watch-Migration -Job $jobs[0] -VmId $id -CancelAt 30
         }
         Invoke-Query -Query 'SELECT * FROM Msvm_PlannedComputerSystem' | Out-Null
         Move-AsAgent
@@ -121,7 +124,7 @@ function Test-Compatibility {
     Invoke-Cmdlet -Name 'Compare-VM' -Action {
         $report = Compare-VM -Name $TestVM -DestinationHost $OtherHost
         "operation=$($report.OperationType)"
-        foreach ($problem in @($report.Incompatibilities)) {
+        foreach ($problem in $report.Incompatibilities) {
             "incompatibility=$($problem.MessageId)"
         }
     } | Out-Null

@@ -74,6 +74,8 @@ function Protect-Text {
         $result = [regex]::Replace($result, $pattern, $state.Placeholders[$name])
     }
     $kinds = [ordered] @{
+        # setspn prints the domain in parts, as DC=corp,DC=example.
+        domain     = '(?<=\bDC=)(?!domain-\d)[\w-]+'
         sid        = 'S-1-5-21-\d+-\d+-\d+-\d+'
         address    = '(?<![\d.])\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}(?![\d.])'
         thumbprint = '(?<![0-9A-Fa-f])(?:[0-9A-Fa-f]{40})(?![0-9A-Fa-f])'

@@ -70,6 +70,8 @@ function Write-Record {
 function Invoke-Recorded {
     param([System.Collections.IDictionary] $Request, [scriptblock] $Action)
 
+    # Tests ask before they change anything. -WhatIf must not also skip the methods that only read.
+    $WhatIfPreference = $false
     $watch = [System.Diagnostics.Stopwatch]::StartNew()
     $record = @{}
     $answer = @()
@@ -108,7 +110,10 @@ function Invoke-Program {
     param([string] $Name, [string[]] $ArgumentList)
 
     $request = [ordered] @{ kind = 'program'; name = $Name; arguments = @($ArgumentList | ForEach-Object { Protect-Text -Text $_ }) }
-    Invoke-Recorded -Request $request -Action { & $Name @ArgumentList | ForEach-Object { "$_" } } | Out-Null
+    Invoke-Recorded -Request $request -Action {
+        & $Name @ArgumentList | ForEach-Object { "$_" }
+        "exitCode=$LASTEXITCODE"
+    } | Out-Null
 }
 
 function Invoke-Cmdlet {
