@@ -1,0 +1,71 @@
+# Lays out a package and a fresh host in the folder $env:STAND_IN, for the functions of StandIn.ps1.
+
+$package = "$env:STAND_IN/Program Files/drover"
+$data = "$env:STAND_IN/Program Data/Drover"
+$thumbprint = 'A' * 40
+$issuer = 'B' * 40
+
+function New-Package {
+    foreach ($folder in "$package/bin", "$package/windows/lib", "$env:STAND_IN/System32", "$env:STAND_IN/Modules/Hyper-V") {
+        $null = [System.IO.Directory]::CreateDirectory($folder)
+    }
+    $scripts = Split-Path -Path $PSScriptRoot -Parent
+    foreach ($file in @(Get-ChildItem "$scripts/*.ps1") + @(Get-ChildItem "$scripts/lib/*.ps1")) {
+        $text = [System.IO.File]::ReadAllText($file)
+        foreach ($type in $typeStandIns.Keys) {
+            $text = $text.Replace("[$type]", "[$($typeStandIns[$type])]")
+        }
+        # The zip has CRLF.
+        [System.IO.File]::WriteAllText("$package/windows$($file.FullName.Substring($scripts.Length))", $text.Replace("`n", "`r`n"))
+    }
+    'drover.cmd', 'prunsrv.exe' | ForEach-Object { Copy-Item "$PSScriptRoot/program.sh" "$package/bin/$_" }
+    'secedit.exe', 'setspn.exe', 'winrm.cmd' | ForEach-Object { Copy-Item "$PSScriptRoot/program.sh" "$env:STAND_IN/System32/$_" }
+    Set-Content "$env:STAND_IN/Modules/Hyper-V/Hyper-V.psm1" ''
+    $env:PSModulePath += ":$env:STAND_IN/Modules"
+    $env:PATH += ":$env:STAND_IN/System32"
+    $env:SystemRoot = $env:TMPDIR = $env:STAND_IN
+    $env:ProgramData = Split-Path -Path $data -Parent
+    $env:COMPUTERNAME, $env:USERDOMAIN, $env:USERNAME = 'HV1', 'CORP', 'alice'
+}
+
+function Reset-Machine {
+    $env:FAILING = $null
+    $global:LASTEXITCODE = 0
+    $env:JAVA_HOME = 'C:\own'
+    'service', 'records/records.jsonl' | ForEach-Object { "$env:STAND_IN/$_" } | Where-Object { Test-Path $_ } |
+        ForEach-Object { Remove-Item -LiteralPath $_ }
+    'changes', 'drover' | ForEach-Object { [System.IO.File]::WriteAllText("$env:STAND_IN/$_", '') }
+    $null = [System.IO.Directory]::CreateDirectory("$data/guard")
+    Set-Content "$data/agent.yaml", "$data/guard/guard.lock" ''
+    Set-Content "$env:STAND_IN/rights.inf" '[Privilege Rights]', 'SeServiceLogonRight = *S-1-5-83-0' -Encoding Unicode
+    $global:machine = @{
+        Version      = '10.0.20348'
+        Computer     = @{ PartOfDomain = $true; DNSHostName = 'HV1'; Domain = 'corp.example' }
+        Accounts     = @{ 'CORP\drover$' = 'S-1-5-21-1-2-3-4'; 'CORP\user' = 'S-1-5-21-1-2-3-5'; 'HV1\drover' = 'S-1-5-21-7-8-9-1' }
+        Directory    = @{ 'msds-allowedtodelegateto' = @('cifs/hv2', 'cifs/hv2.corp.example'); useraccountcontrol = @(0x1001000) }
+        Services     = @{
+            vmms           = @{ Status = 'Running' }
+            WinRM          = @{ Status = 'Stopped'; StartType = 'Manual' }
+            'drover-agent' = @{ Status = 'Stopped' }
+        }
+        Certificates = @{
+            "Cert:\LocalMachine\Root\$issuer"   = @{}
+            "Cert:\LocalMachine\My\$thumbprint" = @{
+                DnsNameList          = @{ Unicode = 'HV1.corp.example' }, @{ Unicode = 'hv1' }
+                EnhancedKeyUsageList = @(@{ ObjectId = '1.3.6.1.5.5.7.3.1' })
+                HasPrivateKey        = $true
+                NotAfter             = [datetime]::MaxValue
+            }
+        }
+        WSMan        = @{ 'WSMan:\localhost\Listener\HTTP*' = @{ Transport = 'HTTP'; Address = '*' } }
+        VMHost       = @{
+            VirtualMachineMigrationEnabled = $false; VirtualMachineMigrationAuthenticationType = 'CredSSP'
+            VirtualMachineMigrationPerformanceOption = 'Compression'; UseAnyNetworkForMigration = $false
+            MaximumVirtualMachineMigrations = 2; MaximumStorageMigrations = 2; SupportedVmVersions = @('9.0', '10.0')
+            LogicalProcessorCount = 8; MemoryCapacity = 64GB; NumaSpanningEnabled = $true
+        }
+        VmId         = '11111111-2222-3333-4444-555555555555'
+        Rules = @{}; Acls = @{}; EventSources = @{}; Registry = @{}; Members = @()
+        Logon = $null; ChangeResult = 0; IsBusy = $false
+    }
+}

@@ -1,0 +1,249 @@
+# Runs the installer, the uninstaller and the host test against StandIn.ps1. deploy/check-powershell starts this, with
+# an empty folder in $env:STAND_IN. It shows what the scripts do, not that Windows answers as the stand-in does.
+$ErrorActionPreference = 'Stop'
+. "$PSScriptRoot/StandIn.ps1"
+. "$PSScriptRoot/Machine.ps1"
+New-Package
+$failures = 0
+$password = ConvertTo-SecureString 'se cret' -AsPlainText
+$workgroup = @{ ServiceAccount = 'HV1\drover'; ServicePassword = $password; ClientCertificateIssuer = $issuer; ClientCertificateSubject = 'drover@localhost' }
+$certificatePath = "Cert:\LocalMachine\My\$thumbprint"
+$listenerPath = 'WSMan:\localhost\Listener\HTTPS*'
+
+function Test-Case([string] $What, [scriptblock] $Body) {
+    Reset-Machine
+    try {
+        $null = & $Body
+        "ok      $What"
+    } catch {
+        "FAILED  $What`n  $_`n  $($_.ScriptStackTrace -replace '\n', "`n  ")"
+        $script:failures++
+    }
+}
+
+function Assert-Equal($Actual, [string] $Expected) {
+    if (($Actual -join '; ') -cne $Expected) { throw "'$($Actual -join '; ')' (expected: '$Expected')" }
+}
+
+function Assert-Like($Actual, [string] $Pattern) {
+    if (($Actual -join '; ') -notlike $Pattern) { throw "'$($Actual -join '; ')' (expected: '$Pattern')" }
+}
+
+function Assert-Failure([scriptblock] $Action, [string] $Pattern) {
+    Assert-Like $(try { $null = & $Action; 'no error' } catch { "$_" }) $Pattern
+}
+
+# Returns the changes since the last call.
+function Read-Change {
+    Get-Content "$env:STAND_IN/changes"
+    Clear-Content "$env:STAND_IN/changes"
+}
+
+# Runs a script in a pipeline of its own, as a console does. Under this file's "try", errors that a script would
+# run past would stop it instead. Returns output and warnings.
+function Invoke-Script([string] $Name, [hashtable] $Arguments) {
+    $shell = [powershell]::Create('CurrentRunspace').AddCommand("$package/windows/$Name.ps1").AddParameters($Arguments)
+    $shell.Commands.Commands[0].MergeMyResults('Warning', 'Output')
+    $shell.Invoke()
+}
+
+function Install([hashtable] $Options = @{}) {
+    $arguments = @{ ServiceAccount = 'CORP\drover$'; ConfigPath = "$data/agent.yaml"; CertificateThumbprint = $thumbprint }
+    $Options.Keys | ForEach-Object { $arguments[$_] = $Options[$_] }
+    Invoke-Script 'Install-Drover' $arguments
+}
+
+function Uninstall([hashtable] $Options = @{}) { Invoke-Script 'Uninstall-Drover' ($Options + @{ Confirm = $false }) }
+
+function Test-Host([hashtable] $Options = @{}) {
+    Push-Location $env:STAND_IN
+    try {
+        $null = Invoke-Script 'Test-DroverHost' ($Options + @{ OutputFolder = 'records'; OtherHost = 'hv2.corp.example' })
+    } finally {
+        Pop-Location
+    }
+    Get-Content "$env:STAND_IN/records/records.jsonl" | ConvertFrom-Json
+}
+
+function Get-Rule {
+    $machine.Rules.Values | Sort-Object Name | ForEach-Object {
+        "$($_.Name) $($_.Enabled) $($_.Direction) $($_.Action) $($_.Protocol) $($_.LocalPort) $($_.RemoteAddress) $($_.Profile)"
+    }
+}
+
+Test-Case 'the installer prepares a host in a domain' {
+    $said = Install @{ Start = $true; OtherHosts = 'hv2.corp.example' }
+    $listener = $machine.WSMan[$listenerPath]
+    Assert-Equal ($listener.HostName, $listener.CertificateThumbprint, $machine.WSMan.Count) "hv1.corp.example; $thumbprint; 2"
+    Assert-Equal $machine.Services.WinRM['Status', 'StartType'] 'Running; Automatic'
+    Assert-Equal (Get-Rule) (('Agent True Inbound Allow TCP 7443 7480 2181 2888 3888', 'Migration True Inbound Allow TCP 6600',
+            'WinRM-HTTPS True Inbound Allow TCP 5986' | ForEach-Object { "Drover-$_ LocalSubnet Domain" }) -join '; ')
+    Assert-Equal $machine.VMHost['VirtualMachineMigrationEnabled', 'VirtualMachineMigrationAuthenticationType'] 'True; Kerberos'
+    Assert-Equal (Get-Content "$env:STAND_IN/rights.inf")[-1] 'SeServiceLogonRight = *S-1-5-83-0,*S-1-5-21-1-2-3-4'
+    Assert-Equal $machine.Members 'S-1-5-32-544 S-1-5-21-1-2-3-4'
+    Assert-Equal $machine.Acls[$data] 'Access, Owner: O:BAD:P(A;OICI;FA;;;SY)(A;OICI;FA;;;BA)(A;OICI;FA;;;S-1-5-21-1-2-3-4)'
+    Assert-Equal ($machine.Logon.StartName, ($null -eq $machine.Logon.StartPassword)) 'CORP\drover$; True'
+    Assert-Like (Read-Change) '*set access; event source Drover; install service; set logon; start drover-agent'
+    Assert-Like $said '*Missing: Microsoft Virtual System Migration Service/hv2.corp.example, Microsoft*Service/hv2'
+}
+
+Test-Case 'it passes paths with spaces, "&" and a trailing backslash whole, and keeps JAVA_HOME' {
+    Set-Content "$env:STAND_IN/R&D.yaml" ''
+    Install @{ JavaHome = 'C:\Program Files\Java 17\' }
+    Install @{ ConfigPath = "$env:STAND_IN/R&D.yaml" }
+    $first = "service install --config ""$data/agent.yaml"" --java-home ""C:\Program Files\Java 17"""
+    $second = "service install --config ""$env:STAND_IN/R&D.yaml"""
+    Assert-Equal (Get-Content "$env:STAND_IN/drover") (@(
+            "$first --dry-run with JAVA_HOME=C:\Program Files\Java 17", "$first with JAVA_HOME=C:\Program Files\Java 17"
+            "$second --dry-run with JAVA_HOME=C:\own", "$second with JAVA_HOME=C:\own") -join '; ')
+    Assert-Equal $machine.Services['drover-agent'].Status 'Stopped'
+}
+
+Test-Case 'a second run removes nothing, and applies new options' {
+    Install @{ ServiceAccount = 'CORP\user'; ServicePassword = $password; Start = $true }
+    Read-Change
+    Install @{ ServiceAccount = 'CORP\user'; Start = $true; Ports = 8443; RemoteAddress = '10.20.0.0/24', 'fe80::1-fe80::9' }
+    Assert-Equal (Read-Change) 'set rule Drover-Agent; set rule Drover-WinRM-HTTPS; set rule Drover-Migration; set access; install service; set logon'
+    Assert-Equal (Get-Rule)[0] 'Drover-Agent True Inbound Allow TCP 8443 10.20.0.0/24 fe80::1-fe80::9 Domain'
+}
+
+Test-Case 'HTTPS listeners with another certificate are replaced' {
+    foreach ($address in '*', 'IP:10.20.0.1') {
+        $machine.WSMan["WSMan:\localhost\Listener\HTTPS$address"] = @{ Transport = 'HTTPS'; Address = $address; CertificateThumbprint = 'C' * 40 }
+    }
+    Install
+    Assert-Equal ($machine.WSMan[$listenerPath].CertificateThumbprint, $machine.WSMan.Count) "$thumbprint; 2"
+}
+
+Test-Case 'in a workgroup it maps the client certificate, and leaves migration alone' {
+    $machine.Computer.PartOfDomain = $false
+    Assert-Like (Install $workgroup) '*Set LocalAccountTokenFilterPolicy to 1*'
+    $machine.Registry.LocalAccountTokenFilterPolicy = 1
+    Assert-Equal (Install ($workgroup + @{ OtherHosts = 'hv2' })) ''
+    $mapping = $machine.WSMan["WSMan:\localhost\ClientCertificate\$issuer"]
+    Assert-Equal ($mapping.Subject, $mapping.URI, $mapping.Credential.UserName) 'drover@localhost; *; HV1\drover'
+    Assert-Equal ($machine.WSMan['WSMan:\localhost\Service\Auth\Certificate'], $machine.WSMan[$listenerPath].HostName) 'True; hv1'
+    Assert-Equal $machine.Logon['StartName', 'StartPassword'] 'HV1\drover; se cret'
+    Assert-Like (Get-Rule) '* Private; * Private; * Private'
+}
+
+Test-Case '-WhatIf changes nothing' {
+    Install @{ WhatIf = $true; Start = $true; JavaHome = 'C:\other' }
+    $machine.Computer.PartOfDomain = $false
+    Install ($workgroup + @{ WhatIf = $true })
+    Assert-Equal (@(Read-Change) + $env:JAVA_HOME) 'C:\own'
+    Install ($workgroup + @{ Start = $true })
+    Read-Change
+    Uninstall @{ WhatIf = $true; RemoveData = $true }
+    Assert-Equal (@(Read-Change) + (Test-Path "$data/agent.yaml")) 'True'
+}
+
+# Each entry breaks the host, or returns wrong options.
+$refusals = [ordered] @{
+    'is too old'                       = { $machine.Version = '6.3.9600' }
+    'Hyper-V role is missing'          = { $machine.Services.Remove('vmms') }
+    'is not in a domain'               = { $machine.Computer.PartOfDomain = $false }
+    'Omit -ClientCertificateIssuer'    = { $workgroup }
+    'is not in LocalMachine\Root'      = { $machine.Computer.PartOfDomain = $false; $machine.Certificates.Clear(); $workgroup }
+    'CORP\nobody was not found'        = { @{ ServiceAccount = 'CORP\nobody' } }
+    'needs its password'               = { @{ ServiceAccount = 'CORP\user' } }
+    'does not accept hv2.corp.example' = { @{ RemoteAddress = '10.20.0.3', 'hv2.corp.example' } }
+    'is not in LocalMachine\My'        = { @{ CertificateThumbprint = 'C' * 40 } }
+    'connect to hv9.corp.example'      = { $machine.Computer.DNSHostName = 'hv9' }
+    'has no private key'               = { $machine.Certificates[$certificatePath].HasPrivateKey = $false }
+    'not for server authentication'    = { $machine.Certificates[$certificatePath].EnhancedKeyUsageList[0].ObjectId = '1.3.6.1.5.5.7.3.2' }
+    'has expired'                      = { $machine.Certificates[$certificatePath].NotAfter = [datetime] '2020-01-01' }
+    'none.yaml was not found'          = { @{ ConfigPath = "$data/none.yaml" } }
+    'drover exited with 5'             = { $env:FAILING = '--dry-run' }
+}
+foreach ($message in $refusals.Keys) {
+    Test-Case "it refuses before any change: $message" {
+        $options = (& $refusals[$message]) ?? @{}
+        Assert-Failure { Install $options } "*$message*"
+        Assert-Equal (Read-Change) ''
+    }
+}
+
+Test-Case 'it refuses before any change without the launcher' {
+    Rename-Item "$package/bin" 'gone'
+    try {
+        Assert-Failure { Install } '*drover.cmd could not be run*'
+    } finally {
+        Rename-Item "$package/gone" 'bin'
+    }
+    Assert-Equal (Read-Change) ''
+}
+
+Test-Case 'a failing step ends the installer with its reason' {
+    $steps = [ordered] @{ '/export' = 'Could not read user rights*5*'; '/configure' = 'Could not grant*5*'; 'yaml"$' = 'drover exited with 5' }
+    foreach ($step in $steps.Keys) {
+        $env:FAILING = $step
+        Assert-Failure { Install @{ Start = $true } } "*$($steps[$step])*"
+    }
+    $env:FAILING = $null
+    $machine.ChangeResult = 22
+    Assert-Failure { Install @{ Start = $true } } '*Win32_Service.Change returned 22*'
+    Assert-Equal $machine.Services['drover-agent'].Status 'Stopped'
+}
+
+Test-Case 'and PowerShell then exits with 1' {
+    $said = & "$PSHOME/pwsh" -NoProfile -NonInteractive -Command ". '$PSScriptRoot/StandIn.ps1'; . '$PSScriptRoot/Machine.ps1'
+        Reset-Machine; `$env:FAILING = '/export'
+        & '$package/windows/Install-Drover.ps1' 'CORP\drover$' '$data/agent.yaml' $thumbprint" 2>&1
+    Assert-Like (@($LASTEXITCODE) + $said) '1; *Could not read user rights*'
+}
+
+Test-Case 'the service starts although the domain cannot be asked about delegation' {
+    $machine.Directory = $null
+    Assert-Like (Install @{ Start = $true; OtherHosts = 'hv2.corp.example' }) 'Delegation was not checked*cannot be reached*'
+    Assert-Equal $machine.Services['drover-agent'].Status 'Running'
+}
+
+Test-Case 'the uninstaller removes service and rules, and data only with -RemoveData' {
+    Install @{ Start = $true }
+    Read-Change
+    Assert-Like (Uninstall) 'Data and logs were left in *'
+    Assert-Equal (Read-Change) 'stop drover-agent; delete service; remove rule Drover-Agent; remove rule Drover-WinRM-HTTPS; remove rule Drover-Migration'
+    Assert-Equal (Test-Path "$data/agent.yaml") 'True'
+    Uninstall @{ RemoveData = $true }
+    Uninstall @{ RemoveData = $true }
+    Assert-Equal (@(Read-Change) + (Test-Path $data)) 'False'
+}
+
+Test-Case 'it keeps the data if the service stays or the guard runs' {
+    Install
+    $env:FAILING = '//DS//'
+    Assert-Failure { Uninstall @{ RemoveData = $true } } '*could not be removed*5*'
+    $env:FAILING = $null
+    $lock = [System.IO.File]::Open("$data/guard/guard.lock", 'Open', 'Write', 'ReadWrite, Delete')
+    try {
+        Assert-Failure { Uninstall @{ RemoveData = $true } } '*guard still watches*'
+    } finally {
+        $lock.Dispose()
+    }
+    Assert-Equal (Test-Path "$data/agent.yaml") 'True'
+}
+
+Test-Case 'the host test only reads, and records no names' {
+    $records = Test-Host @{ TestVM = 'vm1' }
+    Assert-Equal (Read-Change) ''
+    Assert-Equal ($records.test | Get-Unique) 'A; B; C; D; E; F; G; H; I; J'
+    Assert-Equal ($records | Where-Object error).request.wql 'SELECT * FROM Msvm_NoSuchClass; SELECT * FROM Msvm_NoSuchClass'
+    Assert-Equal @($records | Where-Object error).Count '2'
+    Assert-Like ($records.request.kind.IndexOf('program') | ForEach-Object { $records[$_].output }) '*; exitCode=0'
+    Assert-Equal ((Get-Content "$env:STAND_IN/records/records.jsonl") -match '\b(hv1|hv2|corp|example|alice|bob|10\.20)\b') ''
+}
+
+Test-Case 'with -WhatIf it changes nothing, and still records what it reads' {
+    $records = Test-Host @{ Tests = 'D', 'E', 'F', 'G'; TestVM = 'vm1'; IncludePower = $true; IncludeSettings = $true; IncludeMoves = $true; WhatIf = $true }
+    Assert-Equal (Read-Change) ''
+    Assert-Like $records.output '*migratable=True*'
+}
+
+Test-Case 'it waits for each power state, and cancels only the moves of its own VM' {
+    Test-Host @{ Tests = 'D', 'F'; TestVM = 'vm1'; IncludePower = $true; IncludeMoves = $true }
+    $states = 3, 2, 2, 9, 9, 2, 6, 2, 11, 3, 3 | ForEach-Object { "state $_" }
+    Assert-Equal (Read-Change) (($states + 'move VM' + @("cancel $($machine.VmId)") * 2 + @('MigrateVirtualSystemToHost') * 2) -join '; ')
+}
+
+exit [int] ($failures -gt 0)

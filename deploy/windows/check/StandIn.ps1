@@ -1,0 +1,309 @@
+# A stand-in for Windows, so that the scripts run under PowerShell 7 on Linux. Each function has those documented
+# parameters and sets that the scripts need, and shadows the cmdlet. State is in $machine; programs keep theirs in files.
+#
+# Only Invoke-CimMethod heeds -WhatIf, so a change that a script does not guard itself is seen.
+
+class CimInstanceStandIn {
+    [object] $CimSystemProperties
+    [object[]] $CimInstanceProperties
+}
+
+class NTAccountStandIn {
+    [string] $Name
+    NTAccountStandIn([string] $name) { $this.Name = $name }
+    [object] Translate([type] $target) {
+        return @{ Value = $global:machine.Accounts[$this.Name] ?? $(throw 'The account is not mapped.') }
+    }
+}
+
+class EventLogStandIn {
+    static [bool] SourceExists([string] $source) { return $global:machine.EventSources.ContainsKey($source) }
+    static [void] CreateEventSource([string] $source, [string] $log) {
+        $global:machine.EventSources.Add($source, $log)
+        Add-Change "event source $source"
+    }
+}
+
+class WindowsIdentityStandIn {
+    static [object] GetCurrent() { return @{ Name = 'CORP\alice'; AuthenticationType = 'Kerberos'; IsSystem = $false } }
+}
+
+class AdsiSearcherStandIn {
+    [System.Collections.Specialized.StringCollection] $PropertiesToLoad = @()
+    AdsiSearcherStandIn([string] $filter) {}
+    [object] FindOne() { return @{ Properties = $global:machine.Directory ?? $(throw 'The domain cannot be reached.') } }
+}
+
+# These .NET types work only on Windows and cannot be shadowed, so the copy of the scripts names the classes above.
+$typeStandIns = @{
+    'Microsoft.Management.Infrastructure.CimInstance' = 'CimInstanceStandIn'
+    'ciminstance'                                     = 'CimInstanceStandIn'
+    'System.Security.Principal.NTAccount'             = 'NTAccountStandIn'
+    'System.Diagnostics.EventLog'                     = 'EventLogStandIn'
+    'System.Security.Principal.WindowsIdentity'       = 'WindowsIdentityStandIn'
+    'adsisearcher'                                    = 'AdsiSearcherStandIn'
+}
+
+function Add-Change([string] $What) { [System.IO.File]::AppendAllText("$env:STAND_IN/changes", "$What`n") }
+
+function Start-Sleep([int] $Seconds, [int] $Milliseconds) {}
+
+# Services
+
+function Get-Service {
+    [CmdletBinding()] param([string] $Name)
+    if ($Name -eq 'drover-agent' -and -not [System.IO.File]::Exists("$env:STAND_IN/service") -or -not $machine.Services[$Name]) {
+        return Write-Error "There is no service $Name."
+    }
+    [pscustomobject] $machine.Services[$Name]
+}
+
+function Set-Service {
+    param([Parameter(Mandatory)] [string] $Name, [ValidateSet('Automatic', 'Manual', 'Disabled')] [string] $StartupType)
+    $machine.Services[$Name].StartType = $StartupType
+    Add-Change "set $Name"
+}
+
+function Start-Service([Parameter(Mandatory)] [string] $Name) {
+    if ((Get-Service -Name $Name).Status -ne 'Running') {
+        $machine.Services[$Name].Status = 'Running'
+        Add-Change "start $Name"
+    }
+}
+
+function Stop-Service([Parameter(Mandatory)] [string] $Name) {
+    $machine.Services[$Name].Status = 'Stopped'
+    Add-Change "stop $Name"
+}
+
+# Firewall
+
+function Get-NetFirewallRule {
+    [CmdletBinding()] param([string] $Name)
+    $machine.Rules[$Name] ?? (Write-Error "There is no rule $Name.")
+}
+
+function New-NetFirewallRule {
+    param([Parameter(Mandatory)] [string] $DisplayName, [string] $Name, [string] $Group, [string] $Protocol,
+        [ValidateSet('True', 'False')] [string] $Enabled, [ValidateSet('Inbound', 'Outbound')] [string] $Direction,
+        [ValidateSet('Allow', 'Block')] [string] $Action, [string[]] $LocalPort, [string[]] $RemoteAddress,
+        [ValidateSet('Any', 'Domain', 'Private', 'Public')] [string] $Profile)
+    $machine.Rules.Add($Name, [hashtable] $PSBoundParameters)
+    Add-Change "new rule $Name"
+    $machine.Rules[$Name]
+}
+
+# This is the set ByName. -DisplayName and -Group belong to other sets, where they select rules.
+function Set-NetFirewallRule {
+    param([Parameter(Mandatory)] [string] $Name, [string] $Protocol,
+        [ValidateSet('True', 'False')] [string] $Enabled, [ValidateSet('Inbound', 'Outbound')] [string] $Direction,
+        [ValidateSet('Allow', 'Block')] [string] $Action, [string[]] $LocalPort, [string[]] $RemoteAddress,
+        [ValidateSet('Any', 'Domain', 'Private', 'Public')] [string] $Profile)
+    $PSBoundParameters.GetEnumerator() | ForEach-Object { $machine.Rules[$Name][$_.Key] = $_.Value }
+    Add-Change "set rule $Name"
+}
+
+function Remove-NetFirewallRule([Parameter(Mandatory)] [string] $Name) {
+    $null = Get-NetFirewallRule -Name $Name
+    $machine.Rules.Remove($Name)
+    Add-Change "remove rule $Name"
+}
+
+# Accounts and rights
+
+function Add-LocalGroupMember([Parameter(Mandatory)] [string] $SID, [Parameter(Mandatory)] [string[]] $Member) {
+    if ("$SID $Member" -in $machine.Members) {
+        return Write-Error 'The account is a member already.' -ErrorId 'MemberExists'
+    }
+    $machine.Members += "$SID $Member"
+    Add-Change 'add member'
+}
+
+function Get-Acl([Parameter(Mandatory)] [string] $LiteralPath) {
+    $null = Get-Item -LiteralPath $LiteralPath
+    [pscustomobject] @{ Sddl = '' } | Add-Member -PassThru -MemberType ScriptMethod -Name SetSecurityDescriptorSddlForm -Value {
+        param([string] $sddl, [System.Security.AccessControl.AccessControlSections] $sections)
+        $this.Sddl = "${sections}: $sddl"
+    }
+}
+
+function Set-Acl([Parameter(Mandatory)] [string] $LiteralPath, [Parameter(Mandatory)] $AclObject) {
+    $machine.Acls[$LiteralPath] = $AclObject.Sddl
+    Add-Change 'set access'
+}
+
+# The drives Cert:, WSMan: and HKLM:. Other paths go to the real cmdlets.
+
+function Assert-WinRm {
+    if ($machine.Services.WinRM.Status -ne 'Running') { throw 'The WSMan drive asks whether to start WinRM.' }
+}
+
+function Test-Path([Parameter(Mandatory)] [string] $LiteralPath, [string] $PathType) {
+    if ($LiteralPath -like 'Cert:*') { return $machine.Certificates.ContainsKey($LiteralPath) }
+    Microsoft.PowerShell.Management\Test-Path @PSBoundParameters
+}
+
+function Get-Item {
+    [CmdletBinding()] param([string] $Path, [string] $LiteralPath)
+    if ($LiteralPath -like 'Cert:*') { return [pscustomobject] $machine.Certificates[$LiteralPath] }
+    if ($Path -notlike 'WSMan:*') { return Microsoft.PowerShell.Management\Get-Item @PSBoundParameters }
+    $null = $Path -match '^(.*)\\(\w+)$'
+    [pscustomobject] @{ Value = $machine.WSMan[$Matches[1]][$Matches[2]] }
+}
+
+function Get-ChildItem {
+    [CmdletBinding()] param([string] $Path, [string] $LiteralPath, [string] $Filter, [switch] $Recurse)
+    if ($Path -notlike 'WSMan:*') { return Microsoft.PowerShell.Management\Get-ChildItem @PSBoundParameters }
+    Assert-WinRm
+    foreach ($key in @($machine.WSMan.Keys) -like "$Path\*") {
+        $item = $machine.WSMan[$key]
+        $keys = 'Transport', 'Address', 'Issuer', 'Subject', 'URI' | Where-Object { $item[$_] } | ForEach-Object { "$_=$($item[$_])" }
+        [pscustomobject] @{ Name = $key.Split('\')[-1]; Keys = $keys }
+    }
+}
+
+function New-Item {
+    param([Parameter(Mandatory)] [string] $Path, [switch] $Force,
+        [Parameter(Mandatory, ParameterSetName = 'File')] [string] $ItemType,
+        [Parameter(Mandatory, ParameterSetName = 'Listener')] [ValidateSet('HTTP', 'HTTPS')] [string] $Transport,
+        [Parameter(Mandatory, ParameterSetName = 'Listener')] [string] $Address,
+        [Parameter(ParameterSetName = 'Listener')] [string] $HostName,
+        [Parameter(ParameterSetName = 'Listener')] [string] $CertificateThumbprint,
+        [Parameter(Mandatory, ParameterSetName = 'ClientCertificate')] [string] $Issuer,
+        [Parameter(Mandatory, ParameterSetName = 'ClientCertificate')] [string] $Subject,
+        [Parameter(Mandatory, ParameterSetName = 'ClientCertificate')] [string] $URI,
+        [Parameter(Mandatory, ParameterSetName = 'ClientCertificate')] [pscredential] $Credential)
+    if ($ItemType) { return Microsoft.PowerShell.Management\New-Item @PSBoundParameters }
+    Assert-WinRm
+    if ($Path -ne "WSMan:\localhost\$($PSCmdlet.ParameterSetName)" -or -not $Force) { throw "$Path refuses or asks." }
+    # Like WinRM, this refuses a second item with the same keys.
+    $machine.WSMan.Add("$Path\$Transport$Address$Issuer", [hashtable] $PSBoundParameters)
+    Add-Change "new $($PSCmdlet.ParameterSetName)"
+}
+
+function Set-Item([Parameter(Mandatory)] [string] $Path, $Value) {
+    Assert-WinRm
+    $machine.WSMan[$Path] = $Value
+    Add-Change "set $Path"
+}
+
+function Remove-Item {
+    [CmdletBinding()] param([string] $Path, [string] $LiteralPath, [switch] $Recurse, [switch] $Force)
+    if ($Path -notlike 'WSMan:*') { return Microsoft.PowerShell.Management\Remove-Item @PSBoundParameters }
+    if (-not $Recurse -or -not $machine.WSMan[$Path]) { throw "$Path is missing, or asks about its children." }
+    $machine.WSMan.Remove($Path)
+    Add-Change "remove $Path"
+}
+
+function Get-ItemProperty {
+    [CmdletBinding()] param([string] $Path, [string] $Name)
+    $machine.Registry.ContainsKey($Name) ? [pscustomobject] $machine.Registry : (Write-Error "There is no value $Name.")
+}
+
+# Hyper-V
+
+function Get-VMHost { [CmdletBinding()] param() [pscustomobject] $machine.VMHost }
+
+function Enable-VMMigration {
+    [CmdletBinding()] param()
+    if (-not $machine.Computer.PartOfDomain) { throw 'The host is not in a domain.' }
+    $machine.VMHost.VirtualMachineMigrationEnabled = $true
+    Add-Change 'enable migration'
+}
+
+function Set-VMHost {
+    [CmdletBinding()] param([ValidateSet('CredSSP', 'Kerberos')] [string] $VirtualMachineMigrationAuthenticationType)
+    $machine.VMHost.VirtualMachineMigrationAuthenticationType = $VirtualMachineMigrationAuthenticationType
+    Add-Change 'set host'
+}
+
+function Get-VM { [CmdletBinding()] param([string] $Name) [pscustomobject] @{ Name = $Name } }
+
+function Move-VM([Parameter(Mandatory)] [string] $Name, [Parameter(Mandatory)] [string] $DestinationHost, [switch] $AsJob) {
+    Add-Change 'move VM'
+    [pscustomobject] @{ State = 'Completed' }
+}
+
+function Compare-VM([Parameter(Mandatory)] [string] $Name, [Parameter(Mandatory)] [string] $DestinationHost) {
+    [pscustomobject] @{ OperationType = 'MoveVirtualMachine'; Incompatibilities = $null }
+}
+
+function Get-WindowsFeature([string[]] $Name) { $Name | ForEach-Object { [pscustomobject] @{ Name = $_; InstallState = 'Installed' } } }
+
+# CIM and WS-Management
+
+function New-Instance([string] $Class, [hashtable] $Values) {
+    $properties = $Values.Keys | ForEach-Object { @{ Name = $_; CimType = 'String'; Value = $Values[$_] } }
+    [CimInstanceStandIn] @{ CimSystemProperties = @{ ClassName = $Class }; CimInstanceProperties = $properties } |
+        Add-Member -PassThru -NotePropertyMembers $Values
+}
+
+function Get-CimInstance {
+    param([Parameter(Mandatory, ParameterSetName = 'Class')] [string] $ClassName,
+        [Parameter(ParameterSetName = 'Class')] [string] $Filter,
+        [Parameter(Mandatory, ParameterSetName = 'Query')] [string] $Query,
+        [Parameter(Mandatory, ParameterSetName = 'Instance')] [CimInstanceStandIn] $InputObject,
+        [Parameter(ParameterSetName = 'Class')] [Parameter(ParameterSetName = 'Query')] [string] $Namespace,
+        [string] $ComputerName, $CimSession)
+    $class = $InputObject ? $InputObject.CimSystemProperties.ClassName : $Query -match 'FROM (\w+)' ? $Matches[1] : $ClassName
+    $instances = switch ($class) {
+        'Win32_OperatingSystem' { @{ Version = $machine.Version } }
+        'Win32_ComputerSystem' { $machine.Computer }
+        'Win32_Service' { @{ State = (Get-Service -Name $Filter.Split("'")[1]).Status } }
+        'Msvm_ComputerSystem' { @{ Name = $machine.VmId; EnabledState = 2; OperationalStatus = @(2); Owner = 'CORP\bob' } }
+        'Msvm_MigrationJob' { 'another VM', $machine.VmId | ForEach-Object { @{ VirtualSystemName = $_; PercentComplete = 50 } } }
+        'Msvm_ConcreteJob' { $machine.IsBusy = $false; @{ JobState = 7; PercentComplete = 100 } }
+        'Msvm_NoSuchClass' { throw 'The class is not valid.' }
+        { $_ -like 'Msvm_*Service' } { @{ MigrationServiceListenerIPAddressList = @('10.20.0.2') } }
+    }
+    $instances | Where-Object { $_ } | ForEach-Object { New-Instance $class $_ }
+}
+
+function Invoke-CimMethod {
+    [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Computer')]
+    param([Parameter(Mandatory)] [CimInstanceStandIn] $InputObject, [Parameter(Mandatory)] [string] $MethodName,
+        [System.Collections.IDictionary] $Arguments, [Parameter(ParameterSetName = 'Computer')] [string] $ComputerName,
+        [Parameter(Mandatory, ParameterSetName = 'Session')] $CimSession)
+    if ($WhatIfPreference) { return }
+    $answer = @{ ReturnValue = 0; SummaryInformation = @(); CompatibilityInfo = [byte[]] (1, 2) }
+    switch ("$($InputObject.CimSystemProperties.ClassName).$MethodName") {
+        'Win32_Service.Change' {
+            $machine.Logon = $Arguments
+            $answer.ReturnValue = $machine.ChangeResult
+            Add-Change 'set logon'
+        }
+        'Msvm_MigrationJob.RequestStateChange' { Add-Change "cancel $($InputObject.VirtualSystemName)" }
+        'Msvm_ComputerSystem.RequestStateChange' {
+            Add-Change ($machine.IsBusy ? 'lost request' : "state $($Arguments.RequestedState)")
+            $machine.IsBusy = $true
+            $answer = @{ ReturnValue = 4096; Job = New-Instance 'Msvm_ConcreteJob' @{ InstanceID = 'job' } }
+        }
+        { $MethodName -notmatch '^(Get|Check|Change|Request)' } { Add-Change $MethodName }
+    }
+    [pscustomobject] $answer
+}
+
+function New-CimSessionOption {
+    param([Parameter(ParameterSetName = 'WSMan')] [switch] $UseSsl,
+        [Parameter(Mandatory, ParameterSetName = 'Protocol')] [ValidateSet('Dcom', 'Default', 'Wsman')] [string] $Protocol)
+    'options'
+}
+
+function New-CimSession { [CmdletBinding()] param($ComputerName, $Authentication, [uint32] $Port, $SessionOption) 'session' }
+
+function Remove-CimSession([Parameter(Mandatory)] $CimSession) {}
+
+function Test-WSMan {
+    [CmdletBinding()] param([string] $ComputerName, [string] $Authentication, [int] $Port, [switch] $UseSSL)
+    ([xml] '<IdentifyResponse/>').DocumentElement
+}
+
+function Get-WSManInstance {
+    [CmdletBinding(DefaultParameterSetName = 'Get')]
+    param([Parameter(Mandatory)] [uri] $ResourceURI, [uri] $Dialect, [string] $ComputerName, [string] $Authentication,
+        [int] $Port, [switch] $UseSSL, [Parameter(ParameterSetName = 'Get')] [hashtable] $SelectorSet,
+        [Parameter(Mandatory, ParameterSetName = 'Enumerate')] [switch] $Enumerate,
+        [Parameter(ParameterSetName = 'Enumerate')] [string] $Filter,
+        [Parameter(ParameterSetName = 'Enumerate')] [ValidateSet('object', 'epr', 'objectandepr')] [string] $ReturnType)
+    ([xml] '<p:System xmlns:p="urn:p"><p:Name>HV1</p:Name><p:Owner>CORP\bob</p:Owner></p:System>').DocumentElement
+}

@@ -1,0 +1,29 @@
+#!/bin/bash
+# Stands in for the Windows programs that the scripts call, under each of their names. $STAND_IN holds the state.
+# A call fails if it matches the pattern in $FAILING.
+name=${0##*/}
+line=
+# Build the command line as Windows PowerShell does: it adds quotes only around spaces, and escapes nothing.
+for argument; do
+    [[ $argument == *' '* && $argument != \"*\" ]] && argument=\"$argument\"
+    line+=" $argument"
+done
+if [[ -n ${FAILING:-} && $name$line =~ $FAILING ]]; then
+    exit 5
+fi
+case $name$line in
+    'drover.cmd service install '*)
+        echo "${line# } with JAVA_HOME=${JAVA_HOME:-}" >>"$STAND_IN/drover"
+        [[ $line == *' --dry-run' ]] && exit 0
+        touch "$STAND_IN/service"
+        echo 'install service' >>"$STAND_IN/changes"
+        ;;
+    'prunsrv.exe //DS//drover-agent') rm "$STAND_IN/service" && echo 'delete service' >>"$STAND_IN/changes" ;;
+    'secedit.exe /export /cfg '*' /areas USER_RIGHTS') cp "$STAND_IN/rights.inf" "$3" ;;
+    'secedit.exe /configure /db '*' /cfg '*' /areas USER_RIGHTS')
+        cp "$5" "$STAND_IN/rights.inf" && echo 'set rights' >>"$STAND_IN/changes"
+        ;;
+    'setspn.exe -L HV1') printf '%s\n' 'Names of CN=HV1,DC=corp,DC=example:' '  HOST/hv1.corp.example' ;;
+    'winrm.cmd enumerate winrm/config/listener' | 'winrm.cmd get winrm/config') echo 'ListeningOn = 10.20.0.1' ;;
+    *) exit 87 ;;
+esac
