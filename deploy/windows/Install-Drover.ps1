@@ -105,7 +105,10 @@ Assert-Certificate -FullName $fullName
 if (-not (Test-Path -LiteralPath $ConfigPath -PathType 'Leaf')) {
     throw "Configuration file $ConfigPath was not found. Copy $(Join-Path -Path $root -ChildPath 'conf\agent.example.yaml') there and edit it."
 }
-$ConfigPath = (Get-Item -LiteralPath $ConfigPath).FullName
+$ConfigPath = $PSCmdlet.GetUnresolvedProviderPathFromPSPath($ConfigPath)
+if ($JavaHome) {
+    Assert-JavaHome
+}
 Invoke-ServiceInstall -Option '--dry-run'
 
 Enable-WinRm
@@ -123,7 +126,7 @@ if ($isInDomain) {
 }
 Protect-DataFolder -Sid $accountSid
 Register-EventSource
-Install-AgentService
+Install-AgentService -Sid $accountSid
 if ($OtherHosts.Count -gt 0 -and $isInDomain) {
     Test-Delegation -FullName $fullName
 }

@@ -32,6 +32,7 @@ function Reset-Machine {
     $env:FAILING = $null
     $global:LASTEXITCODE = 0
     $env:JAVA_HOME = 'C:\own'
+    [EnvironmentStandIn]::Is64BitProcess = $true
     'service', 'records/records.jsonl' | ForEach-Object { "$env:STAND_IN/$_" } | Where-Object { Test-Path $_ } |
         ForEach-Object { Remove-Item -LiteralPath $_ }
     'changes', 'drover' | ForEach-Object { [System.IO.File]::WriteAllText("$env:STAND_IN/$_", '') }
@@ -41,7 +42,10 @@ function Reset-Machine {
     $global:machine = @{
         Version      = '10.0.20348'
         Computer     = @{ PartOfDomain = $true; DNSHostName = 'HV1'; Domain = 'corp.example' }
-        Accounts     = @{ 'CORP\drover$' = 'S-1-5-21-1-2-3-4'; 'CORP\user' = 'S-1-5-21-1-2-3-5'; 'HV1\drover' = 'S-1-5-21-7-8-9-1' }
+        Accounts     = @{
+            'CORP\drover$' = 'S-1-5-21-1-2-3-4'; 'CORP\user' = 'S-1-5-21-1-2-3-5'; 'HV1\drover' = 'S-1-5-21-7-8-9-1'
+            'NT AUTHORITY\NetworkService' = 'S-1-5-20'
+        }
         Directory    = @{ 'msds-allowedtodelegateto' = @('cifs/hv2', 'cifs/hv2.corp.example'); useraccountcontrol = @(0x1001000) }
         Services     = @{
             vmms           = @{ Status = 'Running' }

@@ -107,6 +107,22 @@ Test-Case 'a second run removes nothing, and applies new options' {
     Assert-Equal (Get-Rule)[0] 'Drover-Agent True Inbound Allow TCP 8443 10.20.0.0/24 fe80::1-fe80::9 Domain'
 }
 
+Test-Case 'a built-in account gets an empty password' {
+    Install @{ ServiceAccount = 'NT AUTHORITY\NetworkService' }
+    Assert-Equal ($machine.Logon.StartPassword -ceq '') 'True'
+}
+
+Test-Case 'it checks the version of -JavaHome' {
+    $java = @{ JavaHome = $env:STAND_IN; WhatIf = $true }
+    Assert-Like (Install $java) 'The version of -JavaHome was not checked*'
+    foreach ($version in '1.8.0_402', '11.0.22') {
+        Set-Content "$env:STAND_IN/release" 'IMPLEMENTOR="A"', "JAVA_VERSION=`"$version`""
+        Assert-Failure { Install $java } "*Java $version in * is too old*"
+    }
+    Set-Content "$env:STAND_IN/release" 'JAVA_VERSION="17"'
+    Assert-Equal (Install $java) ''
+}
+
 Test-Case 'HTTPS listeners with another certificate are replaced' {
     foreach ($address in '*', 'IP:10.20.0.1') {
         $machine.WSMan["WSMan:\localhost\Listener\HTTPS$address"] = @{ Transport = 'HTTPS'; Address = $address; CertificateThumbprint = 'C' * 40 }
@@ -140,6 +156,7 @@ Test-Case '-WhatIf changes nothing' {
 
 # Each entry breaks the host, or returns wrong options.
 $refusals = [ordered] @{
+    'is 32-bit'                        = { [EnvironmentStandIn]::Is64BitProcess = $false }
     'is too old'                       = { $machine.Version = '6.3.9600' }
     'Hyper-V role is missing'          = { $machine.Services.Remove('vmms') }
     'is not in a domain'               = { $machine.Computer.PartOfDomain = $false }

@@ -24,6 +24,10 @@ class EventLogStandIn {
     }
 }
 
+class EnvironmentStandIn {
+    static [bool] $Is64BitProcess
+}
+
 class WindowsIdentityStandIn {
     static [object] GetCurrent() { return @{ Name = 'CORP\alice'; AuthenticationType = 'Kerberos'; IsSystem = $false } }
 }
@@ -34,13 +38,14 @@ class AdsiSearcherStandIn {
     [object] FindOne() { return @{ Properties = $global:machine.Directory ?? $(throw 'The domain cannot be reached.') } }
 }
 
-# These .NET types work only on Windows and cannot be shadowed, so the copy of the scripts names the classes above.
+# These .NET types ask Windows and cannot be shadowed, so the copy of the scripts names the classes above.
 $typeStandIns = @{
     'Microsoft.Management.Infrastructure.CimInstance' = 'CimInstanceStandIn'
     'ciminstance'                                     = 'CimInstanceStandIn'
     'System.Security.Principal.NTAccount'             = 'NTAccountStandIn'
     'System.Diagnostics.EventLog'                     = 'EventLogStandIn'
     'System.Security.Principal.WindowsIdentity'       = 'WindowsIdentityStandIn'
+    'System.Environment'                              = 'EnvironmentStandIn'
     'adsisearcher'                                    = 'AdsiSearcherStandIn'
 }
 

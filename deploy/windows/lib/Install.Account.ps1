@@ -15,6 +15,7 @@ function Grant-ServiceLogon {
     New-Item -Path $folder -ItemType 'Directory' | Out-Null
     try {
         $exported = Join-Path -Path $folder -ChildPath 'now.inf'
+        # Without /db, secedit reads the system's own database. A new one would not list the present holders.
         & $secedit '/export' '/cfg' $exported '/areas' 'USER_RIGHTS' | Out-Null
         if ($LASTEXITCODE -ne 0) {
             throw "Could not read user rights (secedit exited with $LASTEXITCODE). Grant $ServiceAccount 'Log on as a service' by policy."

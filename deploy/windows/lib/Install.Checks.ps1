@@ -1,4 +1,4 @@
-# Part of Install-Drover.ps1: read-only checks of the host, account, addresses, certificate and delegation.
+# Part of Install-Drover.ps1: read-only checks of the host, account, addresses, certificate, Java and delegation.
 
 function Get-FullName {
     $name = $computer.DNSHostName
@@ -29,6 +29,9 @@ function Assert-Login {
 }
 
 function Assert-System {
+    if (-not [System.Environment]::Is64BitProcess) {
+        throw 'This PowerShell is 32-bit, so it has no commands for local groups. Run this script in the 64-bit one.'
+    }
     $windows = Get-CimInstance -ClassName 'Win32_OperatingSystem'
     if ([version] $windows.Version -lt [version] '10.0.14393') {
         throw "Windows $($windows.Version) is too old. Drover needs Windows Server 2016 (10.0.14393) or newer."
@@ -90,6 +93,17 @@ function Assert-Certificate {
     }
     if ($certificate.NotAfter -lt (Get-Date)) {
         throw "Certificate $CertificateThumbprint has expired. Get a new one and pass its thumbprint."
+    }
+}
+
+# The launcher checks only the Java that runs it, and prefers the package's runtime to -JavaHome.
+function Assert-JavaHome {
+    $release = "$JavaHome\release"
+    $text = if (Test-Path -LiteralPath $release) { Get-Content -LiteralPath $release -Raw }
+    if ("$text" -notmatch '(?m)^JAVA_VERSION="((\d+)[^"]*)"') {
+        Write-Warning "The version of -JavaHome was not checked, because $release does not name it. Drover needs Java 17 or newer."
+    } elseif ([int] $Matches[2] -lt 17) {
+        throw "Java $($Matches[1]) in $JavaHome is too old. Give -JavaHome a Java 17 or newer."
     }
 }
 

@@ -29,14 +29,15 @@ function Invoke-ServiceInstall {
 
 function Install-AgentService {
     [CmdletBinding(SupportsShouldProcess)]
-    param()
+    param([string] $Sid)
 
     if (-not $PSCmdlet.ShouldProcess("service $serviceName", "install or update, to run as $ServiceAccount")) {
         return
     }
     Invoke-ServiceInstall
-    # Pass the password through CIM because other users can read command lines. Managed accounts have no password.
-    $password = $null
+    # Pass the password through CIM because other users can read command lines.
+    # A managed account needs null, and SYSTEM, LocalService and NetworkService need an empty string.
+    $password = if ($Sid -in @('S-1-5-18', 'S-1-5-19', 'S-1-5-20')) { '' } else { $null }
     if ($null -ne $ServicePassword) {
         $password = [System.Net.NetworkCredential]::new('', $ServicePassword).Password
     }
