@@ -70,6 +70,6 @@ function Reset-Machine {
         }
         VmId         = '11111111-2222-3333-4444-555555555555'
         Rules = @{}; Acls = @{}; EventSources = @{}; Registry = @{}; Members = @()
-        Logon = $null; ChangeResult = 0; IsBusy = $false
+        Logon = $null; ChangeResult = 0; IsBusy = $false; IsPlanned = $false
     }
 }

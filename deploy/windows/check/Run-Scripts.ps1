@@ -263,4 +263,27 @@ Test-Case 'it waits for each power state, and cancels only the moves of its own 
     Assert-Equal (Read-Change) (($states + 'move VM' + @("cancel $($machine.VmId)") * 2 + @('MigrateVirtualSystemToHost') * 2) -join '; ')
 }
 
+Test-Case 'it restores the migration settings' {
+    Test-Host @{ Tests = 'E'; IncludeSettings = $true }
+    Assert-Equal (Read-Change) ('set host 3; set host TCPIP; set host Compression; set host SMB; ' +
+        'add 192.0.2.0/24; remove 192.0.2.0/24; set host 2 Compression')
+}
+
+Test-Case 'it registers a VM in place, or not at all' {
+    $options = @{ Tests = 'H'; IncludeFailover = $true; ConfigurationFile = "$data/$($machine.VmId).vmcx" }
+    Assert-Failure { Test-Host $options } '*Not finished: H*'
+    Set-Content $options.ConfigurationFile ''
+    Test-Host $options
+    Assert-Equal (Read-Change) 'ImportSystemDefinition; ModifySystemSettings; ValidatePlannedSystem; RealizePlannedSystem; state 2'
+    $env:FAILING = 'ModifySystemSettings'
+    Test-Host $options
+    Assert-Equal (Read-Change) 'ImportSystemDefinition; DestroySystem'
+}
+
+Test-Case 'it polls at least once, and records polls that fail' {
+    Assert-Like (Test-Host @{ Tests = 'I'; IncludeLoad = $true; LoadDuration = 0 }).output '*rounds=1 *; rounds=1 *'
+    $env:FAILING = 'GetSummaryInformation'
+    Assert-Equal @(Test-Host @{ Tests = 'I' } | Where-Object error).Count '20'
+}
+
 exit [int] ($failures -gt 0)

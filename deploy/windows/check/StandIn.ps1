@@ -217,12 +217,20 @@ function Enable-VMMigration {
 }
 
 function Set-VMHost {
-    [CmdletBinding()] param([ValidateSet('CredSSP', 'Kerberos')] [string] $VirtualMachineMigrationAuthenticationType)
-    $machine.VMHost.VirtualMachineMigrationAuthenticationType = $VirtualMachineMigrationAuthenticationType
-    Add-Change 'set host'
+    [CmdletBinding()] param([ValidateSet('CredSSP', 'Kerberos')] [string] $VirtualMachineMigrationAuthenticationType,
+        [ValidateSet('TCPIP', 'Compression', 'SMB')] [string] $VirtualMachineMigrationPerformanceOption,
+        [uint32] $MaximumVirtualMachineMigrations)
+    $PSBoundParameters.GetEnumerator() | ForEach-Object { $machine.VMHost[$_.Key] = $_.Value }
+    Add-Change "set host $($PSBoundParameters.Values)"
 }
 
-function Get-VM { [CmdletBinding()] param([string] $Name) [pscustomobject] @{ Name = $Name } }
+function Get-VMMigrationNetwork { [CmdletBinding()] param([string[]] $Subnet) }
+
+function Add-VMMigrationNetwork([Parameter(Mandatory)] [string] $Subnet) { Add-Change "add $Subnet" }
+
+function Remove-VMMigrationNetwork([Parameter(Mandatory)] [string] $Subnet) { Add-Change "remove $Subnet" }
+
+function Get-VM { [CmdletBinding()] param([guid] $Id) $Id -eq $machine.VmId ? 'the VM' : (Write-Error "There is no VM $Id.") }
 
 function Move-VM([Parameter(Mandatory)] [string] $Name, [Parameter(Mandatory)] [string] $DestinationHost, [switch] $AsJob) {
     Add-Change 'move VM'
@@ -255,7 +263,7 @@ function Get-CimInstance {
         'Win32_OperatingSystem' { @{ Version = $machine.Version } }
         'Win32_ComputerSystem' { $machine.Computer }
         'Win32_Service' { @{ State = (Get-Service -Name $Filter.Split("'")[1]).Status } }
-        'Msvm_ComputerSystem' { @{ Name = $machine.VmId; EnabledState = 2; OperationalStatus = @(2); Owner = 'CORP\bob' } }
+        "Msvm_$($machine.IsPlanned ? 'Planned' : '')ComputerSystem" { @{ Name = $machine.VmId; EnabledState = 2; Owner = 'CORP\bob' } }
         'Msvm_MigrationJob' { 'another VM', $machine.VmId | ForEach-Object { @{ VirtualSystemName = $_; PercentComplete = 50 } } }
         'Msvm_ConcreteJob' { $machine.IsBusy = $false; @{ JobState = 7; PercentComplete = 100 } }
         'Msvm_NoSuchClass' { throw 'The class is not valid.' }
@@ -270,6 +278,7 @@ function Invoke-CimMethod {
         [System.Collections.IDictionary] $Arguments, [Parameter(ParameterSetName = 'Computer')] [string] $ComputerName,
         [Parameter(Mandatory, ParameterSetName = 'Session')] $CimSession)
     if ($WhatIfPreference) { return }
+    if ($MethodName -eq $env:FAILING) { throw "$MethodName fails." }
     $answer = @{ ReturnValue = 0; SummaryInformation = @(); CompatibilityInfo = [byte[]] (1, 2) }
     switch ("$($InputObject.CimSystemProperties.ClassName).$MethodName") {
         'Win32_Service.Change' {
@@ -283,6 +292,7 @@ function Invoke-CimMethod {
             $machine.IsBusy = $true
             $answer = @{ ReturnValue = 4096; Job = New-Instance 'Msvm_ConcreteJob' @{ InstanceID = 'job' } }
         }
+        { $MethodName -match '^(Import|Realize)' } { $machine.IsPlanned = $MethodName -like 'Import*' }
         { $MethodName -notmatch '^(Get|Check|Change|Request)' } { Add-Change $MethodName }
     }
     [pscustomobject] $answer

@@ -17,7 +17,7 @@ function Test-Environment {
                 'MaximumVirtualMachineMigrations', 'MaximumStorageMigrations', 'UseAnyNetworkForMigration',
                 'VirtualMachineMigrationAuthenticationType', 'VirtualMachineMigrationEnabled',
                 'VirtualMachineMigrationPerformanceOption')) {
-            "$name=$(@($vmHost.$name | ForEach-Object { $_.ToString() }) -join ',')"
+            "$name=$(@($vmHost.$name) -join ',')"
         }
     } | Out-Null
     Invoke-Cmdlet -Name 'delegation' -Action {
@@ -124,13 +124,19 @@ function Test-Load {
     $times = @{ summary = [System.Collections.Generic.List[double]]::new(); listing = [System.Collections.Generic.List[double]]::new() }
     $service = Get-HyperVService -Name 'Management'
     $rounds = 0
-    while (($IncludeLoad -and $watch.Elapsed -lt $LoadDuration) -or (-not $IncludeLoad -and $rounds -lt 20)) {
-        $lap = [System.Diagnostics.Stopwatch]::StartNew()
-        Invoke-CimMethod -InputObject $service -MethodName 'GetSummaryInformation' -Arguments @{ RequestedInformation = [uint32[]] @(0, 100, 101) } -WhatIf:$false | Out-Null
-        $times.summary.Add($lap.Elapsed.TotalMilliseconds)
-        $lap.Restart()
-        Get-CimInstance -Namespace $namespace -Query 'SELECT * FROM Msvm_ComputerSystem' | Out-Null
-        $times.listing.Add($lap.Elapsed.TotalMilliseconds)
+    do {
+        try {
+            $lap = [System.Diagnostics.Stopwatch]::StartNew()
+            Invoke-CimMethod -InputObject $service -MethodName 'GetSummaryInformation' -Arguments @{ RequestedInformation = [uint32[]] @(0, 100, 101) } -WhatIf:$false | Out-Null
+            $times.summary.Add($lap.Elapsed.TotalMilliseconds)
+            $lap.Restart()
+            Get-CimInstance -Namespace $namespace -Query 'SELECT * FROM Msvm_ComputerSystem' | Out-Null
+            $times.listing.Add($lap.Elapsed.TotalMilliseconds)
+        } catch {
+            # One failed poll must not cost a day's measurements.
+            $failure = $_
+            Invoke-Cmdlet -Name 'poll' -Action { throw $failure } | Out-Null
+        }
         if ($rounds % 150 -eq 0) {
             # The agent queries NUMA nodes. Their associators have been seen to crash vmms, so record its process too.
             Invoke-Query -Query 'SELECT * FROM Msvm_NumaNode' | Out-Null
@@ -140,9 +146,12 @@ function Test-Load {
         if ($IncludeLoad) {
             Start-Sleep -Seconds 2
         }
-    }
+    } while (($IncludeLoad -and $watch.Elapsed -lt $LoadDuration) -or (-not $IncludeLoad -and $rounds -lt 20))
     foreach ($kind in @('summary', 'listing')) {
         $sorted = @($times[$kind] | Sort-Object)
+        if ($sorted.Count -eq 0) {
+            continue
+        }
         $mean = ($sorted | Measure-Object -Average).Average
         $high = $sorted[[math]::Min($sorted.Count - 1, [int] [math]::Ceiling($sorted.Count * 0.95) - 1)]
         Invoke-Cmdlet -Name "latency $kind" -Action {

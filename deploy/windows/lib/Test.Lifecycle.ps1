@@ -52,10 +52,13 @@ function Register-AsAgent {
         }) -join ''
     $key = "<PROPERTY NAME=""InstanceID"" TYPE=""string""><VALUE>Microsoft:$id</VALUE></PROPERTY>"
     $settings = "<INSTANCE CLASSNAME=""Msvm_VirtualSystemSettingData"">$key$folders</INSTANCE>"
-    $result = Invoke-Method -Instance $service -Method 'ModifySystemSettings' -Arguments @{ SystemSettings = $settings }
-    Watch-Job -Result $result | Out-Null
-    foreach ($step in @('ValidatePlannedSystem', 'RealizePlannedSystem')) {
-        $result = Invoke-Method -Instance $service -Method $step -Arguments @{ PlannedSystem = [ciminstance] $planned[0] }
+    $steps = [ordered] @{
+        ModifySystemSettings  = @{ SystemSettings = $settings }
+        ValidatePlannedSystem = @{ PlannedSystem = [ciminstance] $planned[0] }
+        RealizePlannedSystem  = @{ PlannedSystem = [ciminstance] $planned[0] }
+    }
+    foreach ($step in $steps.Keys) {
+        $result = Invoke-Method -Instance $service -Method $step -Arguments $steps[$step]
         if (-not (Watch-Job -Result $result)) {
             # Destroy the VM only while it is still planned. Destroying a realized VM would delete its files.
             $isReal = @(Invoke-Query -Query "SELECT * FROM Msvm_ComputerSystem WHERE Name = '$id'").Count -gt 0
@@ -77,6 +80,10 @@ function Register-AsAgent {
 function Test-Failover {
     if ($IncludeFailover -and $ConfigurationFile -and
         $PSCmdlet.ShouldProcess($ConfigurationFile, 'wait for its lock, and check its registration')) {
+        # The wait below would take a missing file for a locked one.
+        if (-not (Test-Path -LiteralPath $ConfigurationFile -PathType 'Leaf')) {
+            throw "$ConfigurationFile was not found. Give -ConfigurationFile the VM's .vmcx file."
+        }
         Invoke-Cmdlet -Name 'lock of the configuration' -Action {
             $free = Wait-Until -Condition {
                 try {

@@ -79,6 +79,8 @@ function Watch-Migration {
 
 # Moves the VM with the agent's call: first without addresses (cancelled), then with the target's addresses.
 function Move-AsAgent {
+    param([string] $VmId)
+
     $service = Get-HyperVService -Name 'Migration'
     $there = @(Invoke-Recorded -Request ([ordered] @{ kind = 'get'; class = 'Msvm_VirtualSystemMigrationService'; at = (Protect-Text -Text $OtherHost) }) -Action {
             Get-HyperVService -Name 'Migration' -At $OtherHost
@@ -86,7 +88,7 @@ function Move-AsAgent {
     $addresses = @($there | ForEach-Object { $_.MigrationServiceListenerIPAddressList } | Where-Object { $_ })
     foreach ($try in @(@{ CancelAt = 30; Address = @() }, @{ CancelAt = 101; Address = $addresses })) {
         # The VM is gone if an earlier move finished before it could be cancelled.
-        if ($null -ne (Get-VM -Name $TestVM -ErrorAction SilentlyContinue)) {
+        if ($null -ne (Get-VM -Id $VmId -ErrorAction SilentlyContinue)) {
             $arguments = Get-MoveArgument -Computer (Get-TestComputer) -Address $try.Address
             $result = Invoke-Method -Instance $service -Method 'MigrateVirtualSystemToHost' -Arguments $arguments
             $isMoved = Watch-Job -Result $result -CancelAt $try.CancelAt
@@ -106,7 +108,7 @@ function Test-Move {
             Watch-Migration -Job $jobs[0] -VmId $id -CancelAt 30
         }
         Invoke-Query -Query 'SELECT * FROM Msvm_PlannedComputerSystem' | Out-Null
-        Move-AsAgent
+        Move-AsAgent -VmId $id
     }
     Write-Manual -Step @(
         'Move the VM back: run F on the other host. Once with disks on an SMB share, once without (Move-VM -IncludeStorage).'
