@@ -33,13 +33,17 @@ function Read-ClientCertificate {
         $text = Get-Content -LiteralPath $Path -Raw
         $joined = [System.Security.Cryptography.X509Certificates.X509Certificate2]::CreateFromPem($text, $text)
     } else {
+        $extensions = [System.Security.Cryptography.X509Certificates.ECDsaCertificateExtensions]
+        if ($null -eq $extensions.GetMethod('CopyWithPrivateKey')) {
+            throw "Reading the key in $Path needs .NET Framework 4.7.2 or PowerShell 7. Install one, or use -Certificate."
+        }
         $format = [System.Security.Cryptography.CngKeyBlobFormat]::Pkcs8PrivateBlob
         $imported = [System.Security.Cryptography.CngKey]::Import([Convert]::FromBase64String($key), $format)
         $exportable = [BitConverter]::GetBytes(3)
         $imported.SetProperty([System.Security.Cryptography.CngProperty]::new('Export Policy', $exportable, 'Persist'))
         $signer = [System.Security.Cryptography.ECDsaCng]::new($imported)
         $public = @(Read-Certificate -Path $Path)[0]
-        $joined = [System.Security.Cryptography.X509Certificates.ECDsaCertificateExtensions]::CopyWithPrivateKey($public, $signer)
+        $joined = $extensions::CopyWithPrivateKey($public, $signer)
     }
     # TLS on Windows cannot use a key that is only in memory. An import from PKCS #12 gives it one that it can.
     [System.Security.Cryptography.X509Certificates.X509Certificate2]::new($joined.Export('Pkcs12'))

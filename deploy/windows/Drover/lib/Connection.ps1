@@ -47,6 +47,11 @@ function Connect-DroverCluster {
         $AuthorityFile = $CredentialFile
     }
     $trust = if ($AuthorityFile) { Read-AgentTrust -Path $AuthorityFile }
+    # Windows PowerShell may offer only protocols that agents refuse. With 0, the system chooses.
+    $protocols = [int] [System.Net.ServicePointManager]::SecurityProtocol
+    if ($AuthorityFile -and $protocols -ne 0) {
+        [System.Net.ServicePointManager]::SecurityProtocol = $protocols -bor [int] [System.Net.SecurityProtocolType]::Tls12
+    }
     $scheme = if ($AuthorityFile) { 'https' } else { 'http' }
     $urls = foreach ($name in $Agent) {
         if ($name -match '^https?://') {
