@@ -30,7 +30,6 @@ function New-Package {
 
 function Reset-Machine {
     $env:FAILING = $null
-    $global:LASTEXITCODE = 0
     $env:JAVA_HOME = 'C:\own'
     [EnvironmentStandIn]::Is64BitProcess = $true
     'service', 'records/records.jsonl' | ForEach-Object { "$env:STAND_IN/$_" } | Where-Object { Test-Path $_ } |

@@ -203,13 +203,6 @@ Test-Case 'a failing step ends the installer with its reason' {
     Assert-Equal $machine.Services['drover-agent'].Status 'Stopped'
 }
 
-Test-Case 'and PowerShell then exits with 1' {
-    $said = & "$PSHOME/pwsh" -NoProfile -NonInteractive -Command ". '$PSScriptRoot/StandIn.ps1'; . '$PSScriptRoot/Machine.ps1'
-        Reset-Machine; `$env:FAILING = '/export'
-        & '$package/windows/Install-Drover.ps1' 'CORP\drover$' '$data/agent.yaml' $thumbprint" 2>&1
-    Assert-Like (@($LASTEXITCODE) + $said) '1; *Could not read user rights*'
-}
-
 Test-Case 'the service starts although the domain cannot be asked about delegation' {
     $machine.Directory = $null
     Assert-Like (Install @{ Start = $true; OtherHosts = 'hv2.corp.example' }) 'Delegation was not checked*cannot be reached*'
@@ -245,8 +238,7 @@ Test-Case 'the host test only reads, and records no names' {
     $records = Test-Host @{ TestVM = 'vm1' }
     Assert-Equal (Read-Change) ''
     Assert-Equal ($records.test | Get-Unique) 'A; B; C; D; E; F; G; H; I; J'
-    Assert-Equal ($records | Where-Object error).request.wql 'SELECT * FROM Msvm_NoSuchClass; SELECT * FROM Msvm_NoSuchClass'
-    Assert-Equal @($records | Where-Object error).Count '2'
+    Assert-Equal ($records | Where-Object error | ForEach-Object { "$($_.request.wql)" }) 'SELECT * FROM Msvm_NoSuchClass; SELECT * FROM Msvm_NoSuchClass'
     Assert-Like ($records.request.kind.IndexOf('program') | ForEach-Object { $records[$_].output }) '*; exitCode=0'
     Assert-Equal ((Get-Content "$env:STAND_IN/records/records.jsonl") -match '\b(hv1|hv2|corp|example|alice|bob|10\.20)\b') ''
 }

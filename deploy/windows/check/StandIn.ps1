@@ -125,7 +125,7 @@ function Add-LocalGroupMember([Parameter(Mandatory)] [string] $SID, [Parameter(M
 }
 
 function Get-Acl([Parameter(Mandatory)] [string] $LiteralPath) {
-    $null = Get-Item -LiteralPath $LiteralPath
+    $null = Resolve-Path -LiteralPath $LiteralPath
     [pscustomobject] @{ Sddl = '' } | Add-Member -PassThru -MemberType ScriptMethod -Name SetSecurityDescriptorSddlForm -Value {
         param([string] $sddl, [System.Security.AccessControl.AccessControlSections] $sections)
         $this.Sddl = "${sections}: $sddl"
@@ -151,7 +151,6 @@ function Test-Path([Parameter(Mandatory)] [string] $LiteralPath, [string] $PathT
 function Get-Item {
     [CmdletBinding()] param([string] $Path, [string] $LiteralPath)
     if ($LiteralPath -like 'Cert:*') { return [pscustomobject] $machine.Certificates[$LiteralPath] }
-    if ($Path -notlike 'WSMan:*') { return Microsoft.PowerShell.Management\Get-Item @PSBoundParameters }
     $null = $Path -match '^(.*)\\(\w+)$'
     [pscustomobject] @{ Value = $machine.WSMan[$Matches[1]][$Matches[2]] }
 }

@@ -1,4 +1,4 @@
-// Checks PowerShell scripts without PowerShell: node powershell.mjs [--parse-only] FILE...
+// Checks PowerShell scripts without PowerShell: node powershell.mjs FILE...
 //
 // Parses each file with tree-sitter, then checks each command's parameters against cmdlets.json or the script's own
 // functions. Unknown commands are reported too, because nothing else catches a misspelt cmdlet before Windows runs it.
@@ -79,9 +79,7 @@ function commandProblems(root, cmdlets, scope) {
         }
         const entry = cmdlets.get(nameNode.text.toLowerCase());
         if (entry === undefined) {
-            if (!table.programs.includes(nameNode.text.toLowerCase())) {
-                problems.push({ node: nameNode, text: `${nameNode.text}: unknown command (expected: one of cmdlets.json)` });
-            }
+            problems.push({ node: nameNode, text: `${nameNode.text}: unknown command (expected: one of cmdlets.json)` });
             continue;
         }
         const elements = command.childForFieldName('command_elements');
@@ -185,9 +183,7 @@ function scopeProblems(script) {
     return scope.flatMap(({ file, root }) => commandProblems(root, cmdlets, scope).map(each => format(file, each)));
 }
 
-async function main(args) {
-    const parseOnly = args[0] === '--parse-only';
-    const files = parseOnly ? args.slice(1) : args;
+async function main(files) {
     if (files.length === 0) {
         console.error('powershell.mjs: no files given');
         return 2;
@@ -200,9 +196,7 @@ async function main(args) {
     const given = files.map(file => load(file, parser, scripts));
     const libraries = new Set([...scripts.values()].flatMap(script => script.libraries));
     const lines = new Set([...scripts.values()].flatMap(script => script.lines));
-    if (!parseOnly) {
-        given.filter(script => !libraries.has(script)).flatMap(scopeProblems).forEach(line => lines.add(line));
-    }
+    given.filter(script => !libraries.has(script)).flatMap(scopeProblems).forEach(line => lines.add(line));
     lines.forEach(line => console.log(line));
     return lines.size === 0 ? 0 : 1;
 }
