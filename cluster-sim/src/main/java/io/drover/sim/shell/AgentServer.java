@@ -12,6 +12,7 @@ import io.drover.sim.world.StoreMembers;
 import io.drover.sim.world.VirtualLoop;
 import io.drover.sim.world.World;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -31,6 +32,7 @@ final class AgentServer {
     private final ServerDuty duty;
     private final int self;
     private boolean isChanging;
+    private Instant roundAt = Instant.MIN;
 
     AgentServer(World world, Machine machine, StoreClient client, Duration replaceAfter) {
         this.world = world;
@@ -47,11 +49,14 @@ final class AgentServer {
 
     private void round() {
         isChanging = false;
+        roundAt = loop.instant();
         if (client.connection() == Coordination.Connection.CONNECTED) {
             members.tell(Set.of(self));
             duty.answered(members.isListed(self) || members.called().contains(self), loop.instant());
             if (members.isListed(self)) {
                 keep();
+            } else {
+                isChanging = duty.runs();
             }
         } else {
             duty.unanswered(members.hasEverRun(self), loop.instant());
@@ -88,7 +93,8 @@ final class AgentServer {
                 });
     }
 
+    /** Rounds are rarer than the other periodic tasks, so they could all fall into skipped time. */
     boolean isAtRest() {
-        return !isChanging;
+        return !isChanging && !loop.instant().isAfter(roundAt.plus(ServerDuty.EVERY));
     }
 }

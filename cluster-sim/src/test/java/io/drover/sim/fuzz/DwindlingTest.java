@@ -52,7 +52,6 @@ class DwindlingTest {
         SimCluster cluster = new SimCluster(plan, seed, Defects.NONE, 0);
         Checks checks = Checks.of(cluster);
         Stage stage = new Stage(cluster);
-        cluster.leaps(!replacesServers);
         Collections.shuffle(nodes, random);
         List<NodeId> lost = nodes.subList(1, nodes.size());
         pass(cluster, 30);
