@@ -56,15 +56,41 @@ class LibvirtStatementsTest extends HostsFixture {
 
     @Test
     void diskIsFoundThroughItsDriveAndItsController() {
-        String resources = "ASSOCIATORS OF {Msvm_VirtualSystemSettingData.InstanceID='Microsoft:" + VM
-                + "'} WHERE AssocClass = Msvm_VirtualSystemSettingDataComponent ResultClass = ";
-        List<Element> general = hv1.query(resources + "Msvm_ResourceAllocationSettingData");
-        Element disk =
-                hv1.query(resources + "Msvm_StorageAllocationSettingData").get(0);
+        List<Element> general = resources(VM, "Msvm_ResourceAllocationSettingData");
+        Element disk = resources(VM, "Msvm_StorageAllocationSettingData").get(0);
         Element drive = parentOf(disk, general);
         assertThat(Caller.text(drive, "ResourceType")).isEqualTo("17");
         assertThat(Caller.text(drive, "AddressOnParent")).isEqualTo("0");
         assertThat(Caller.text(parentOf(drive, general), "ResourceType")).isEqualTo("6");
+    }
+
+    /** The driver adds no diskette drive. It counts on the one that every VM of generation 1 has. */
+    @Test
+    void floppyGoesIntoTheDriveThatANewVmHas() {
+        String id = define("made");
+        List<Element> general = resources(id, "Msvm_ResourceAllocationSettingData");
+        List<Element> drives = ofType(general, "14");
+        assertThat(drives).hasSize(1);
+        add(
+                id,
+                "string Parent " + path(Caller.text(drives.get(0), "InstanceID")),
+                "string HostResource[] C:\\boot.vfd",
+                "uint16 ResourceType 31",
+                "string ResourceSubType Microsoft:Hyper-V:Virtual Floppy Disk");
+        Element floppy = resources(id, "Msvm_StorageAllocationSettingData").get(0);
+        Element controller = parentOf(parentOf(floppy, general), general);
+        assertThat(Caller.text(controller, "ResourceType")).isEqualTo("1");
+    }
+
+    private List<Element> resources(String vm, String className) {
+        return hv1.query("ASSOCIATORS OF {Msvm_VirtualSystemSettingData.InstanceID='Microsoft:" + vm
+                + "'} WHERE AssocClass = Msvm_VirtualSystemSettingDataComponent ResultClass = " + className);
+    }
+
+    private static List<Element> ofType(List<Element> resources, String type) {
+        return resources.stream()
+                .filter(each -> Caller.text(each, "ResourceType").equals(type))
+                .toList();
     }
 
     /** The one whose identifier, escaped and with a quote behind it, ends the path of the parent. */
@@ -111,14 +137,8 @@ class LibvirtStatementsTest extends HostsFixture {
 
     @Test
     void vmIsDefinedGivenADiskAndAnAdapterStartedAndUndefined() {
-        Caller.Answer defined = hv1.management(
-                "DefineSystem",
-                Caller.instance("SystemSettings", "Msvm_VirtualSystemSettingData", "string ElementName made"));
-        assertThat(defined.returnValue()).isZero();
-        Element vm = hv1.query("SELECT * FROM Msvm_ComputerSystem WHERE Name != __SERVER AND ElementName = 'made'")
-                .get(0);
-        String id = Caller.text(vm, "Name");
-        assertThat(Caller.text(vm, "EnabledState")).isEqualTo("3");
+        String id = define("made");
+        assertThat(hv1.enabledState(id)).contains("3");
         modify(id, "Msvm_ProcessorSettingData", "uint64 VirtualQuantity 4");
         modify(id, "Msvm_MemorySettingData", "uint64 Limit 2048");
         String controller =
@@ -153,6 +173,15 @@ class LibvirtStatementsTest extends HostsFixture {
         hv1.management("DestroySystem", Caller.vm("AffectedSystem", "Msvm_ComputerSystem", id));
         advance(1);
         assertThat(hv1.enabledState(id)).isEmpty();
+    }
+
+    private String define(String name) {
+        Caller.Answer defined = hv1.management(
+                "DefineSystem",
+                Caller.instance("SystemSettings", "Msvm_VirtualSystemSettingData", "string ElementName " + name));
+        assertThat(defined.returnValue()).isZero();
+        String query = "SELECT * FROM Msvm_ComputerSystem WHERE Name != __SERVER AND ElementName = '" + name + "'";
+        return Caller.text(hv1.query(query).get(0), "Name");
     }
 
     private void createDisk(String file) {

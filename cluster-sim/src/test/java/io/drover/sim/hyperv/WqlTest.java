@@ -130,8 +130,8 @@ class WqlTest extends HostsFixture {
                 + "'} WHERE AssocClass=Msvm_VirtualSystemSettingDataComponent ResultClass=";
         assertThat(hv1.query(component + "Msvm_MemorySettingData")).hasSize(1);
         assertThat(hv1.query(component + "Msvm_StorageAllocationSettingData")).hasSize(1);
-        assertThat(hv1.query(component + "Msvm_ResourceAllocationSettingData")).hasSize(4);
-        assertThat(hv1.query(component + "CIM_ResourceAllocationSettingData")).hasSize(11);
+        assertThat(hv1.query(component + "Msvm_ResourceAllocationSettingData")).hasSize(6);
+        assertThat(hv1.query(component + "CIM_ResourceAllocationSettingData")).hasSize(13);
         assertThat(hv1.query("ASSOCIATORS OF " + vm)).hasSizeGreaterThan(3);
         assertThat(hv1.query("ASSOCIATORS OF " + vm + " WHERE ResultRole = SettingData"))
                 .hasSize(1);
@@ -159,7 +159,7 @@ class WqlTest extends HostsFixture {
                         + "'} WHERE ResultClass=CIM_VirtualSystemSettingData"))
                 .hasSize(1);
         assertThat(hv1.query("ASSOCIATORS OF " + settings + " WHERE AssocClass=CIM_Component"))
-                .hasSize(11);
+                .hasSize(13);
     }
 
     @ParameterizedTest

@@ -15,6 +15,7 @@ final class VmForms {
     private static final String MEMORY = "4764334D-E001-4176-82EE-5594EC9B530E";
     private static final String PROCESSOR = "B637F346-6A0E-4DEC-AF52-BD70CB80A21D\\0";
     private static final String IDE = "83F8638B-8DCA-4152-9EDA-2CA8B33039B4\\";
+    private static final String DISKETTE = "8F0D2762-0B00-4E04-AF4F-19010527CB93\\0";
     private static final String COM = "8E3A359F-559A-4B6A-98A9-1690A6100ED7\\";
     private static final String UNIT = "Microsoft:";
 
@@ -36,6 +37,7 @@ final class VmForms {
         vm.resources.add(controller(spec.id(), IDE + "1", 5, "Microsoft:Hyper-V:Emulated IDE Controller", "1"));
         vm.resources.add(serialPort(spec.id(), "0"));
         vm.resources.add(serialPort(spec.id(), "1"));
+        addDisketteDrive(vm);
         if (spec.hasDisk()) {
             addDisk(vm, spec);
         }
@@ -149,6 +151,20 @@ final class VmForms {
                 .with("ElementName", name)
                 .with("Connection", List.of(""))
                 .with("DebuggerMode", false);
+    }
+
+    /** Every VM of generation 1 has one. CIM has no type for its controller, which therefore counts as "other". */
+    private void addDisketteDrive(Vm vm) {
+        String className = "Msvm_ResourceAllocationSettingData";
+        String kind = "Microsoft:Hyper-V:Virtual Diskette Controller";
+        CimObject controller = resource(className, vm.id(), DISKETTE, 1, kind)
+                .without("ResourceSubType")
+                .with("OtherResourceType", kind);
+        CimObject drive = resource(
+                        className, vm.id(), DISKETTE + "\\0\\D", 14, "Microsoft:Hyper-V:Synthetic Diskette Drive")
+                .with("AddressOnParent", "0")
+                .with("Parent", path(controller));
+        vm.resources.addAll(List.of(controller, drive));
     }
 
     private void addDisk(Vm vm, VmTemplate spec) {
