@@ -82,6 +82,45 @@ class LibvirtStatementsTest extends HostsFixture {
         assertThat(Caller.text(controller, "ResourceType")).isEqualTo("1");
     }
 
+    @Test
+    void physicalDiskIsAttachedByItsNumberAndFoundByItsPath() {
+        String id = define("made");
+        add(id, physicalDisk(id, 1));
+        Element drive = ofType(resources(id, "Msvm_ResourceAllocationSettingData"), "17")
+                .get(0);
+        String path = Caller.text(drive, "HostResource").replace("\\", "\\\\");
+        assertThat(hv1.query("SELECT * FROM Msvm_DiskDrive WHERE __PATH='" + path + "'"))
+                .extracting(each -> Caller.text(each, "DriveNumber"))
+                .containsExactly("1");
+    }
+
+    @Test
+    void physicalDiskThatTheHostLacksIsRefused() {
+        String id = define("made");
+        assertThat(tryAdd(id, physicalDisk(id, 7)).returnValue()).isEqualTo(32773);
+        assertThat(ofType(resources(id, "Msvm_ResourceAllocationSettingData"), "17"))
+                .isEmpty();
+    }
+
+    /** The driver makes up the disk's path, with the GUID that it finds in the default of such drives. */
+    private String[] physicalDisk(String vm, int number) {
+        Element definition = hv1.query("SELECT * FROM Msvm_ResourceAllocationSettingData WHERE ResourceSubType ="
+                        + " 'Microsoft:Hyper-V:Physical Disk Drive' AND InstanceID LIKE '%%Default%%'")
+                .get(0);
+        String pool = Caller.text(definition, "InstanceID").split("\\\\", -1)[1];
+        Element controller =
+                ofType(resources(vm, "Msvm_ResourceAllocationSettingData"), "5").get(0);
+        return new String[] {
+            "string Parent " + path(Caller.text(controller, "InstanceID")),
+            "string AddressOnParent 0",
+            "uint16 ResourceType 17",
+            "string ResourceSubType Microsoft:Hyper-V:Physical Disk Drive",
+            "string HostResource[] \\\\hv1\\Root\\Virtualization\\V2:Msvm_DiskDrive.CreationClassName=\"Msvm_DiskDrive\","
+                    + "DeviceID=\"Microsoft:" + pool + "\\\\" + number
+                    + "\",SystemCreationClassName=\"Msvm_ComputerSystem\",SystemName=\"hv1\""
+        };
+    }
+
     private List<Element> resources(String vm, String className) {
         return hv1.query("ASSOCIATORS OF {Msvm_VirtualSystemSettingData.InstanceID='Microsoft:" + vm
                 + "'} WHERE AssocClass = Msvm_VirtualSystemSettingDataComponent ResultClass = " + className);
@@ -214,14 +253,18 @@ class LibvirtStatementsTest extends HostsFixture {
 
     /** Every resource is called by the general class, and the type says what it is. */
     private String add(String vm, String... properties) {
-        Caller.Answer answer = hv1.management(
+        Caller.Answer answer = tryAdd(vm, properties);
+        assertThat(answer.returnValue()).isZero();
+        return answer.all("Selector").get(0).getTextContent();
+    }
+
+    private Caller.Answer tryAdd(String vm, String... properties) {
+        return hv1.management(
                 "AddResourceSettings",
                 "<p:AffectedConfiguration>"
                         + Caller.reference("Msvm_VirtualSystemSettingData", Map.of("InstanceID", "Microsoft:" + vm))
                         + "</p:AffectedConfiguration>"
                         + Caller.instance("ResourceSettings", "Msvm_ResourceAllocationSettingData", properties));
-        assertThat(answer.returnValue()).isZero();
-        return answer.all("Selector").get(0).getTextContent();
     }
 
     private static String path(String instanceId) {

@@ -44,12 +44,11 @@ final class ManagementMethods {
                 ? host.settings.management.text("DefaultExternalDataRoot")
                 : wanted.text("ConfigurationDataRoot");
         String name = wanted.text("ElementName").isEmpty() ? "New Virtual Machine" : wanted.text("ElementName");
+        List<CimObject> resources = new ResourceForms(host).read(HostMethods.list(inputs, "ResourceSettings"));
         Vm vm = host.create(new VmTemplate(id, name, 1024, 1, root, "", false));
         vm.settings.takeFrom(wanted.without("InstanceID"));
         vm.settings.with("VirtualSystemIdentifier", id);
-        for (Object each : HostMethods.list(inputs, "ResourceSettings")) {
-            new ResourceForms(host).add(vm, HostMethods.read(host, "CIM_ResourceAllocationSettingData", each));
-        }
+        resources.forEach(each -> new ResourceForms(host).add(vm, each));
         host.save(vm);
         return MethodResult.done("ResultingSystem", HostMethods.ref(host, vm));
     }
@@ -92,9 +91,7 @@ final class ManagementMethods {
         if (vm.isEmpty() || texts.isEmpty()) {
             return MethodResult.of(ReturnCode.INVALID_PARAMETER);
         }
-        List<CimObject> wanted = texts.stream()
-                .map(each -> HostMethods.read(host, "CIM_ResourceAllocationSettingData", each))
-                .toList();
+        List<CimObject> wanted = new ResourceForms(host).read(texts);
         List<Ref> added = new ArrayList<>();
         if (!HostMethods.ignoresWrites(host)) {
             wanted.forEach(each -> added.add(new ResourceForms(host).add(vm.get(), each)));
@@ -110,9 +107,7 @@ final class ManagementMethods {
 
     private Map<String, Object> modifyResources(CimObject target, Map<String, Object> inputs) {
         List<?> texts = HostMethods.list(inputs, "ResourceSettings");
-        List<CimObject> wanted = texts.stream()
-                .map(each -> HostMethods.read(host, "CIM_ResourceAllocationSettingData", each))
-                .toList();
+        List<CimObject> wanted = new ResourceForms(host).read(texts);
         List<Ref> modified = new ArrayList<>();
         for (CimObject each : wanted) {
             Optional<Vm> owner = ownerOf(each.text("InstanceID"));

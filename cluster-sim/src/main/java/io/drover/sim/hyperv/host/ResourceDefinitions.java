@@ -15,6 +15,8 @@ final class ResourceDefinitions {
     /** A kind of resource. */
     private record Kind(int type, String subType, String pool) {}
 
+    static final String PHYSICAL_DISK_POOL = "353B3BE8-310C-4CF4-839E-4E1B14616136";
+
     private static final String UNIT = "Microsoft:Hyper-V:";
     private static final long PROCESSORS_MAX = 240;
     private static final long MEMORY_MAX_MIB = 12L << 20;
@@ -24,7 +26,7 @@ final class ResourceDefinitions {
     private static final Map<String, List<Kind>> KINDS = Map.of(
             "Msvm_ResourceAllocationSettingData",
             List.of(
-                    new Kind(17, "Physical Disk Drive", "353B3BE8-310C-4CF4-839E-4E1B14616136"),
+                    new Kind(17, "Physical Disk Drive", PHYSICAL_DISK_POOL),
                     kind(17, "Synthetic Disk Drive"),
                     kind(16, "Synthetic DVD Drive"),
                     kind(14, "Synthetic Diskette Drive"),

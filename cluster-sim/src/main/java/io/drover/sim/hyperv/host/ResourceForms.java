@@ -4,6 +4,7 @@ import io.drover.sim.hyperv.repository.CimObject;
 import io.drover.sim.hyperv.repository.Ref;
 import io.drover.sim.hyperv.repository.WmiPath;
 import io.drover.sim.hyperv.schema.Schema;
+import java.util.List;
 
 /** Adds resources to VMs, as callers describe them: with a type, a subtype, and a parent. */
 final class ResourceForms {
@@ -11,6 +12,29 @@ final class ResourceForms {
 
     ResourceForms(EmulatedHost host) {
         this.host = host;
+    }
+
+    /**
+     * Parses resources that were passed as text.
+     *
+     * @throws IllegalArgumentException if one is malformed, or names a physical disk that the host lacks
+     */
+    List<CimObject> read(List<?> texts) {
+        List<CimObject> all = texts.stream()
+                .map(each -> HostMethods.read(host, "CIM_ResourceAllocationSettingData", each))
+                .toList();
+        all.forEach(each -> each.texts("HostResource").forEach(this::checkDisk));
+        return all;
+    }
+
+    private void checkDisk(String path) {
+        boolean isMissing = WmiPath.parse(path, Schema.VIRTUALIZATION)
+                .filter(each -> each.className().equalsIgnoreCase("Msvm_DiskDrive"))
+                .filter(each -> host.find(each).isEmpty())
+                .isPresent();
+        if (isMissing) {
+            throw new IllegalArgumentException("disk " + path + " (expected: one that the host has)");
+        }
     }
 
     /** Adds a resource. A VM already has memory and processors, so those are modified instead. */

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** The services of Hyper-V, the host's memory and processors, and its switches, as objects. */
+/** The services of Hyper-V, the host's memory, processors and spare disk, and its switches, as objects. */
 final class ServiceObjects {
     private final EmulatedHost host;
 
@@ -37,6 +37,7 @@ final class ServiceObjects {
         sources.put("Msvm_NumaNode", this::numaNodes);
         sources.put("Msvm_Memory", this::memories);
         sources.put("Msvm_Processor", this::processors);
+        sources.put("Msvm_DiskDrive", type -> List.of(spareDisk(type)));
         sources.put("Msvm_VirtualEthernetSwitch", this::switches);
         sources.put("Msvm_ExternalEthernetPort", this::uplinks);
         sources.put("Msvm_VirtualSystemMigrationSettingData", ServiceObjects::migrations);
@@ -148,6 +149,14 @@ final class ServiceObjects {
                     .with("MaxClockSpeed", 2600L));
         }
         return processors;
+    }
+
+    /** The one physical disk that a VM can be given. Windows itself is on disk 0. */
+    private CimObject spareDisk(SchemaClass type) {
+        return device(type, "Microsoft:" + ResourceDefinitions.PHYSICAL_DISK_POOL + "\\1")
+                .with("DefaultBlockSize", 512L)
+                .with("DriveNumber", 1L)
+                .with("ElementName", "Disk 1");
     }
 
     private List<CimObject> switches(SchemaClass type) {
