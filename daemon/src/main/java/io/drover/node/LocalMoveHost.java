@@ -83,6 +83,11 @@ final class LocalMoveHost implements MoveHost {
     }
 
     @Override
+    public void holds(VmId vm) {
+        feed(new NodeEvent.MigrationHolds(vm));
+    }
+
+    @Override
     public void ended(VmId vm) {
         feed(new NodeEvent.MigrationEnded(vm));
     }

@@ -287,6 +287,9 @@ final class TestAgent implements AutoCloseable, MoveHost, MovePlace.Knowledge, N
     }
 
     @Override
+    public void holds(VmId vm) {}
+
+    @Override
     public void ended(VmId vm) {
         hasMoved = true;
         moving.remove(vm);

@@ -72,6 +72,12 @@ class FuzzTest {
         play(6_400_008_211L, 1);
     }
 
+    /** The same, but the source rejoins just after it has taken the VM back. */
+    @Test
+    void aGuestLeftPausedByASessionThatWasCutShortIsResumed() {
+        play(Profile.REPLACEMENTS, 9_910_002_129L, 1);
+    }
+
     /** An agent freezes just before it turns a VM off, and the operator calls the stop off meanwhile. */
     @Test
     void aStopThatAFrozenAgentDeliversLateCountsAsALateCall() {

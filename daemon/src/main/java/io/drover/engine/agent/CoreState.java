@@ -84,6 +84,13 @@ final class CoreState {
         }
     }
 
+    /** Sets the mark until the session ends, so that the guest is resumed even if the session is cut short. */
+    void heldByMigration(TrackedVm vm) {
+        noteThosePausedByPersons();
+        vm.isHeldBySession = true;
+        markHold();
+    }
+
     /** A migration has left the guest paused. The mark outlives this process, so the next agent resumes it too. */
     void pausedByMigration(TrackedVm vm) {
         noteThosePausedByPersons();

@@ -136,6 +136,8 @@ public final class NodeCore {
             core.tracked(began.vm()).hasSession = true;
             // An incoming guest may run before its record has been read here.
             core.clustered.found(began.vm());
+        } else if (event instanceof NodeEvent.MigrationHolds holds) {
+            core.heldByMigration(core.tracked(holds.vm()));
         } else if (event instanceof NodeEvent.MigrationEnded ended) {
             migrationEnded(core.tracked(ended.vm()));
         } else {
@@ -290,6 +292,7 @@ public final class NodeCore {
 
     private void migrationEnded(TrackedVm vm) {
         vm.hasSession = false;
+        vm.isHeldBySession = false;
         vm.isAfterMigration = true;
         if (vm.attempt != null) {
             vm.attempt = vm.attempt.over();

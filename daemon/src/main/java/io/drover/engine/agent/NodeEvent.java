@@ -107,6 +107,9 @@ public sealed interface NodeEvent {
     /** A source or target session now handles the VM. Delivered immediately, before any other decision. */
     record MigrationBegan(VmId vm) implements NodeEvent {}
 
+    /** A migration is about to take back a guest that it may have left paused. */
+    record MigrationHolds(VmId vm) implements NodeEvent {}
+
     /** The VM no longer has a migration session. */
     record MigrationEnded(VmId vm) implements NodeEvent {}
 }

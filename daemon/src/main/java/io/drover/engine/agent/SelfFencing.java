@@ -136,7 +136,7 @@ final class SelfFencing {
             return;
         }
         for (TrackedVm vm : core.vms.values()) {
-            boolean isUnderWay = vm.call != null || vm.cut != null || core.isBlind(vm);
+            boolean isUnderWay = vm.call != null || vm.cut != null || vm.isHeldBySession || core.isBlind(vm);
             if (isUnderWay || (isHeldByLease(vm) && !core.clustered.isOfOthers(vm))) {
                 return;
             }

@@ -62,6 +62,8 @@ final class TrackedVm {
     boolean isHeldByUnknown;
     /** A migration has ended since the guest was last seen. */
     boolean isAfterMigration;
+    /** Its session may have left it paused, whether or not a poll has shown that. */
+    boolean isHeldBySession;
 
     /** Until this time, the guest may still act on a cancelled shutdown request. */
     Instant mayShutDownUntil = Instant.MIN;

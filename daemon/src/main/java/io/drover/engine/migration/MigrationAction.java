@@ -18,6 +18,9 @@ public sealed interface MigrationAction {
      */
     record Commit(VmRecord seen, VmRecord next) implements MigrationAction {}
 
+    /** Source: note that the migration has paused the guest, in a way that outlives this session. */
+    record MarkHold() implements MigrationAction {}
+
     /** Run a hypervisor action. {@link GuestAct#SEND} has an action of its own. */
     record Act(GuestAct act) implements MigrationAction {}
 

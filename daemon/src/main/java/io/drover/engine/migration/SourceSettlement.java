@@ -104,6 +104,10 @@ abstract sealed class SourceSettlement extends MigrationSide permits SourceMigra
             if (isGivingUp) {
                 commit(record.lostOnItsWay(attempt.self()));
             } else if (isLeaseHeld) {
+                if ((pausedAt.isPresent() || !isExecutingHere) && !hasVanished()) {
+                    // The hypervisor may have failed to resume the guest. After this write, only the mark says why.
+                    act(new MigrationAction.MarkHold());
+                }
                 commit(takenBack());
             }
         } else if (!attempt.isWon(record)) {

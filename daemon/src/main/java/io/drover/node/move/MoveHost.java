@@ -31,6 +31,9 @@ public interface MoveHost {
     /** Signals the start of a move. From now on only the move may touch the guest or its record's phase. */
     void began(VmId vm);
 
+    /** Signals that the move is about to take back a guest that it may have left paused. */
+    void holds(VmId vm);
+
     /** Signals the end of a move. The record names the guest's owner, or will be updated to. */
     void ended(VmId vm);
 

@@ -123,6 +123,8 @@ abstract class MoveSession {
                 read();
             } else if (action instanceof MigrationAction.Commit commit) {
                 commit(commit);
+            } else if (action instanceof MigrationAction.MarkHold) {
+                host.holds(vm);
             } else if (action instanceof MigrationAction.Act act) {
                 enqueue(act.act(), performing(act.act()));
             } else if (action instanceof MigrationAction.Finish finish) {

@@ -52,6 +52,28 @@ class PausedByMigrationTest {
     }
 
     @Test
+    void theNextAgentResumesAGuestWhoseSessionEndedBetweenTakingItBackAndResumingIt() {
+        world.give(new NodeEvent.MigrationBegan(VM));
+        world.give(new NodeEvent.MigrationHolds(VM));
+        world.pass(Duration.ofSeconds(2));
+        world.guests.put(VM, GuestState.PAUSED);
+
+        restartAgent();
+
+        assertThat(world.guest(VM)).contains(GuestState.RUNNING);
+    }
+
+    @Test
+    void theMarkEndsWithASessionThatHasResumedItsGuest() {
+        world.give(new NodeEvent.MigrationBegan(VM));
+        world.give(new NodeEvent.MigrationHolds(VM));
+        world.give(new NodeEvent.MigrationEnded(VM));
+        world.pass(Duration.ofSeconds(2));
+
+        assertThat(world.isMarked).isFalse();
+    }
+
+    @Test
     void aNeighbourThatAnAdministratorPausedStaysPaused() {
         VmId neighbour = NodeWorld.vm(2);
         world.change(world.added(neighbour).assignedTo(SELF));

@@ -54,7 +54,7 @@ class LeaseInMigrationTest {
                 .on(new MigrationEvent.GuestPaused())
                 .on(new MigrationEvent.StreamBroken("gone"))
                 .on(new MigrationEvent.GuestDeparted(Duration.ofSeconds(1), 1));
-        MigrationAction.Commit commit = (MigrationAction.Commit) source.last.get(0);
+        MigrationAction.Commit commit = (MigrationAction.Commit) source.last.get(1);
         source.on(LOST).on(new MigrationEvent.CommitWon(commit.next()));
         assertThat(source.last).isEmpty();
 

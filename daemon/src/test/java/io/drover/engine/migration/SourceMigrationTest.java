@@ -281,7 +281,8 @@ class SourceMigrationTest {
         source.on(new MigrationEvent.RecordSeen(NOTED));
         MigrationResult result = takingBack(source).lastMigration().orElseThrow();
         assertThat(result.reason()).isEqualTo("it was destroyed");
-        MigrationAction.Commit commit = (MigrationAction.Commit) source.last.get(0);
+        assertThat(source.last.get(0)).isEqualTo(new MigrationAction.MarkHold());
+        MigrationAction.Commit commit = (MigrationAction.Commit) source.last.get(1);
         source.on(new MigrationEvent.CommitWon(commit.next()));
         assertThat(source.last).containsExactly(act(GuestAct.RESUME));
     }
@@ -319,7 +320,7 @@ class SourceMigrationTest {
         Source source = departedUnheard().on(new MigrationEvent.CommitLost("conflict"));
         assertThat(source.last).containsExactly(new MigrationAction.ReadRecord());
         source.on(new MigrationEvent.RecordSeen(TOUCHED));
-        MigrationAction.Commit commit = (MigrationAction.Commit) source.last.get(0);
+        MigrationAction.Commit commit = (MigrationAction.Commit) source.last.get(1);
         assertThat(commit.seen()).isEqualTo(TOUCHED);
     }
 

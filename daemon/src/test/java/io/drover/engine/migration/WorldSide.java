@@ -260,7 +260,7 @@ abstract class WorldSide {
                 world.stream.cut(self + " finished", false);
             } else if (action instanceof MigrationAction.CutStream cut) {
                 world.stream.cut(cut.why(), true);
-            } else {
+            } else if (!(action instanceof MigrationAction.MarkHold)) {
                 takeAction(action);
             }
         }

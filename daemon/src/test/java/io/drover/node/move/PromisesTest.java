@@ -206,6 +206,9 @@ class PromisesTest {
         }
 
         @Override
+        public void holds(VmId vm) {}
+
+        @Override
         public void ended(VmId vm) {
             told.add("ended " + vm);
         }
