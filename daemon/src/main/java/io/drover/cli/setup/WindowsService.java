@@ -39,7 +39,7 @@ public record WindowsService(Path jar, Path javaHome, String flags, Path config,
     /**
      * Returns the commands that install or update the service, in order.
      *
-     * @throws IllegalArgumentException if a path has a character that procrun takes for a separator
+     * @throws IllegalArgumentException if a path has a character that procrun takes for a separator or a quote
      */
     public List<List<String>> commands(boolean exists) {
         return List.of(definition(exists), List.of("sc.exe", "failure", NAME, "reset=", "3600", "actions=", RESTARTS));
@@ -85,6 +85,9 @@ public record WindowsService(Path jar, Path javaHome, String flags, Path config,
             if (item.contains(";") || item.contains("#")) {
                 throw new IllegalArgumentException(
                         "'" + item + "' contains ; or #, which the service takes for separators");
+            } else if (item.contains("'")) {
+                // Procrun has no way to escape it.
+                throw new IllegalArgumentException(item + " contains an apostrophe, which the service would drop");
             }
         }
         return String.join(";", items);

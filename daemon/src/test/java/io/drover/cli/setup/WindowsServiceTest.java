@@ -33,8 +33,8 @@ class WindowsServiceTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a;b.yaml", "a#b.yaml"})
-    void pathThatProcrunWouldSplitIsRefused(String config) {
+    @ValueSource(strings = {"a;b.yaml", "a#b.yaml", "O'Brien.yaml"})
+    void pathThatProcrunWouldChangeIsRefused(String config) {
         assertThatThrownBy(() -> service(config).commands(false)).hasMessageContaining(config);
     }
 }
