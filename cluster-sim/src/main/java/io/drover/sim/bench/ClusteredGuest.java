@@ -51,7 +51,7 @@ final class ClusteredGuest implements AutoCloseable {
                     .calls()
                     .setConfig(SetConfigRequest.newBuilder()
                             .setContext(Client.context())
-                            .putValues("migrationBandwidth", Long.toString(bandwidth))
+                            .putValues("migrationBandwidth", bandwidth + "B")
                             .build());
             guest.add(plan, folder.resolve("guest"));
             guest.awaitRunning("node1");

@@ -43,9 +43,8 @@ final class MigrationBench extends Bench {
 
     @Option(
             names = "--bandwidth",
-            defaultValue = "0",
             converter = Sizes.class,
-            description = "Bytes a second that a migration may use, such as 119MiB for 1 Gbit/s. Default: 0, no limit.")
+            description = "Bytes a second that a migration may use, such as 119MiB for 1 Gbit/s. Default: no limit.")
     private long bandwidth;
 
     @Option(
