@@ -53,7 +53,8 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
     /** Used while the clustered VMs are unknown, so that nothing is reported about possibly unmanaged VMs. */
     private static final SortedSet<VmId> NOT_KNOWN = Collections.emptySortedSet();
 
-    private static final long STOP_SECONDS = 30;
+    /** Longer than a node waits for its vote to be handed over, and shorter than the service managers wait. */
+    private static final long STOP_SECONDS = 55;
 
     private final AgentConfig config;
     private final EventLoop loop;
