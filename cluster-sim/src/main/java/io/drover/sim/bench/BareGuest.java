@@ -136,7 +136,8 @@ final class BareGuest implements AutoCloseable {
                 && event.path("data").path("status").asText().matches("completed|failed"));
         JsonNode figures = source.qmp.ask("query-migrate");
         // The total time may appear only after the status is "completed".
-        while (figures.path("total-time").asLong() == 0 && figures.path("status").asText().equals("completed")) {
+        while (figures.path("total-time").asLong() == 0
+                && figures.path("status").asText().equals("completed")) {
             figures = source.qmp.ask("query-migrate");
         }
         if (!figures.has("total-time")) {
