@@ -54,6 +54,8 @@ set "flags=%flags% -Xshare:auto -Xlog:cds=off -Xlog:cds+dynamic=off"
 set "netty=-Dio.grpc.netty.shaded.io.netty"
 set "flags=%flags% %netty%.allocator.numDirectArenas=1 %netty%.allocator.numHeapArenas=1"
 set "flags=%flags% %netty%.allocator.maxOrder=5 %netty%.jfr.enabled=false"
+rem TLS comes from the JDK. Each process would unpack gRPC's native library, and Windows cannot delete a loaded DLL.
+set "flags=%flags% %netty%.handler.ssl.noOpenSsl=true"
 if %major% GEQ 24 set "flags=%flags% --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"
 set "service_flags=-XX:+ExitOnOutOfMemoryError -Xms5m -Xmx512m -XX:NewSize=1m -XX:NewRatio=8 -XX:MaxNewSize=64m -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=30 -XX:CompileThresholdScaling=8"
 set "memory=%service_flags%"
