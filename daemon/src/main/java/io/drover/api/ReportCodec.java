@@ -79,6 +79,7 @@ public final class ReportCodec {
                 .setReadsStepPages(report.featureLevel() >= FeatureLevel.STEP_PAGES)
                 .setFeatureLevel(report.featureLevel())
                 .setKeepsSavedGuests(report.keepsSavedGuests())
+                .setLeaseVoterSetVersion(report.leaseVotersVersion())
                 .setVoters(PolicyCodec.toProto(report.voters()));
         message.addAllClosedFor(report.closedFor());
         if (!report.clockAhead().isZero()) {
@@ -161,6 +162,7 @@ public final class ReportCodec {
                 message.getQueuesStarts(),
                 Math.max(FeatureLevel.FIRST, message.getFeatureLevel()),
                 message.hasVoters() ? PolicyCodec.fromProto(message.getVoters()) : VoterSet.NONE,
+                message.getLeaseVoterSetVersion(),
                 message.getKeepsSavedGuests());
     }
 

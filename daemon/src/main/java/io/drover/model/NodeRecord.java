@@ -26,6 +26,7 @@ import java.util.Optional;
  * @param strangers the guests it runs that have no owner in the records
  * @param home identifies the agent behind the name
  * @param expectedBack when the next agent is due, during or after a clean stop; empty if not announced
+ * @param mayHoldEarlierLease whether it may hold a longer lease that the current voters do not know of; outlasts a join
  */
 @RecordBuilder
 public record NodeRecord(
@@ -45,7 +46,8 @@ public record NodeRecord(
         boolean witness,
         UnmanagedGuests strangers,
         NodeHome home,
-        Optional<Instant> expectedBack) {
+        Optional<Instant> expectedBack,
+        boolean mayHoldEarlierLease) {
 
     /** No agent announces a longer absence, so a longer one indicates a wrong clock. */
     private static final Duration LONGEST_ABSENCE = Duration.ofMinutes(5);
@@ -78,7 +80,8 @@ public record NodeRecord(
                 false,
                 UnmanagedGuests.UNKNOWN,
                 NodeHome.UNKNOWN,
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     /** A witness before it first joins. */
@@ -136,6 +139,11 @@ public record NodeRecord(
         return NodeRecordBuilder.builder(this)
                 .expectedBack(Optional.of(expectedBack))
                 .build();
+    }
+
+    /** Returns a copy that records whether the node may hold a lease from earlier voters. */
+    public NodeRecord withEarlierLease(boolean isPossible) {
+        return NodeRecordBuilder.builder(this).mayHoldEarlierLease(isPossible).build();
     }
 
     /** Returns a copy with one more departure. */

@@ -34,6 +34,7 @@ import java.util.Optional;
  *     assigned VMs at once
  * @param featureLevel the highest {@link FeatureLevel} that the agent knows
  * @param voters the voters it asks for its lease; {@link VoterSet#NONE} if it knows none or does not report them
+ * @param leaseVotersVersion it relies on no lease from a voter set older than this; 0 if it cannot say
  * @param keepsSavedGuests whether saved guests cannot leave its host, so that a quick migration restarts them
  */
 @RecordBuilder
@@ -64,6 +65,7 @@ public record NodeReport(
         boolean queuesStarts,
         int featureLevel,
         VoterSet voters,
+        long leaseVotersVersion,
         boolean keepsSavedGuests) {
 
     public NodeReport {

@@ -8,7 +8,7 @@ import java.util.TreeSet;
 /**
  * The nodes whose promises count for leases. The set changes by one member at a time, so majorities of consecutive
  * versions always overlap. The next change must wait until one lease after this version is {@code known}; by then every
- * promise counted under the previous version has expired.
+ * promise of the usual length that was counted under the previous version has expired.
  *
  * <p>A forced quorum is the exception: it starts a new <em>era</em>, in which no earlier promise counts.
  *

@@ -228,6 +228,7 @@ final class Reporting {
                 true,
                 FeatureLevel.NEWEST,
                 lease.keeper().voters(),
+                lease.keeper().votersVersion(),
                 !ports.moves().hasRegistrations());
     }
 

@@ -39,6 +39,7 @@ public final class UsualReport {
                 true,
                 FeatureLevel.NEWEST,
                 VoterSet.NONE,
+                0,
                 false));
     }
 }

@@ -176,7 +176,7 @@ final class ClusterVariables {
     final Count writeNode;
     /** The records that the write compares against are unchanged. */
     final Flag writeFresh;
-    /** Ticks until the coordinator may change the voters again. */
+    /** Ticks until the coordinator treats all leases from earlier voters as over. */
     final Count changeWait;
 
     // ---- sets of voters
@@ -186,6 +186,10 @@ final class ClusterVariables {
     final Count counts;
     /** Ticks left on the lease from the previous voter set, which stays valid until it expires. */
     final Count earlier;
+    /** A node has reported that it relies on no lease from a set older than this. */
+    final Count reported;
+    /** In a node's record: it may hold a lease from earlier voters. */
+    final Flag marked;
 
     ClusterVariables(Setting setting, Set<Mutant> mutants) {
         this.setting = setting;
@@ -233,10 +237,11 @@ final class ClusterVariables {
         writeNode = layout.optionalCount("write about node", isLate ? NODES - 1 : -1, coordinator)
                 .of(node);
         writeFresh = layout.flag("write compares equal", isLate, coordinator);
-        changeWait = layout.optionalCount(
-                "wait for the next change", lastSet > 0 ? length + Setting.GRANULARITY : -1, coordinator);
+        changeWait = layout.optionalCount("wait for the next change", lastSet > 0 ? setting.rest() : -1, coordinator);
         counts = layout.count("counts by voters", 0, lastSet, leased);
         earlier = layout.count("lease by the voters before", 0, lastSet > 0 ? length : 0, leased);
+        reported = layout.count("reported voters", 0, has(Feature.LONG_LEASES) ? lastSet : 0, leased);
+        marked = layout.flag("may hold an earlier lease", has(Feature.LONG_LEASES), leased);
 
         // Per-voter variables come last: the search sorts voters only when no earlier variable tells two states apart.
         promise = layout.count("promise", 0, length, voter, leased);

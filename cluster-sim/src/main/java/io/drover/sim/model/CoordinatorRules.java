@@ -223,7 +223,8 @@ final class CoordinatorRules extends Rules {
             }
         }
         boolean isKnown = c.setKnown.is(s, 0) || c.is(Mutant.UNKNOWN_SET_PROVES);
-        boolean isReleased = isKnown && over >= (c.is(Mutant.ONE_REVOCATION) ? 1 : majority(members));
+        boolean isMarked = c.marked.is(s, n) && !c.is(Mutant.MARKED_NODE_PROVED);
+        boolean isReleased = isKnown && !isMarked && over >= (c.is(Mutant.ONE_REVOCATION) ? 1 : majority(members));
         return isReleased || c.seenOff.is(s, k, n);
     }
 

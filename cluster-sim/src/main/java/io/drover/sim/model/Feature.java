@@ -12,6 +12,8 @@ public enum Feature {
     LOST_DISK,
     /** The set of voters changes. */
     VOTER_CHANGE,
+    /** Leases may outlast any number of voter changes, as after a clean stop. */
+    LONG_LEASES,
     /** Any amount of time may pass between an agent's check and its action, as when it freezes and resumes. */
     SLOW_AGENT,
     /** A node rejoins after it is fenced or its agent dies. Otherwise it has only one incarnation. */

@@ -49,7 +49,7 @@ abstract class Rules {
     }
 
     /** Returns how many ticks the node has promises for from a majority of its voter set. */
-    private int promised(State s, int n) {
+    final int promised(State s, int n) {
         int members = setting.voterSets().get(c.counts.get(s, n));
         int needed = c.is(Mutant.MINORITY) ? 1 : majority(members);
         for (int ticks = setting.lease(); ticks > 0; ticks--) {

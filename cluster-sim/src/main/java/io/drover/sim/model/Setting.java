@@ -40,6 +40,11 @@ public record Setting(
         return new Setting(name, lease, voters, leased, vms, coordinators, all, List.of(sets));
     }
 
+    /** Returns the ticks after a voter change is known until leases from earlier voters no longer matter. */
+    int rest() {
+        return lease + GRANULARITY + (has(Feature.LONG_LEASES) ? KILL_TIME : 0);
+    }
+
     boolean has(Feature feature) {
         return features.contains(feature);
     }

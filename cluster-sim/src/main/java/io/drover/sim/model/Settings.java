@@ -65,7 +65,10 @@ public final class Settings {
             // Voter set changes without VMs. These check only that a fenced incarnation holds no lease.
             Setting.of("shrink", 1, 3, 1, 0, 1, Feature.REJOIN).withVoterSets(0b111, 0b011, 0b001),
             Setting.of("move", 3, 3, 1, 0, 1, Feature.REJOIN).withVoterSets(0b001, 0b011, 0b010),
-            Setting.of("replace", 1, 3, 1, 0, 1, Feature.LOST_DISK).withVoterSets(0b111, 0b110, 0b111));
+            Setting.of("replace", 1, 3, 1, 0, 1, Feature.LOST_DISK).withVoterSets(0b111, 0b110, 0b111),
+            // A guest whose lease outlasts its agent and two voter changes.
+            Setting.of("long", 3, 2, 1, 1, 1, Feature.REJOIN, Feature.AGENT_RESTART, Feature.LONG_LEASES)
+                    .withVoterSets(0b01, 0b11, 0b10));
 
     /** Slow and memory-hungry: three nodes (two may fail), two VMs, fencing devices and two coordinators. */
     public static final List<Setting> LARGE =

@@ -23,7 +23,7 @@ final class Unread extends Rules implements Consumer<State> {
             if (c.leader.get(s, 0) != k && !isReplacedRead) {
                 forgetFindings(s, k);
             }
-            if (c.set.get(s, 0) == lastSet) {
+            if (c.set.get(s, 0) == lastSet && !c.has(Feature.LONG_LEASES)) {
                 c.changeWait.set(s, k, Count.NONE);
             }
         }

@@ -2,6 +2,7 @@ package io.drover.sim.model;
 
 import io.drover.sim.model.ClusterVariables.Fencing;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Rules for changing the voter set. */
 final class VoterRules extends Rules {
@@ -15,6 +16,9 @@ final class VoterRules extends Rules {
     void add() {
         for (int k = 0; k < coordinators; k++) {
             changing(k);
+            for (int n = 0; n < leased && c.has(Feature.LONG_LEASES); n++) {
+                marking(k, n);
+            }
         }
         for (int w = 0; w < voters; w++) {
             telling(w);
@@ -28,7 +32,43 @@ final class VoterRules extends Rules {
                         c.earlier.set(s, node, counted(s, node));
                         c.counts.set(s, node, c.counts.get(s, node) + 1);
                     });
+            if (c.has(Feature.LONG_LEASES)) {
+                command(
+                        "node " + n + " reports which voters its lease is from",
+                        s -> acts(s, node) && isFromOwnSet(s, node),
+                        s -> c.reported.set(s, node, c.counts.get(s, node)));
+            }
         }
+    }
+
+    /** Returns whether the node's voter set has promised for at least as long as any lease that it had before. */
+    private boolean isFromOwnSet(State s, int n) {
+        int before = Math.max(1, Math.max(c.earlier.get(s, n), c.lease.get(s, n)));
+        return promised(s, n) >= before || c.is(Mutant.REPORTS_KNOWN_SET);
+    }
+
+    private void marking(int k, int n) {
+        command(
+                "coordinator " + k + " writes: node " + n + " may hold a lease from earlier voters",
+                s -> leads(s, k) && !c.marked.is(s, n) && mayHoldEarlierLease(s, k, n),
+                s -> c.marked.set(s, n, true));
+        command(
+                "coordinator " + k + " writes: node " + n + " holds no lease from earlier voters",
+                s -> leads(s, k) && c.marked.is(s, n) && !mayHoldEarlierLease(s, k, n),
+                s -> c.marked.set(s, n, false));
+    }
+
+    private boolean mayHoldEarlierLease(State s, int k, int n) {
+        return !isGone(s, n) && c.reported.get(s, n) < c.set.get(s, 0) && c.changeWait.get(s, k) != 0;
+    }
+
+    /** With long leases, the wait between changes is worth nothing, and the marks alone must be enough. */
+    private boolean areEarlierLeasesCovered(State s, int k) {
+        if (!c.has(Feature.LONG_LEASES)) {
+            return c.changeWait.get(s, k) == 0;
+        }
+        return c.is(Mutant.LONG_LEASES_UNMARKED)
+                || IntStream.range(0, leased).allMatch(n -> c.marked.is(s, n) || !mayHoldEarlierLease(s, k, n));
     }
 
     private void changing(int k) {
@@ -47,7 +87,7 @@ final class VoterRules extends Rules {
         command(
                 "coordinator " + k + " learns that the set of voters is known",
                 s -> leads(s, k) && c.setKnown.is(s, 0) && c.changeWait.get(s, k) == Count.NONE,
-                s -> c.changeWait.set(s, k, setting.lease() + Setting.GRANULARITY));
+                s -> c.changeWait.set(s, k, setting.rest()));
     }
 
     private boolean leads(State s, int k) {
@@ -68,7 +108,8 @@ final class VoterRules extends Rules {
     private boolean mayChange(State s, int k) {
         int next = c.set.get(s, 0) + 1;
         boolean isKnown = c.setKnown.is(s, 0) || c.is(Mutant.TWO_CHANGES);
-        boolean hasWaited = c.changeWait.get(s, k) == 0 || c.is(Mutant.NEXT_CHANGE_AT_ONCE) || c.is(Mutant.TWO_CHANGES);
+        boolean hasWaited =
+                areEarlierLeasesCovered(s, k) || c.is(Mutant.NEXT_CHANGE_AT_ONCE) || c.is(Mutant.TWO_CHANGES);
         return leads(s, k) && next < sets.size() && isKnown && hasWaited && keepsRevocations(s, sets.get(next));
     }
 

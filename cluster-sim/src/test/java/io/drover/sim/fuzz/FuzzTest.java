@@ -78,6 +78,12 @@ class FuzzTest {
         play(Profile.REPLACEMENTS, 9_910_002_129L, 1);
     }
 
+    /** A stopped agent's long lease outlasts two voter changes, and its successor is cut off just after joining. */
+    @Test
+    void aLongLeaseFromEarlierVotersIsWaitedFor() {
+        play(9_930_003_540L, 1);
+    }
+
     /** An agent freezes just before it turns a VM off, and the operator calls the stop off meanwhile. */
     @Test
     void aStopThatAFrozenAgentDeliversLateCountsAsALateCall() {

@@ -40,6 +40,7 @@ public final class NodeCodec {
                 .setActor(node.actor())
                 .addAllDepartures(node.departures().stream().map(Times::toProto).toList())
                 .setWitness(node.witness())
+                .setMayHoldEarlierLease(node.mayHoldEarlierLease())
                 .setStrangers(toProto(node.strangers()));
         if (!node.home().equals(NodeHome.UNKNOWN)) {
             message.setHome(io.drover.proto.v1.NodeHome.newBuilder()
@@ -77,7 +78,8 @@ public final class NodeCodec {
                         message.getHome().getFolder(),
                         new TreeSet<>(message.getHome().getCardsList()),
                         message.getHome().getGrpcAddress()),
-                expectedBack(message));
+                expectedBack(message),
+                message.getMayHoldEarlierLease());
     }
 
     private static Optional<Instant> expectedBack(io.drover.proto.v1.NodeRecord message) {

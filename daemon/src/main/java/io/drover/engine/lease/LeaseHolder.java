@@ -56,6 +56,10 @@ public final class LeaseHolder {
     private boolean hasEarlier;
 
     private long earlierEndsAt;
+    private long earlierVersion;
+
+    /** See {@link #votersVersion}. */
+    private long votersVersion;
 
     /**
      * Creates a holder with no lease yet.
@@ -127,12 +131,13 @@ public final class LeaseHolder {
     /**
      * Adopts a voter set from a voter or the records, unless it is older than the current one. Promises from a majority
      * of the previous set stay valid until they expire. The two sets differ by one member, so that majority overlaps
-     * every majority of the new set, and the next change comes at least one lease later. A forced set has no such overlap.
+     * every majority of the new set. A forced set has no such overlap.
      */
     public void learned(VoterSet found) {
         if (found.version() > voters.version()) {
             hasEarlier = hasDeadline && found.era() == voters.era();
             earlierEndsAt = endsAt;
+            earlierVersion = votersVersion;
             voters = found;
             count();
         }
@@ -198,10 +203,12 @@ public final class LeaseHolder {
             Arrays.sort(ends, 0, known);
             // This promise and those that expire later form a majority.
             endsAt = ends[known - needed];
+            votersVersion = voters.version();
         }
         if (hasEarlier && (!hasDeadline || earlierEndsAt - endsAt > 0)) {
             hasDeadline = true;
             endsAt = earlierEndsAt;
+            votersVersion = earlierVersion;
         }
         room = room();
     }
@@ -225,6 +232,11 @@ public final class LeaseHolder {
     /** Whether a majority of the voters has ever promised. The times below are meaningful only if so. */
     public boolean hasDeadline() {
         return hasDeadline;
+    }
+
+    /** Returns the version of the voter set whose majority the deadline relies on; 0 before the first lease. */
+    public long votersVersion() {
+        return votersVersion;
     }
 
     /** Returns when all guests must have stopped: no later than the expiry of the last majority of promises. */

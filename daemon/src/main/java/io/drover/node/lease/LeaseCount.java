@@ -11,8 +11,14 @@ import java.util.Optional;
  * @param own that incarnation's lease
  * @param inherited the remainder of the previous process's or incarnation's lease
  * @param revoked whether the incarnation gets no more promises
+ * @param votersVersion the version of the voter set that the lease relies on; 0 while an inherited lease may count
  */
-record LeaseCount(long incarnation, LeaseMoments own, LeaseMoments inherited, boolean revoked) {
+record LeaseCount(long incarnation, LeaseMoments own, LeaseMoments inherited, boolean revoked, long votersVersion) {
+    /** Returns the tally of an incarnation that has no promise yet. */
+    static LeaseCount inheriting(long incarnation, LeaseMoments inherited) {
+        return new LeaseCount(incarnation, LeaseMoments.NONE, inherited, false, 0);
+    }
+
     /** Returns an incarnation's lease state, which is {@link LeaseState#NONE} before its first promise. */
     LeaseState state(long asked, long now) {
         return incarnation == asked ? own.state(now) : LeaseState.NONE;

@@ -32,9 +32,6 @@ public final class LeaseKeeper {
 
     private static final Duration TIDY = Duration.ofSeconds(30);
 
-    /** A node that has missed fewer renewals may only be stalled, and still relies on this voter. */
-    private static final int STALL_RENEWALS = 10;
-
     private final Loop loop;
     private final LocalVoter desk;
     private final VoterAccess access;
@@ -48,6 +45,7 @@ public final class LeaseKeeper {
     private final Alarm stateChange;
     private final RenewalCalls renewals;
     private final PlannedAbsence absence;
+    private final OwnVote vote;
 
     // Confined to the lease's loop.
     private LeaseHolder holder;
@@ -64,7 +62,6 @@ public final class LeaseKeeper {
 
     private volatile LeaseCount count;
     private volatile boolean isSlow;
-    private volatile boolean completesMajority;
 
     private volatile LeaseTerms terms;
     private volatile Runnable onChange = () -> {};
@@ -103,13 +100,13 @@ public final class LeaseKeeper {
         this.chance = chance;
         this.renewals = new RenewalCalls(loop, access, log, observer, this::voters);
         this.absence = new PlannedAbsence(loop, this::askAll);
+        this.vote = new OwnVote(access.self(), desk);
         this.stateChange = new Alarm(loop, this::check);
         this.holder = new LeaseHolder(kept.incarnation(), kept.terms(), kept.voters());
         this.terms = kept.terms();
         this.toldHoldMark = page.isHeld();
         guard.terms(kept.terms());
-
-        this.count = new LeaseCount(holder.incarnation(), LeaseMoments.NONE, guard.inherited(kept.terms()), false);
+        this.count = LeaseCount.inheriting(holder.incarnation(), guard.inherited(kept.terms()));
     }
 
     /** Starts renewing. */
@@ -159,7 +156,7 @@ public final class LeaseKeeper {
             keep(kept.joined(later));
             hasJoined = true;
             isEarlierOver = false;
-            count = new LeaseCount(later, LeaseMoments.NONE, left, false);
+            count = LeaseCount.inheriting(later, left);
             counted();
             askAll();
         });
@@ -266,6 +263,11 @@ public final class LeaseKeeper {
         return kept.voters();
     }
 
+    /** Returns the version of the voter set that the lease relies on; 0 until this incarnation has had a lease. */
+    public long votersVersion() {
+        return count.votersVersion();
+    }
+
     /** Returns the incarnation the node renews as. */
     public long incarnation() {
         return count.incarnation();
@@ -291,7 +293,7 @@ public final class LeaseKeeper {
         // Timers stop while the host is suspended, but the lease keeps running out.
         check();
         learn(desk.voters());
-        judgeOwnVote();
+        vote.judge(holder, loop.nanos());
         if (holder.incarnation() > 0 && !holder.isRevoked()) {
             LeaseHolder asking = holder;
             for (NodeId voter : asking.voters().members()) {
@@ -299,11 +301,6 @@ public final class LeaseKeeper {
                         voter, asking, isEarlierOver, (renewed, sentAt) -> answered(asking, voter, sentAt, renewed));
             }
         }
-    }
-
-    private void judgeOwnVote() {
-        long since = loop.nanos() - holder.terms().renewEvery().multipliedBy(3).toNanos();
-        completesMajority = holder.needs(access.self(), since);
     }
 
     /** Handles a voter's answer, unless the lease has been replaced since the request. */
@@ -345,8 +342,9 @@ public final class LeaseKeeper {
         LeaseMoments inherited = isEarlierOver ? own : count.inherited();
         LeaseMoments before = count.own();
         guard.end(holder, own.orLater(inherited), loop.nanos());
-        judgeOwnVote();
-        count = new LeaseCount(holder.incarnation(), own, inherited, holder.isRevoked());
+        vote.judge(holder, loop.nanos());
+        long votersVersion = isEarlierOver ? holder.votersVersion() : 0;
+        count = new LeaseCount(holder.incarnation(), own, inherited, holder.isRevoked(), votersVersion);
         // Later answers in the same round barely extend the lease.
         long step = holder.terms().renewEvery().toNanos() / 2;
         if (before.exists() && own.endsAt() - before.endsAt() > step) {
@@ -374,9 +372,7 @@ public final class LeaseKeeper {
 
     /** Returns whether the live voters need this node for a majority that another node relies on. */
     public boolean isVoteNeeded() {
-        // Ask the local voter now: another node may have renewed there since this node last did.
-        return completesMajority
-                && desk.isNeeded(terms.renewEvery().multipliedBy(STALL_RENEWALS), PlannedAbsence.ABSENCE_LEFT);
+        return vote.isNeeded(terms);
     }
 
     /**

@@ -27,9 +27,6 @@ import java.util.function.LongSupplier;
  * that depends on the disk is given after the write, and not at all if the write fails.
  */
 public final class LocalVoter {
-    /** The most by which a promise may exceed the usual length. */
-    public static final Duration LONGER_MOST = Duration.ofMinutes(1);
-
     private final LongSupplier nanoTime;
     private final Disk disk;
 
@@ -105,7 +102,7 @@ public final class LocalVoter {
     public synchronized void longestLeaseIs(Duration length) {
         voter.usuallyPromised(length);
         if (isBlank) {
-            inherits(length.plus(LONGER_MOST));
+            inherits(length.plus(LongPromise.LONGER_MOST));
         }
     }
 
@@ -157,7 +154,7 @@ public final class LocalVoter {
 
     /** Returns how long an extended promise may be now, and starts persisting the length allowed later. */
     private Duration extended(NodeId node, long incarnation, Duration wanted) {
-        Duration next = TimeOrder.shorter(wanted, voter.length().plus(LONGER_MOST));
+        Duration next = TimeOrder.shorter(wanted, voter.length().plus(LongPromise.LONGER_MOST));
         longerAt.put(node, nanoTime.getAsLong());
         if (kept(voter.memory(), node, incarnation).compareTo(next) < 0) {
             // Round up to whole seconds, because the length a node needs keeps fluctuating.

@@ -1,6 +1,7 @@
 package io.drover.node.lease;
 
 import io.drover.engine.lease.LeaseHolder;
+import io.drover.engine.lease.LongPromise;
 import io.drover.node.port.Loop;
 import java.time.Duration;
 import java.util.Optional;
@@ -10,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 public final class PlannedAbsence {
 
     /** How long the cluster waits for a cleanly stopped agent. */
-    public static final Duration ABSENCE = LocalVoter.LONGER_MOST;
+    public static final Duration ABSENCE = LongPromise.LONGER_MOST;
 
     /** A node with this much of that time left needs no voter. */
     static final Duration ABSENCE_LEFT = ABSENCE.dividedBy(2);

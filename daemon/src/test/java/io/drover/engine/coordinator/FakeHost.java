@@ -326,6 +326,7 @@ final class FakeHost {
                 queuesStarts,
                 featureLevel,
                 lease.voters(),
+                lease.leaseVotersVersion(),
                 keepsSavedGuests);
     }
 

@@ -110,6 +110,10 @@ final class FakeLease {
         return holder.voters();
     }
 
+    long leaseVotersVersion() {
+        return holder.votersVersion();
+    }
+
     long votersVersion() {
         return voter.memory().voters().version();
     }

@@ -73,7 +73,8 @@ class NodeStatesTest {
                 false,
                 unseen.strangers(),
                 unseen.home(),
-                Optional.empty());
+                Optional.empty(),
+                false);
         return new NodeView(
                 record,
                 session ? Optional.of(new LiveNode(NODE, incarnation, "", "", "")) : Optional.empty(),

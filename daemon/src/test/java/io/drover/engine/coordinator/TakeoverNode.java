@@ -99,6 +99,7 @@ final class TakeoverNode {
                 .lease(holder.state(now()))
                 .votersVersion(voter.memory().voters().version())
                 .renewals(voter.renewals(now()))
+                .leaseVotersVersion(holder.votersVersion())
                 .build();
     }
 }

@@ -25,13 +25,14 @@ class VoterMajorityTest {
         cluster.ask(Requests.addVoter("hv4"));
     }
 
-    /** What is known when the last reports of some nodes are missing. */
+    /** What is known when the last reports of some nodes are missing, and those nodes are marked accordingly. */
     private ClusterView withoutReportsOf(String... silent) {
         ClusterView view = cluster.view();
         TreeMap<NodeId, NodeView> nodes = new TreeMap<>(view.nodes());
         for (String node : silent) {
             nodes.computeIfPresent(
-                    new NodeId(node), (id, known) -> new NodeView(known.record(), known.live(), Optional.empty()));
+                    new NodeId(node),
+                    (id, known) -> new NodeView(known.record().withEarlierLease(true), known.live(), Optional.empty()));
         }
         return with(nodes, view);
     }

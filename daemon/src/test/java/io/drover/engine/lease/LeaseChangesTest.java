@@ -50,6 +50,18 @@ class LeaseChangesTest {
     }
 
     @Test
+    void aLeaseIsFromItsVoterSetUntilALaterSetHasPromisedAsMuch() {
+        holder.granted(A, 0);
+        holder.granted(B, 0);
+        holder.learned(set(4, A, B, C, D));
+        holder.learned(set(5, B, C, D));
+        assertThat(holder.votersVersion()).isEqualTo(3);
+
+        holder.granted(C, seconds(1));
+        assertThat(holder.votersVersion()).isEqualTo(5);
+    }
+
+    @Test
     void promisesCountAtOnceWhereFewerVotersNeedFewerOfThem() {
         LeaseHolder ofFour = new LeaseHolder(7, TERMS, set(3, A, B, C, D));
         ofFour.granted(A, 0);

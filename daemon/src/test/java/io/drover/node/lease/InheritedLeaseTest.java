@@ -27,7 +27,7 @@ class InheritedLeaseTest {
     }
 
     private static LeaseCount count(LeaseMoments own, LeaseMoments inherited) {
-        return new LeaseCount(4, own, inherited, false);
+        return new LeaseCount(4, own, inherited, false, 0);
     }
 
     /** What an incarnation may count on when its lease before ends then. */

@@ -172,10 +172,14 @@ class LeaseAcrossRestartsTest extends LeaseKeeperFixture {
         loop.pass(TERMS.duration());
         assertThat(keeper.lastIncarnation()).isEqualTo(4);
         assertThat(requests).isNotEmpty().noneMatch(VoterCalls.Request::isEarlierOver);
+        assertThat(keeper.votersVersion())
+                .as("the inherited lease may be from any voters")
+                .isZero();
 
         keeper.joined(5);
         loop.pass(TERMS.renewEvery());
         assertThat(requests.get(requests.size() - 1).isEarlierOver()).isTrue();
+        assertThat(keeper.votersVersion()).isEqualTo(keeper.voters().version());
     }
 
     @Test

@@ -52,7 +52,7 @@ class RememberedPromisesTest {
     void whatALostDiskMayHavePromisedIsKeptUntilItHasEnded() {
         LocalVoter desk = open();
         desk.longestLeaseIs(LONG);
-        Duration most = LONG.plus(LocalVoter.LONGER_MOST);
+        Duration most = LONG.plus(LongPromise.LONGER_MOST);
 
         tidyAfter(desk, most);
         assertThat(disk.voter().longestPromise()).isEqualTo(most);

@@ -66,7 +66,10 @@ public final class Fencing {
 
     private static Optional<String> release(FencingEvidence evidence, ClusterView view) {
         LeaseTerms lease = view.settings().longestLease();
-        if (evidence.votersVersion() != view.voters().version()) {
+        boolean isMarked = view.node(evidence.node())
+                .filter(node -> node.record().mayHoldEarlierLease())
+                .isPresent();
+        if (isMarked || evidence.votersVersion() != view.voters().version()) {
             return Optional.empty();
         }
         return ReleaseProof.at(view.voters(), evidence.promiseEnds(), lease)

@@ -25,7 +25,8 @@ import java.util.stream.Collectors;
 
 /**
  * Changes the voter set one member at a time. Each change must be known before it counts, and the next waits a full
- * lease period as measured by this coordinator. {@link VoterChoice} chooses the members.
+ * lease period as measured by this coordinator. {@link EarlierLeases} covers longer leases, and {@link
+ * VoterChoice} chooses the members.
  *
  * <p>A set is <em>known</em> once every majority of the previous set includes a voter with the new set on disk. The
  * added member must have it too, unless that member is gone and not needed to preserve revocations. A voter that lost
@@ -61,7 +62,7 @@ public final class Voters {
         }
         VoterSet voters = view.voters();
         if (voters.known()) {
-            return wanted(view).filter(change -> keepsRevocations(change.next(), view));
+            return ready(view).filter(change -> EarlierLeases.areMarked(view));
         }
         return isKnown(view)
                 ? Optional.of(new Change(
@@ -69,11 +70,23 @@ public final class Voters {
                 : Optional.empty();
     }
 
-    /** Stores the next change, if any. */
+    /** Stores the next change, if any, or the marks that it waits for. */
     public static void advance(Round round) {
-        next(round.view())
-                .ifPresent(change ->
-                        round.put(change.next(), Reason.of(Severity.INFO, Topic.QUORUM, "voters", change.why())));
+        EarlierLeases.clear(round);
+        Optional<Change> change = next(round.view());
+        if (change.isPresent()) {
+            round.put(
+                    change.get().next(),
+                    Reason.of(
+                            Severity.INFO, Topic.QUORUM, "voters", change.get().why()));
+        } else if (round.view().voters().known() && ready(round.view()).isPresent()) {
+            EarlierLeases.mark(round);
+        }
+    }
+
+    /** Returns the desired change if it is due and preserves revocations. */
+    private static Optional<Change> ready(ClusterView view) {
+        return wanted(view).filter(change -> keepsRevocations(change.next(), view));
     }
 
     /** Adds the voter requests needed for the current or next change. */
@@ -117,13 +130,18 @@ public final class Voters {
         return isBusy || !hasRested(view) ? Optional.empty() : VoterChoice.next(view);
     }
 
-    /** Returns whether all promises counted under the previous set have expired. */
+    /** Returns whether all promises of the usual length that were counted under the previous set have expired. */
     private static boolean hasRested(ClusterView view) {
+        return isKnownFor(view.settings().longestLease().duration(), view);
+    }
+
+    /** Returns whether the set has been known for this long on every node's clock, or is the first of its era. */
+    static boolean isKnownFor(Duration length, ClusterView view) {
         if (view.voters().previous().isEmpty()) {
             return true;
         }
         LeaseTerms lease = view.settings().longestLease();
-        Duration rest = new Drift(lease.driftPpm()).longest(lease.duration()).plus(lease.granularity());
+        Duration rest = new Drift(lease.driftPpm()).longest(length).plus(lease.granularity());
         return view.findings()
                 .votersKnownSince()
                 .filter(since -> Duration.between(since, view.now()).compareTo(rest) >= 0)

@@ -110,6 +110,11 @@ public record ClusterView(
         return unreadable.containsKey("nodes/" + node);
     }
 
+    /** Whether any node has a record that cannot be read. */
+    public boolean hasUnreadableNode() {
+        return unreadable.keySet().stream().anyMatch(path -> path.startsWith("nodes/"));
+    }
+
     private static <K extends Comparable<K>, V> SortedMap<K, V> sorted(SortedMap<K, V> map) {
         return UNMODIFIABLE.isInstance(map) ? map : Collections.unmodifiableSortedMap(new TreeMap<>(map));
     }

@@ -241,6 +241,9 @@ public final class NodeStates {
                 .map(said ->
                         "; its fencing device says " + said.state() + (said.offSent() ? ", told to switch off" : ""))
                 .orElse("");
+        if (node.record().mayHoldEarlierLease()) {
+            return "it may hold a longer lease from earlier voters, which can last a minute" + power;
+        }
         return left.map(wait -> "its last promise ends in " + Suspicion.seconds(wait))
                         .orElse(evidence.promiseEnds().size() + " of "
                                 + view.voters().members().size() + " voters have answered, "

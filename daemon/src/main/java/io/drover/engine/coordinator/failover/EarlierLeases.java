@@ -1,0 +1,64 @@
+package io.drover.engine.coordinator.failover;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.lease.LongPromise;
+import io.drover.model.LeaseTerms;
+import io.drover.model.NodeRecord;
+import java.util.List;
+
+/**
+ * Tracks leases that may outlast two voter changes. Changes are only one usual lease apart, but a stopping agent or a
+ * slow host gets longer promises. A majority of the current voters may know nothing of those.
+ *
+ * <p>Before the voters change, each node must have reported a lease from the current set, or be {@linkplain
+ * NodeRecord#mayHoldEarlierLease marked} in its record. The voters cannot prove a marked node gone. The mark is cleared
+ * when the node reports such a lease, or when the longest possible promise has expired.
+ *
+ * <p>Modelled by {@code io.drover.sim.model.VoterRules}.
+ */
+final class EarlierLeases {
+    private EarlierLeases() {}
+
+    /** Returns whether every node that may hold a lease from earlier voters is marked. */
+    static boolean areMarked(ClusterView view) {
+        return unmarked(view).isEmpty() && (!view.hasUnreadableNode() || haveExpired(view));
+    }
+
+    /** Marks the nodes that may hold a lease from earlier voters. */
+    static void mark(Round round) {
+        unmarked(round.view()).forEach(node -> store(round, node, true));
+    }
+
+    /** Clears the marks that are no longer needed. */
+    static void clear(Round round) {
+        round.view().nodes().values().stream()
+                .filter(node -> node.record().mayHoldEarlierLease() && !mayHoldOne(node, round.view()))
+                .forEach(node -> store(round, node, false));
+    }
+
+    private static void store(Round round, NodeView node, boolean isMarked) {
+        round.node(node.id()).ifPresent(record -> round.put(record.withEarlierLease(isMarked)));
+    }
+
+    private static List<NodeView> unmarked(ClusterView view) {
+        return view.nodes().values().stream()
+                .filter(node -> !node.record().mayHoldEarlierLease() && mayHoldOne(node, view))
+                .toList();
+    }
+
+    private static boolean mayHoldOne(NodeView node, ClusterView view) {
+        boolean isCurrent = node.report()
+                .filter(report -> report.leaseVotersVersion() >= view.voters().version())
+                .isPresent();
+        return NodeStates.isMember(node.record()) && !node.record().witness() && !isCurrent && !haveExpired(view);
+    }
+
+    /** Returns whether all leases from earlier voters have expired, and their holders have had time to self-fence. */
+    private static boolean haveExpired(ClusterView view) {
+        LeaseTerms lease = view.settings().longestLease();
+        return Voters.isKnownFor(lease.duration().plus(LongPromise.LONGER_MOST).plus(lease.killTime()), view);
+    }
+}
