@@ -104,7 +104,7 @@ class ArchitectureTest {
                 room("hypervisor", "model.."),
                 room("hypervisor.absent..", "hypervisor", "model.."),
                 room("hypervisor.hyperv..", "hypervisor", "hostsetup..", "model..", "config", "wsman"),
-                room("hypervisor.qemu..", "tls", "files", "supervision", "hypervisor", "model..", "config"),
+                room("hypervisor.qemu..", "tls", "files", "hypervisor", "model..", "config"),
                 room("hypervisor.simulated..", "hypervisor", "model..", "config"),
                 room("node..", "coordination", "hypervisor", "engine..", "model.."),
                 room(

@@ -20,6 +20,7 @@ public final class WriteRights {
 
     private final NodeId agent;
     private final Records records;
+    private final boolean isCoordinator;
 
     /** The nodes of the VMs written so far. Their assignments change with those VMs. */
     private final Set<String> affected = new HashSet<>();
@@ -27,15 +28,14 @@ public final class WriteRights {
     public WriteRights(NodeId agent, Records records) {
         this.agent = agent;
         this.records = records;
+        this.isCoordinator = records.read(RecordKey.EPOCH)
+                .filter(epoch -> epoch.coordinator().equals(agent))
+                .isPresent();
     }
 
     /** Returns whether the agent may create, change or delete a record. Takes the transaction's writes in order. */
     public boolean allow(RecordKey<?> key) {
-        return key.equals(RecordKey.EPOCH)
-                || records.read(RecordKey.EPOCH)
-                        .filter(epoch -> epoch.coordinator().equals(agent))
-                        .isPresent()
-                || isOwn(key);
+        return isCoordinator || key.equals(RecordKey.EPOCH) || isOwn(key);
     }
 
     private boolean isOwn(RecordKey<?> key) {

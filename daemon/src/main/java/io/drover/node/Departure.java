@@ -35,7 +35,7 @@ final class Departure {
     private static final Duration VOTE_LEAST = Duration.ofSeconds(20);
 
     /** Leaves the next agent time to start within the announced absence. */
-    private static final Duration VOTE_MOST = Duration.ofSeconds(45);
+    static final Duration VOTE_MOST = Duration.ofSeconds(45);
 
     private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
 

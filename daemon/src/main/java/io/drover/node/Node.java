@@ -45,6 +45,9 @@ import org.jspecify.annotations.Nullable;
  * loop unless noted otherwise.
  */
 public final class Node {
+    /** How long {@link #stop} may take, including the wait for this node's vote to be handed over. */
+    public static final Duration STOP_LIMIT = Departure.VOTE_MOST.plusSeconds(10);
+
     private static final Duration ASK_HYPERVISOR = Duration.ofSeconds(1);
 
     private static final Duration LAST_PROMISE = Duration.ofSeconds(1);

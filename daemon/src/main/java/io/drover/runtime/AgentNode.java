@@ -53,9 +53,6 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
     /** Used while the clustered VMs are unknown, so that nothing is reported about possibly unmanaged VMs. */
     private static final SortedSet<VmId> NOT_KNOWN = Collections.emptySortedSet();
 
-    /** Longer than a node waits for its vote to be handed over, and shorter than the service managers wait. */
-    private static final long STOP_SECONDS = 55;
-
     private final AgentConfig config;
     private final EventLoop loop;
     private final Hypervisor hypervisor;
@@ -220,8 +217,9 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
     public void close() {
         probes.close();
         try {
-            othersStay =
-                    loop.ask(node::stop).get(STOP_SECONDS, TimeUnit.SECONDS).othersStay();
+            othersStay = loop.ask(node::stop)
+                    .get(Node.STOP_LIMIT.toSeconds(), TimeUnit.SECONDS)
+                    .othersStay();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {

@@ -1,5 +1,6 @@
 package io.drover.supervision;
 
+import io.drover.files.LogFile;
 import io.drover.model.TimeOrder;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,6 +6,7 @@ import io.drover.coordination.WriteRights;
 import io.drover.model.NodeId;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
+import io.drover.sim.world.Place;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -39,6 +40,6 @@ final class WritesItsOwn extends Invariant {
     /** The election is shared, and ZooKeeper itself removes the announcement of an expired session. */
     private static boolean isExempt(Ensemble.Changed change) {
         RecordKind<?> kind = change.key().kind();
-        return kind.folder().equals("leader") || (kind.equals(RecordKind.LIVE) && change.after() == null);
+        return kind.equals(Place.KIND) || (kind.equals(RecordKind.LIVE) && change.after() == null);
     }
 }

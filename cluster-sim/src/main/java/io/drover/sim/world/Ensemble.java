@@ -1,5 +1,6 @@
 package io.drover.sim.world;
 
+import io.drover.coordination.EnsembleMembers;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.model.Assignments;
@@ -172,7 +173,7 @@ public final class Ensemble {
         if (!writes.isIdle() || !members.isSettled() || (leader < 0 && canElect())) {
             return false;
         }
-        if (leader >= 0 && (!servers.get(leader).isAlive() || reached(leader) < majority())) {
+        if (leader >= 0 && (!servers.get(leader).isAlive() || !reachesMajority(leader))) {
             return false;
         }
         for (int i = 0; i < servers.size(); i++) {
@@ -211,12 +212,8 @@ public final class Ensemble {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    int majority() {
-        return members.majority();
-    }
-
     private boolean mayLead(int number) {
-        return members.servers().contains(number) && servers.get(number).isAlive() && reached(number) >= majority();
+        return members.servers().contains(number) && servers.get(number).isAlive() && reachesMajority(number);
     }
 
     boolean isReached(int from, int to) {
@@ -229,12 +226,16 @@ public final class Ensemble {
         return network.linksToStore(client.number(), host(server).number());
     }
 
-    int reached(int from) {
+    boolean reachesMajority(int from) {
+        return reachesMajority(from, members.current());
+    }
+
+    boolean reachesMajority(int from, EnsembleMembers of) {
         int count = 0;
-        for (int number : members.servers()) {
+        for (int number : of.servers()) {
             count += isReached(from, number) ? 1 : 0;
         }
-        return count;
+        return count >= of.majority();
     }
 
     private void look() {
@@ -247,7 +248,7 @@ public final class Ensemble {
             dismiss("its process is gone");
             return;
         }
-        if (reached(leader) >= majority()) {
+        if (reachesMajority(leader)) {
             quorumAt = now;
         } else if (now - quorumAt > SYNC_LIMIT) {
             dismiss("it has lost its majority");

@@ -10,8 +10,8 @@ import java.util.Locale;
  *
  * @param mark lets the owner recognize it if the answer to the create was lost
  */
-record Place(NodeId node, long mark) {
-    static final RecordKind<Place> KIND = new RecordKind<>("leader", Place.class);
+public record Place(NodeId node, long mark) {
+    public static final RecordKind<Place> KIND = new RecordKind<>("leader", Place.class);
 
     /** The key for creating a place at the end of the queue. */
     static final RecordKey<Place> NEXT = key("");

@@ -49,8 +49,8 @@ public final class StoreMembers {
         return version;
     }
 
-    int majority() {
-        return members.majority();
+    EnsembleMembers current() {
+        return members;
     }
 
     /** Returns the servers that are asked to start. */
@@ -78,11 +78,7 @@ public final class StoreMembers {
     }
 
     private boolean hasMajority(EnsembleMembers of) {
-        return ensemble.leader >= 0
-                && of.servers().stream()
-                                .filter(number -> ensemble.isReached(ensemble.leader, number))
-                                .count()
-                        >= of.majority();
+        return ensemble.leader >= 0 && ensemble.reachesMajority(ensemble.leader, of);
     }
 
     /** Called before a host's server stops cleanly while others keep running. */

@@ -42,7 +42,7 @@ public final class StoreSessions {
     }
 
     void expireSessions(long now) {
-        if (ensemble.reached(ensemble.leader) < ensemble.majority()) {
+        if (!ensemble.reachesMajority(ensemble.leader)) {
             return;
         }
         List<Long> expired = new ArrayList<>();
@@ -72,7 +72,7 @@ public final class StoreSessions {
         if (ensemble.leader < 0
                 || !ensemble.isServing(server)
                 || !ensemble.isReached(ensemble.leader, server)
-                || ensemble.reached(ensemble.leader) < ensemble.majority()) {
+                || !ensemble.reachesMajority(ensemble.leader)) {
             return 0;
         }
         long id = session == 0 ? nextSession++ : session;

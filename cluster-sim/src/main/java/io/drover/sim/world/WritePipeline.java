@@ -150,9 +150,7 @@ public final class WritePipeline {
     }
 
     private void finish(Proposal proposal, int ofLeadership) {
-        if (ofLeadership != ensemble.leadership
-                || ensemble.leader < 0
-                || ensemble.reached(ensemble.leader) < ensemble.majority()) {
+        if (ofLeadership != ensemble.leadership || ensemble.leader < 0 || !ensemble.reachesMajority(ensemble.leader)) {
             // The proposal stays pending until a new leader settles it or this one regains its majority.
             if (ofLeadership == ensemble.leadership && ensemble.leader >= 0) {
                 kernel.after(Ensemble.LOOK_EVERY, () -> finish(proposal, ofLeadership));

@@ -1,6 +1,7 @@
 package io.drover.hypervisor.qemu;
 
 import io.drover.config.HypervisorConfig;
+import io.drover.files.LogFile;
 import io.drover.hypervisor.Foresight;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
@@ -13,7 +14,6 @@ import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
-import io.drover.supervision.LogFile;
 import io.drover.tls.NodeTls;
 import java.nio.file.Path;
 import java.time.Duration;

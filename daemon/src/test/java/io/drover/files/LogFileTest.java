@@ -1,4 +1,4 @@
-package io.drover.supervision;
+package io.drover.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

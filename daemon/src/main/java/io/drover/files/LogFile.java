@@ -1,4 +1,4 @@
-package io.drover.supervision;
+package io.drover.files;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -22,7 +22,7 @@ public final class LogFile {
     /** The environment variable that names an agent's own log. */
     public static final String VARIABLE = "DROVER_LOG_FILE";
 
-    static final long BYTES_MAX = 16L << 20;
+    public static final long BYTES_MAX = 16L << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(LogFile.class);
     private static final long CHECK_SECONDS = 5;
