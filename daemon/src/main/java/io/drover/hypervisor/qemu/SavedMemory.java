@@ -28,6 +28,8 @@ final class SavedMemory {
     /** QEMU has no "unlimited" value, so this is 1 TiB per second. */
     private static final long NO_LIMIT = 1L << 40;
 
+    private static final int FIRST_TO_LOCK_LATE = 10;
+
     private SavedMemory() {}
 
     /** Pauses the guest, writes its memory and terminates it. On failure, the guest continues as before. */
@@ -110,6 +112,7 @@ final class SavedMemory {
         try {
             guest.setCapability(true, "events");
             copy(guest, "restore", "migrate-incoming", "cat " + folder.memory());
+            lockDisks(guest);
             checkPermit.run();
             folder.setMemoryAside();
             letGo(guest);
@@ -119,6 +122,13 @@ final class SavedMemory {
             throw e;
         }
         folder.dropMemory();
+    }
+
+    /** Since version 10, QEMU would lock the disks only when the guest resumes, which is after the last check. */
+    private static void lockDisks(QemuGuest guest) {
+        if (guest.ask("query-version").path("qemu").path("major").asInt() >= FIRST_TO_LOCK_LATE) {
+            guest.ask("blockdev-set-active", QmpConnection.arguments().put("active", true));
+        }
     }
 
     private static void letGo(QemuGuest guest) {
