@@ -4,6 +4,7 @@ import io.drover.model.NodeId;
 import io.drover.node.guard.GuardPage;
 import io.drover.sim.world.Machine;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /** Host faults other than those of power, network and agent. */
@@ -27,6 +28,8 @@ public final class HostTroubles {
         if (!isHidden) {
             machine.page().setHolding(new GuardPage.Taken(pausing, 1));
             machine.page().setKilling(new GuardPage.Taken(turningOff, 1));
+            // Only a host that has become faster can measure a shorter time.
+            machine.hypervisor().calls().letsGoWithin(pausing.toNanos(), turningOff.toNanos());
         }
         int cycle = machine.powerCycles();
         int life = machine.agent().life();
@@ -64,6 +67,8 @@ public final class HostTroubles {
     }
 
     private static boolean isAtLeast(Optional<GuardPage.Taken> measured, Duration time) {
-        return measured.filter(taken -> taken.time().compareTo(time) >= 0).isPresent();
+        // The guard's page stores microseconds.
+        return measured.filter(taken -> taken.time().compareTo(time.truncatedTo(ChronoUnit.MICROS)) >= 0)
+                .isPresent();
     }
 }

@@ -63,6 +63,11 @@ public final class HypervisorCalls {
         slowestTurnOff = Math.max(slowestTurnOff, turningOff);
     }
 
+    /** Lowers the times of {@link #letsGoIn} to these, where they are longer. */
+    public void letsGoWithin(long pausing, long turningOff) {
+        letsGoIn(Math.min(this.pausing, pausing), Math.min(this.turningOff, turningOff));
+    }
+
     /** Returns the longest time to turn off one guest that was ever set; zero if the host was never slow. */
     public long slowestTurnOff() {
         return slowestTurnOff;

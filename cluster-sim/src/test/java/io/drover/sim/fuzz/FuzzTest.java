@@ -84,6 +84,13 @@ class FuzzTest {
         play(9_930_003_540L, 1);
     }
 
+    /** The agent of a slow host restarts, and the host is cut off before the new agent has joined. */
+    @Test
+    void aSlowHostBeginsToSelfFenceEarlyEvenBeforeItHasJoined() {
+        play(Profile.RELEASES, 10_110_000_536L, 1);
+        play(Profile.RELEASES, 10_110_000_825L, 1);
+    }
+
     /** An agent freezes just before it turns a VM off, and the operator calls the stop off meanwhile. */
     @Test
     void aStopThatAFrozenAgentDeliversLateCountsAsALateCall() {

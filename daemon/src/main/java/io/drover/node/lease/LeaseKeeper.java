@@ -15,6 +15,7 @@ import io.drover.node.port.VoterCalls;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -91,7 +92,10 @@ public final class LeaseKeeper {
         this.access = access;
         this.page = page;
         this.guard = new GuardNotes(page);
-        this.release = new ReleaseEstimate(page);
+        // Guests are polled only after the join, but those of this boot's last agent are running already.
+        this.release = new ReleaseEstimate(
+                page,
+                kept.incarnation() == 0 ? 0 : disk.clustered().map(Set::size).orElse(0));
         this.disk = disk;
         this.kept = kept;
         this.lastIncarnation = kept.lastIncarnation();
@@ -293,6 +297,8 @@ public final class LeaseKeeper {
         // Timers stop while the host is suspended, but the lease keeps running out.
         check();
         learn(desk.voters());
+        // The guard measures too, even while this node has not joined.
+        holder.releaseTakes(release.now());
         vote.judge(holder, loop.nanos());
         if (holder.incarnation() > 0 && !holder.isRevoked()) {
             LeaseHolder asking = holder;

@@ -26,8 +26,10 @@ public final class ReleaseEstimate {
 
     private long knownSince;
 
-    ReleaseEstimate(GuardPage page) {
+    /** Creates an estimate that assumes this many guests until they are polled. */
+    ReleaseEstimate(GuardPage page, int guests) {
         this.page = page;
+        this.guests = guests;
     }
 
     /**

@@ -7,6 +7,7 @@ import io.drover.engine.guard.Deadlines;
 import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.node.guard.GuardPage;
 import io.drover.node.port.VoterCalls;
 import java.io.IOException;
 import java.time.Duration;
@@ -15,6 +16,8 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What happens to a lease and a vote when the agent or the host restarts. */
@@ -45,6 +48,32 @@ class LeaseAcrossRestartsTest extends LeaseKeeperFixture {
         second.joined(5);
         assertThat(second.incarnation()).isEqualTo(5);
         assertThat(second.state(5)).isEqualTo(LeaseState.HELD);
+    }
+
+    @Test
+    void aRestartedAgentAllowsForTheMeasuredTimeToPauseBeforeItHasJoined() throws Exception {
+        held(4);
+        file.setHolding(new GuardPage.Taken(Duration.ofSeconds(3), 1));
+
+        assertThat(leadAfterRestart()).isGreaterThan(Duration.ofSeconds(3));
+    }
+
+    @Test
+    void aRestartedAgentAllowsForItsGuestsBeforeItHasPolledThem() throws Exception {
+        held(4);
+        disk.keepClustered(IntStream.range(0, 200)
+                .mapToObj(i -> new VmId("vm" + i))
+                .collect(Collectors.toCollection(TreeSet::new)));
+
+        assertThat(leadAfterRestart()).isGreaterThan(Duration.ofSeconds(3));
+    }
+
+    /** Returns how long before the end of the lease the guard would pause guests, under an agent that cannot join. */
+    private Duration leadAfterRestart() throws IOException {
+        restart(BOOT);
+        keeper();
+        loop.pass(TERMS.duration());
+        return Duration.ofNanos(deadlines().killAt() - deadlines().holdAt());
     }
 
     @Test

@@ -28,7 +28,7 @@ class ReleaseEstimateTest {
     @BeforeEach
     void open() throws IOException {
         page = DeadlineFile.open(folder.resolve("deadlines"), new BootMark(5L << 40));
-        estimate = new ReleaseEstimate(page);
+        estimate = new ReleaseEstimate(page, 0);
     }
 
     /** Otherwise its lease would be over as soon as the guest executes. */
@@ -46,7 +46,7 @@ class ReleaseEstimateTest {
     @Test
     void whatIsMeasuredOutlivesTheAgent() {
         estimate.pausingTook(new GuardPage.Taken(SLOW, 10));
-        ReleaseEstimate next = new ReleaseEstimate(page);
+        ReleaseEstimate next = new ReleaseEstimate(page, 0);
 
         next.guestsAre(10, QUICK);
 
