@@ -2,6 +2,7 @@ package io.drover.sim.checks;
 
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
+import io.drover.sim.shell.Namesakes;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import java.util.HashMap;
@@ -32,17 +33,17 @@ final class OneNameOneHost extends Invariant {
             boolean isJoining = change.after() instanceof NodeRecord after
                     && !(change.before() instanceof NodeRecord before && before.incarnation() == after.incarnation());
             if (isJoining && change.after() instanceof NodeRecord node) {
-                joined(writer, node);
+                joined(node);
             }
         }
     }
 
-    private void joined(NodeId host, NodeRecord node) {
+    private void joined(NodeRecord node) {
         long before = highest.getOrDefault(node.id(), 0L);
         if (node.incarnation() <= before) {
             broken(node.id() + " joins as incarnation " + node.incarnation() + ", and has been " + before);
         }
-        if (host.equals(node.id())) {
+        if (!Namesakes.isCopy(node.home())) {
             return;
         }
         executions.all().forEach((vm, hosts) -> {
@@ -50,7 +51,7 @@ final class OneNameOneHost extends Invariant {
             if (execution != null
                     && !execution.isLate()
                     && executions.record(vm).isPresent()) {
-                broken(host + " joins under the name of " + node.id() + ", which executes " + vm);
+                broken(node.home().folder() + " joins under the name of " + node.id() + ", which executes " + vm);
             }
         });
     }

@@ -49,11 +49,14 @@ public final class Namesakes {
     /** Returns the unfenced nodes whose names were last held by duplicate agents that have since been stopped. */
     public List<NodeId> ended() {
         return cluster.world().ensemble().truth(RecordKind.NODES).stream()
-                .filter(node -> node.fencing() != FencingState.FENCED
-                        && node.home().folder().startsWith(COPY)
-                        && namesakes.isEmpty())
+                .filter(node -> node.fencing() != FencingState.FENCED && isCopy(node.home()) && namesakes.isEmpty())
                 .map(NodeRecord::id)
                 .toList();
+    }
+
+    /** Returns whether a home is a duplicate agent's. The writer's name cannot tell, because it is the node's own. */
+    public static boolean isCopy(NodeHome home) {
+        return home.folder().startsWith(COPY);
     }
 
     /** Stops all duplicate agents. */

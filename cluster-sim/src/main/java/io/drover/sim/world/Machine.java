@@ -159,6 +159,8 @@ public final class Machine {
         guard.readLastDeadlines();
         wipedDeadlines = latestDeadlines();
         page.begin(1 + powerCycles);
+        // As after a boot, the measurements are gone, and a host that is slower than measured is not covered.
+        hypervisor.calls().letsGoIn(0, 0);
     }
 
     /** Starts the guard, as the agent does when there is none. */

@@ -31,6 +31,12 @@ class DefectsTest {
                 "TAKEN_BEFORE_PROOF",
                 "TRUST_ACKNOWLEDGED_OFF",
                 "NO_VERSION_CHECK_BY_COORDINATOR",
+                "NO_EPOCH_CHECK",
+                "ADDED_VM_IS_TAKEN_TO_BE_OFF",
+                "NAMESAKE_PASSES_FOR_NODE",
+                "REMOVED_NODE_BEGINS_AT_ONE",
+                "UNREADABLE_IS_ABSENT",
+                "PAIR_TAKEN_WITH_ONE_GONE",
                 "SOURCE_RESUMES_BY_ITSELF",
                 "TAKE_BACK_BEFORE_COMMIT",
                 "HOLD_MARK_FORGOTTEN"
