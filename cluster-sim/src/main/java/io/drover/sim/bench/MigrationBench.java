@@ -49,10 +49,11 @@ final class MigrationBench extends Bench {
 
     @Option(
             names = "--tls",
-            description = "Let the cluster and bare QMP use mutual TLS, and compare with a second cluster without it.")
+            description = "Let the cluster and bare QMP use mutual TLS, and compare both with the same without it.")
     private boolean tls;
 
     private final Sample plainWall = new Sample();
+    private final Sample plainBareWall = new Sample();
     private final Sample wall = new Sample();
     private final Sample overhead = new Sample();
     private final Sample copy = new Sample();
@@ -72,15 +73,19 @@ final class MigrationBench extends Bench {
         try (ClusteredGuest guest = ClusteredGuest.start(program(), folder, plan, tls, bandwidth);
                 ClusteredGuest plain =
                         tls ? ClusteredGuest.start(program(), folder.resolve("plain"), plan, false, bandwidth) : null;
-                BareGuest bare = BareGuest.start(plan, folder.resolve("bare"))) {
+                BareGuest bare = BareGuest.start(plan, folder.resolve("bare"));
+                BareGuest plainBare = tls ? BareGuest.start(plan, folder.resolve("plain-bare")) : null) {
             BareGuest.Terms terms = new BareGuest.Terms(
                     guest.downtimeLimit(), bandwidth, Optional.of(guest.keys()).filter(any -> tls));
             // Drover goes first, because it writes QEMU's keys.
             List<Turn> turns = new ArrayList<>();
             turns.add(run -> byDrover(run, guest, figures));
             turns.add(run -> byHand(run, folder.resolve("bare"), bare, terms, figures));
-            if (plain != null) {
-                turns.add(run -> withoutTls(run, plain, figures));
+            if (plain != null && plainBare != null) {
+                BareGuest.Terms open = new BareGuest.Terms(terms.downtimeLimit(), bandwidth, Optional.empty());
+                turns.add(run -> withoutTls("plain", run, plain.move().result().wall(), plainWall, figures));
+                turns.add(run ->
+                        withoutTls("plain-bare", run, plainBare.migrate(open).wall(), plainBareWall, figures));
             }
             for (int run = -warmUp; run < runs; run++) {
                 for (Turn turn : turns) {
@@ -98,12 +103,12 @@ final class MigrationBench extends Bench {
         void take(int run) throws IOException, InterruptedException;
     }
 
-    private void withoutTls(int run, ClusteredGuest guest, RawFile figures) throws IOException, InterruptedException {
-        double took = guest.move().result().wall();
+    private static void withoutTls(String kind, int run, double took, Sample walls, RawFile figures)
+            throws IOException {
         if (run >= 0) {
-            plainWall.add(took);
+            walls.add(took);
         }
-        figures.write(figures.line("plain").put("run", run).put("wall_ms", took));
+        figures.write(figures.line(kind).put("run", run).put("wall_ms", took));
     }
 
     private void byDrover(int run, ClusteredGuest guest, RawFile figures) throws IOException, InterruptedException {
@@ -165,6 +170,10 @@ final class MigrationBench extends Bench {
         row("blackout reported", blackout, bareDowntime);
         row("gap seen by the guest", gap, bareGap);
         if (tls) {
+            row("wall without TLS", plainWall, plainBareWall);
+            out().printf(
+                            "TLS adds %.1f ms to bare QEMU, and %.1f ms to Drover%n",
+                            bareWall.median() - plainBareWall.median(), wall.median() - plainWall.median());
             out().printf(
                             "wall without TLS: %.1f ms; TLS costs %.1f %%%n",
                             plainWall.median(), 100 * (wall.median() / plainWall.median() - 1));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** A stopped agent's lease lasts a minute, and the voters may change several times in that minute. */
 class EarlierLeasesTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(120);
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     private final ClusterModel cluster = ClusterModel.of(3).ticks(1);
