@@ -264,6 +264,12 @@ public final class LeaseHolder {
         return ReleaseTime.room(Duration.ofNanos(shortest), terms);
     }
 
+    /** Whether the host needs longer promises than usual, and the deadline relies on shorter ones. */
+    public boolean isShort() {
+        return wanted().compareTo(terms.duration()) > 0
+                && room.compareTo(ReleaseTime.room(Duration.ofNanos(lengthNanos), terms)) < 0;
+    }
+
     /** Returns when the paused guests are turned off. */
     public long givesUpAt() {
         return endsAt() + terms.keepPaused().toNanos();

@@ -41,7 +41,6 @@ public final class LeaseKeeper {
     private final ReleaseEstimate release;
     private final Disk disk;
     private final Log log;
-    private final NodeObserver observer;
     private final DoubleSupplier chance;
     private final Alarm stateChange;
     private final RenewalCalls renewals;
@@ -100,7 +99,6 @@ public final class LeaseKeeper {
         this.kept = kept;
         this.lastIncarnation = kept.lastIncarnation();
         this.log = log;
-        this.observer = observer;
         this.chance = chance;
         this.renewals = new RenewalCalls(loop, access, log, observer, this::voters);
         this.absence = new PlannedAbsence(loop, this::askAll);
@@ -298,7 +296,7 @@ public final class LeaseKeeper {
         check();
         learn(desk.voters());
         // The guard measures too, even while this node has not joined.
-        holder.releaseTakes(release.now());
+        releaseChanged();
         vote.judge(holder, loop.nanos());
         if (holder.incarnation() > 0 && !holder.isRevoked()) {
             LeaseHolder asking = holder;
@@ -344,18 +342,16 @@ public final class LeaseKeeper {
     private void counted() {
         LeaseMoments own = LeaseMoments.of(holder);
         // Promises to a cleanly stopped agent last a long time, so report when they are no longer relied on.
-        isEarlierOver |= hasJoined && own.state(loop.nanos()) == LeaseState.HELD;
+        // A slow host keeps them until it has a longer promise again, which voters must first write to disk.
+        boolean isEarlierNeeded = holder.isShort() && count.inherited().state(loop.nanos()) == LeaseState.HELD;
+        isEarlierOver |= hasJoined && own.state(loop.nanos()) == LeaseState.HELD && !isEarlierNeeded;
         LeaseMoments inherited = isEarlierOver ? own : count.inherited();
         LeaseMoments before = count.own();
         guard.end(holder, own.orLater(inherited), loop.nanos());
         vote.judge(holder, loop.nanos());
         long votersVersion = isEarlierOver ? holder.votersVersion() : 0;
         count = new LeaseCount(holder.incarnation(), own, inherited, holder.isRevoked(), votersVersion);
-        // Later answers in the same round barely extend the lease.
-        long step = holder.terms().renewEvery().toNanos() / 2;
-        if (before.exists() && own.endsAt() - before.endsAt() > step) {
-            observer.leaseRenewed(Duration.ofNanos(before.endsAt() - loop.nanos()));
-        }
+        renewals.noteExtension(before, own, holder.terms());
         check();
     }
 

@@ -1,6 +1,7 @@
 package io.drover.node.lease;
 
 import io.drover.engine.lease.LeaseHolder;
+import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
 import io.drover.model.RenewalOutcome;
 import io.drover.model.VoterSet;
@@ -56,6 +57,14 @@ final class RenewalCalls {
                 listener.accept(renewed, sentAt);
             }
         });
+    }
+
+    /** Reports a renewal once per round. Later answers in the same round barely extend the lease. */
+    void noteExtension(LeaseMoments before, LeaseMoments now, LeaseTerms terms) {
+        if (before.exists()
+                && now.endsAt() - before.endsAt() > terms.renewEvery().toNanos() / 2) {
+            observer.leaseRenewed(Duration.ofNanos(before.endsAt() - loop.nanos()));
+        }
     }
 
     private VoterCalls.Request request(LeaseHolder asking, boolean isEarlierOver) {
