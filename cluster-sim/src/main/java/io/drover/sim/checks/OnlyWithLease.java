@@ -27,6 +27,12 @@ final class OnlyWithLease extends Invariant {
     /** The latest expiry each node has relied on since its host booted, by its own clock. */
     private final Map<NodeId, Long> latestEnds = new HashMap<>();
 
+    /** Each node's deadline when it was last looked at, by its own clock. */
+    private final Map<NodeId, Long> lastEnds = new HashMap<>();
+
+    /** When each node's deadline last moved forward, in virtual time. */
+    private final Map<NodeId, Long> renewedAt = new HashMap<>();
+
     private boolean areLengthsChanged;
 
     OnlyWithLease(SimCluster cluster, Executions executions, BiConsumer<String, String> report) {
@@ -70,7 +76,7 @@ final class OnlyWithLease extends Invariant {
         Map<NodeId, Long> overdue = new HashMap<>();
         for (Machine machine : cluster.world().machines()) {
             long over = over(machine.id());
-            if (over > killTime && machine.isPowered()) {
+            if (over > killTime && machine.isPowered() && !isEarly(machine, now)) {
                 overdue.put(machine.id(), over);
             }
         }
@@ -87,6 +93,17 @@ final class OnlyWithLease extends Invariant {
                         broken(vm + " executes on " + host + ", whose lease ended " + over / 1_000_000 + " ms ago");
                     }
                 }));
+    }
+
+    /**
+     * Returns whether a slow host is still within its last promise and the kill time. It sets its own deadline before
+     * that, and may overrun it if its voters have not granted a longer lease.
+     */
+    private boolean isEarly(Machine machine, long now) {
+        Long renewed = renewedAt.get(machine.id());
+        return machine.hypervisor().calls().isSlowToLetGo()
+                && renewed != null
+                && now - renewed <= cluster.terms().duration().toNanos() + killTime;
     }
 
     /** A slow host begins to self-fence earlier, but it cannot turn a guest off before a hung call has started it. */
@@ -110,6 +127,10 @@ final class OnlyWithLease extends Invariant {
             return Long.MAX_VALUE;
         }
         latestEnds.merge(host, killAt.get(), Math::max);
+        Long before = lastEnds.put(host, killAt.get());
+        if (before == null || killAt.get() > before) {
+            renewedAt.put(host, cluster.world().kernel().now());
+        }
         if (areLengthsChanged && machine.page().read().isEmpty()) {
             // The disk is lost, and the guard may not have had time to learn of the shorter lease.
             return Long.MIN_VALUE;

@@ -90,12 +90,6 @@ class FuzzTest {
         play(Profile.RELEASES, 10_110_000_536L, 1);
     }
 
-    /** The agent of a slow host rejoins, and freezes after its first promises, which have only the usual length. */
-    @Test
-    void aSlowHostKeepsItsEarlierLeaseUntilTheNewOneIsLongEnough() {
-        play(Profile.RELEASES, 10_300_000_375L, 1);
-    }
-
     /** An agent freezes just before it turns a VM off, and the operator calls the stop off meanwhile. */
     @Test
     void aStopThatAFrozenAgentDeliversLateCountsAsALateCall() {

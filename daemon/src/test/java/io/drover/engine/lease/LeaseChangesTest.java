@@ -62,6 +62,20 @@ class LeaseChangesTest {
     }
 
     @Test
+    void aSlowHostIsShortOfTimeUntilAMajorityHasPromisedAsMuchAsItWants() {
+        holder.granted(A, 0);
+        holder.granted(B, 0);
+        assertThat(holder.isShort()).isFalse();
+
+        holder.releaseTakes(new ReleaseTime(Duration.ofSeconds(10), Duration.ZERO));
+        holder.granted(A, 0, holder.wanted());
+        assertThat(holder.isShort()).isTrue();
+
+        holder.granted(B, 0, holder.wanted());
+        assertThat(holder.isShort()).isFalse();
+    }
+
+    @Test
     void promisesCountAtOnceWhereFewerVotersNeedFewerOfThem() {
         LeaseHolder ofFour = new LeaseHolder(7, TERMS, set(3, A, B, C, D));
         ofFour.granted(A, 0);
