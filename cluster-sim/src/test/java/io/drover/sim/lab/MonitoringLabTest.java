@@ -229,7 +229,9 @@ class MonitoringLabTest {
         // The sender dies, and then the coordinator, which takes the quorum with it.
         lab.crash("node1");
         String coordinator = lab.awaitStatus(
-                        "a coordinator", status -> !status.getCoordinator().equals("node1"))
+                        "a coordinator",
+                        status -> !status.getCoordinator().isEmpty()
+                                && !status.getCoordinator().equals("node1"))
                 .getCoordinator();
         awaitTold("+node_down/node1");
         lab.crash(coordinator);
