@@ -50,7 +50,7 @@ public final class SettingNames {
      * @param values the new values by name; an empty value means the default
      * @throws IllegalArgumentException if a setting is unknown or its value is invalid
      */
-    static ClusterSettings with(ClusterSettings settings, Map<String, String> values) {
+    public static ClusterSettings with(ClusterSettings settings, Map<String, String> values) {
         ClusterSettingsRecord usual = SettingsCodec.toProto(ClusterSettings.DEFAULTS);
         ClusterSettingsRecord.Builder next = SettingsCodec.toProto(settings).toBuilder();
         Set<String> given = new HashSet<>();

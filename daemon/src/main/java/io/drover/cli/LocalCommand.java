@@ -19,7 +19,9 @@ import io.drover.cli.shell.Sizes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +89,14 @@ final class LocalCommand {
         private Long guestMemory = DEFAULT_GUEST_MEMORY;
 
         @Option(
+                names = "--set",
+                paramLabel = "NAME=VALUE",
+                description =
+                        "A setting of the cluster, as for 'drover config set', in force before any guest is added."
+                                + " May be repeated.")
+        private List<String> assignments = new ArrayList<>();
+
+        @Option(
                 names = "--directory",
                 paramLabel = "DIR",
                 description = "Where everything is kept. Default: .drover/local in the home folder.")
@@ -121,6 +131,7 @@ final class LocalCommand {
                     basePort,
                     guests,
                     guestMemory,
+                    settings(),
                     startTimeout);
             LocalCluster.Up up = new LocalCluster(program().surroundings(), program()::note)
                     .up(wish, (folder, name) -> Drover.services().prepareGuest(folder, name));
@@ -144,6 +155,20 @@ final class LocalCommand {
                     "--base-port",
                     basePort,
                     "0, or " + LEAST_PORT + " to " + GREATEST_BASE_PORT);
+        }
+
+        private Map<String, String> settings() {
+            Map<String, String> values = SettingArguments.of(assignments);
+            try {
+                Drover.services().checkSettings(values);
+            } catch (IllegalArgumentException e) {
+                throw CommandException.of(
+                        ExitCode.USAGE,
+                        "--set: " + e.getMessage(),
+                        "nothing was started",
+                        "see: drover local up --help");
+            }
+            return values;
         }
 
         private static void require(boolean right, String option, Object value, String expected) {

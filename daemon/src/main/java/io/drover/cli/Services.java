@@ -4,6 +4,7 @@ import io.drover.tls.TlsFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -48,6 +49,13 @@ public interface Services {
      * @throws IllegalArgumentException if the file is invalid; the message says why
      */
     LocalAgent readAgent(Path config);
+
+    /**
+     * Checks values for the settings of a new cluster.
+     *
+     * @throws IllegalArgumentException if a setting is unknown or its value is invalid; the message says why
+     */
+    void checkSettings(Map<String, String> values);
 
     /** What became of the test message to one target or log. */
     record TestMessage(String target, Optional<String> failure) {}

@@ -1,12 +1,15 @@
 package io.drover.runtime;
 
+import io.drover.api.SettingNames;
 import io.drover.cli.Services;
 import io.drover.config.ConfigFile;
 import io.drover.hypervisor.qemu.GuestImage;
+import io.drover.model.ClusterSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 
 /** Connects the CLI to the packages that do the work, which it must not depend on. */
 public final class DroverServices implements Services {
@@ -43,6 +46,11 @@ public final class DroverServices implements Services {
     @Override
     public LocalAgent readAgent(Path config) {
         return AgentProcess.describe(config);
+    }
+
+    @Override
+    public void checkSettings(Map<String, String> values) {
+        SettingNames.with(ClusterSettings.DEFAULTS, values);
     }
 
     @Override

@@ -71,6 +71,16 @@ class LocalCommandTest {
     }
 
     @Test
+    void aBadSettingIsRefusedAndNothingIsStarted() {
+        refused("local up --set lease.duration", "'lease.duration' (expected: NAME=VALUE)");
+        refused("local up --set lease.duraton=9s", "--set: setting 'lease.duraton': unknown");
+        refused("local up --set lease.duration=soon", "--set: lease.duration: ");
+        refused("local up --set lease.duration=1s", "lease.duration");
+        refused("local up --set retryDelay=1s --set retryDelay=2s", "is given twice");
+        assertThat(home.resolve(".drover")).doesNotExist();
+    }
+
+    @Test
     void aBusyPortIsNamedAndNothingIsStarted() throws IOException {
         try (ServerSocket busy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             int base = busy.getLocalPort() - 202;

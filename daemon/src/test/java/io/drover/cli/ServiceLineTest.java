@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToIntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +68,11 @@ class ServiceLineTest {
             @Override
             public LocalAgent readAgent(Path config) {
                 return fail("nobody was to be asked");
+            }
+
+            @Override
+            public void checkSettings(Map<String, String> values) {
+                fail("no settings were given");
             }
 
             @Override

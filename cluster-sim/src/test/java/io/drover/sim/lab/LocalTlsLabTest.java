@@ -24,11 +24,13 @@ class LocalTlsLabTest {
     @Test
     void onlyItsOwnerReachesALocalClusterWithTls(@TempDir Path stranger) throws IOException {
         try {
-            Command.Result up = drover(home, "local up --tls --nodes 1 --hypervisor sim --base-port 0 -o json");
+            Command.Result up = drover(
+                    home, "local up --tls --nodes 1 --hypervisor sim --base-port 0 --set lease.duration=20s -o json");
             assertThat(up.code()).as(up.all()).isZero();
             String agent = new ObjectMapper().readTree(up.out()).at("/agents/0").asText();
 
             assertThat(drover(home, "upgrade status").out()).startsWith("feature level " + FeatureLevel.NEWEST);
+            assertThat(drover(home, "config get lease.duration").out()).containsPattern("20 ?s");
             assertThat(drover(stranger, "node list --timeout 2s --agents " + agent)
                             .code())
                     .isNotZero();

@@ -6,8 +6,6 @@ import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.cli.shell.Surroundings;
 import io.drover.proto.v1.GetStatusResponse;
-import io.drover.proto.v1.LeaseState;
-import io.drover.proto.v1.NodeState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,14 +15,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /** Starts a local cluster. If startup fails or is interrupted, stops the processes it has started. */
 public final class LocalCluster {
-    private static final Set<LeaseState> WITHOUT_LEASE =
-            Set.of(LeaseState.LEASE_STATE_NONE, LeaseState.LEASE_STATE_ENDING, LeaseState.LEASE_STATE_GIVEN_UP);
-
     private static final int LINES_OF_LOG = 5;
     private static final int GREATEST_LOG_TAIL = 64 << 10;
 
@@ -45,6 +39,7 @@ public final class LocalCluster {
      * @param basePort as for {@link Ports#choose}
      * @param guests number of guests to create
      * @param guestMemory bytes per guest
+     * @param settings cluster settings by name, already checked
      * @param patience the startup timeout for the cluster, and again for its guests
      */
     public record Wish(
@@ -57,6 +52,7 @@ public final class LocalCluster {
             int basePort,
             int guests,
             long guestMemory,
+            Map<String, String> settings,
             Duration patience) {
         /** The port ranges of two services leave one digit for the node number. */
         public static final int GREATEST_NODES = 9;
@@ -196,36 +192,17 @@ public final class LocalCluster {
 
     private Up complete(Wish wish, GuestImages images, LocalPlan plan, AgentList agents) throws IOException {
         try (ClusterClient client = new ClusterClient(agents, wish.patience, notes)) {
-            ClusterPoller waiting =
-                    new ClusterPoller("the local cluster", client::status, wish.patience, () -> failIfDead(plan));
-            waiting.until(status -> notUp(status, plan.nodes().size()));
-            notes.accept("the cluster is quorate");
+            LocalStartup startup = new LocalStartup(
+                    client, surroundings.account(), wish.settings, wish.patience, () -> failIfDead(plan), notes);
+            startup.awaitNodes(plan.nodes().size());
             if (wish.guests > 0) {
-                new LocalGuests(client, plan, surroundings.account()).create(wish.guests, wish.guestMemory, images);
-                waiting.until(LocalGuests::notRunning);
-                notes.accept("its guests run");
+                startup.runGuests(
+                        new LocalGuests(plan).prepare(wish.guests, wish.guestMemory, images),
+                        plan.withGuests().stream().map(LocalNode::name).toList());
             }
             List<String> pages = plan.nodes().stream().map(plan::pageOf).toList();
-            return new Up(plan.directory(), agents, pages, client.status());
+            return new Up(plan.directory(), agents, pages, startup.finish());
         }
-    }
-
-    private static Optional<String> notUp(GetStatusResponse status, int nodes) {
-        long up = status.getNodesList().stream()
-                .filter(node -> node.getState() == NodeState.NODE_STATE_UP)
-                .count();
-        Optional<String> closed = status.getNodesList().stream()
-                .filter(node -> WITHOUT_LEASE.contains(node.getLease()) || node.getClosedForCount() > 0)
-                .filter(node -> !node.getWitness())
-                .map(node -> node.getName() + " can be given no VMs yet")
-                .findFirst();
-        if (!status.getQuorate()) {
-            return Optional.of("no quorum yet");
-        }
-        if (status.getCoordinator().isEmpty()) {
-            return Optional.of("no coordinator yet");
-        }
-        return up < nodes ? Optional.of(up + " of " + nodes + " nodes are Up") : closed;
     }
 
     private void failIfDead(LocalPlan plan) {

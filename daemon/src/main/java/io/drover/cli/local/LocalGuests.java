@@ -17,6 +17,7 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -28,29 +29,30 @@ final class LocalGuests {
     private static final int RESTARTS = 3;
     private static final long EMULATED_MEMORY = 1L << 30;
 
-    private final ClusterClient client;
     private final LocalPlan plan;
-    private final String account;
 
-    LocalGuests(ClusterClient client, LocalPlan plan, String account) {
-        this.client = client;
+    LocalGuests(LocalPlan plan) {
         this.plan = plan;
-        this.account = account;
     }
 
-    /** Creates and starts guests, spread across the nodes. */
-    void create(int count, long memory, GuestImages images) throws IOException {
-        List<LocalNode> nodes = plan.withGuests();
-        for (int i = 0; i < count; i++) {
-            VmSpec spec = plan.hyperv() ? emulated(i + 1) : spec("vm" + (i + 1), memory, images);
-            AddVmRequest request = AddVmRequest.newBuilder()
-                    .setContext(context(account))
-                    .setSpec(spec)
-                    .setNode(nodes.get(i % nodes.size()).name())
-                    .setDesired(DesiredState.DESIRED_STATE_RUNNING)
-                    .build();
-            client.write(stub -> stub.addVm(request));
+    /** Writes the guests' files, and describes the guests. */
+    List<VmSpec> prepare(int count, long memory, GuestImages images) throws IOException {
+        List<VmSpec> guests = new ArrayList<>();
+        for (int number = 1; number <= count; number++) {
+            guests.add(plan.hyperv() ? emulated(number) : spec("vm" + number, memory, images));
         }
+        return guests;
+    }
+
+    /** Adds a guest to the cluster, to be started on this node. */
+    static void add(ClusterClient client, String account, VmSpec guest, String node) {
+        AddVmRequest request = AddVmRequest.newBuilder()
+                .setContext(context(account))
+                .setSpec(guest)
+                .setNode(node)
+                .setDesired(DesiredState.DESIRED_STATE_RUNNING)
+                .build();
+        client.write(stub -> stub.addVm(request));
     }
 
     /** Turns off every guest that is not already off. */
@@ -132,7 +134,7 @@ final class LocalGuests {
         return disk;
     }
 
-    private static RequestContext context(String account) {
+    static RequestContext context(String account) {
         return RequestContext.newBuilder()
                 .setActor(account)
                 .setReason("local cluster")

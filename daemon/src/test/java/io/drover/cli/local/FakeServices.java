@@ -2,15 +2,19 @@ package io.drover.cli.local;
 
 import io.drover.cli.FakeCluster;
 import io.drover.cli.Services;
+import io.drover.model.FeatureLevel;
 import io.drover.proto.v1.ClusterHealth;
+import io.drover.proto.v1.ClusterSettingsRecord;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.NodeStatus;
+import io.drover.runtime.DroverServices;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -63,6 +67,11 @@ public final class FakeServices implements Services {
     }
 
     @Override
+    public void checkSettings(Map<String, String> values) {
+        new DroverServices().checkSettings(values);
+    }
+
+    @Override
     public List<TestMessage> testNotifications(Path config) {
         return List.of();
     }
@@ -101,6 +110,7 @@ public final class FakeServices implements Services {
                 .setCluster("local")
                 .setHealth(ClusterHealth.CLUSTER_HEALTH_HEALTHY)
                 .setQuorate(true)
+                .setSettings(ClusterSettingsRecord.newBuilder().setFeatureLevel(FeatureLevel.NEWEST))
                 .setCoordinator("node1");
         for (String name : List.of("node1", "node2")) {
             if (Files.exists(config.resolveSibling(name + ".yaml"))) {
