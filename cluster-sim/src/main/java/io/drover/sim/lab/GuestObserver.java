@@ -1,25 +1,22 @@
 package io.drover.sim.lab;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
  * Tails the serial logs of all guests under a directory and records when each tick arrives. A guest prints a counter on
  * every tick, so the gap between consecutive ticks is what the guest experienced: across a migration, its blackout.
- * Output written before the observation starts is ignored.
+ * Output written before the observation starts is ignored. An observer that gets no processor for a while measures less
+ * exactly, and says so, but it sees the same ticks and moves.
  *
- * <p>Not thread-safe.
+ * <p>Observes once. Not thread-safe.
  */
 public final class GuestObserver {
     /** Interval between scans for new log files, which are read from the start. */
@@ -30,7 +27,9 @@ public final class GuestObserver {
 
     private final Path root;
     private final Map<Path, Log> logs = new TreeMap<>();
-    private final Map<String, Track> tracks = new TreeMap<>();
+    private final Map<String, TickTrack> tracks = new TreeMap<>();
+    private final byte[] buffer = new byte[64 << 10];
+    private long scannedAt;
 
     /** Watches every {@code <node>/guests/<vm>/serial-N.log} under a directory. */
     public GuestObserver(Path root) {
@@ -43,34 +42,50 @@ public final class GuestObserver {
      * @throws UncheckedIOException if a log cannot be read
      */
     public TickObservation observe(BooleanSupplier stop) {
-        scan(true);
-        long nextScan = System.nanoTime() + RESCAN_NANOS;
-        while (!stop.getAsBoolean() && !Thread.currentThread().isInterrupted()) {
-            logs.values().forEach(this::read);
-            if (System.nanoTime() >= nextScan) {
-                scan(false);
-                nextScan = System.nanoTime() + RESCAN_NANOS;
+        try {
+            scannedAt = System.nanoTime();
+            scan(true);
+            while (!stop.getAsBoolean() && !Thread.currentThread().isInterrupted()) {
+                if (System.nanoTime() - scannedAt >= RESCAN_NANOS) {
+                    catchUp();
+                } else {
+                    logs.values().forEach(this::read);
+                }
+                LockSupport.parkNanos(PAUSE_NANOS);
             }
-            java.util.concurrent.locks.LockSupport.parkNanos(PAUSE_NANOS);
+            // The first reads the last lines, and the second judges them.
+            catchUp();
+            catchUp();
+            return new TickObservation(
+                    tracks.values().stream().map(TickTrack::result).toList());
+        } finally {
+            logs.values().forEach(Log::close);
         }
+    }
+
+    /** Judges the lines read so far, after a look at every log has brought in all that was written before them. */
+    private void catchUp() {
+        long began = System.nanoTime();
+        scan(false);
         logs.values().forEach(this::read);
-        return new TickObservation(tracks.values().stream().map(Track::result).toList());
+        tracks.values().forEach(track -> track.judgeLinesReadBy(began));
     }
 
     private void scan(boolean first) {
+        long began = System.nanoTime();
         SerialLogs.below(root, 5).stream()
                 .filter(file -> !logs.containsKey(file))
                 .forEach(file -> logs.put(file, open(file, first)));
+        scannedAt = began;
     }
 
     private Log open(Path file, boolean skipPast) {
-        String vm = root.relativize(file)
-                .getName(root.relativize(file).getNameCount() - 2)
-                .toString();
+        String vm = file.getName(file.getNameCount() - 2).toString();
         try {
-            FileChannel channel = FileChannel.open(file, StandardOpenOption.READ);
-            long begin = skipPast ? channel.size() : 0;
-            return new Log(tracks.computeIfAbsent(vm, Track::new), channel, begin);
+            RandomAccessFile input = new RandomAccessFile(file.toFile(), "r");
+            input.seek(skipPast ? input.length() : 0);
+            return new Log(
+                    file, input, tracks.computeIfAbsent(vm, TickTrack::new).addCopy(), scannedAt);
         } catch (IOException e) {
             throw new UncheckedIOException("serial log " + file, e);
         }
@@ -78,109 +93,56 @@ public final class GuestObserver {
 
     private void read(Log log) {
         try {
-            if (log.channel.size() < log.position) {
+            long began = System.nanoTime();
+            if (log.input.length() < log.input.getFilePointer()) {
                 // The agent has rotated it.
-                log.position = 0;
+                log.input.seek(0);
             }
-            log.buffer.clear();
-            int count = log.channel.read(log.buffer, log.position);
-            if (count > 0) {
-                log.position += count;
-                String text = new String(log.buffer.array(), 0, count, StandardCharsets.US_ASCII);
-                log.take(text, System.nanoTime());
-            }
+            int count;
+            do {
+                count = log.input.read(buffer);
+                log.take(buffer, count, System.nanoTime());
+            } while (count == buffer.length);
+            log.exhaustedAt = began;
         } catch (IOException e) {
-            throw new UncheckedIOException("serial log of " + log.track.vm, e);
+            throw new UncheckedIOException("serial log " + log.file, e);
         }
     }
 
     /** A log file being tailed. */
     private static final class Log {
-        private final Track track;
-        private final FileChannel channel;
-        private final ByteBuffer buffer = ByteBuffer.allocate(64 << 10);
+        private final Path file;
+        private final RandomAccessFile input;
+        private final TickTrack.Copy copy;
         private final StringBuilder line = new StringBuilder();
-        private long position;
 
-        Log(Track track, FileChannel channel, long position) {
-            this.track = track;
-            this.channel = channel;
-            this.position = position;
+        /** Whatever is still unread was written after this time. */
+        private long exhaustedAt;
+
+        Log(Path file, RandomAccessFile input, TickTrack.Copy copy, long exhaustedAt) {
+            this.file = file;
+            this.input = input;
+            this.copy = copy;
+            this.exhaustedAt = exhaustedAt;
         }
 
-        void take(String text, long now) {
-            for (int i = 0; i < text.length(); i++) {
-                char c = text.charAt(i);
-                if (c != '\n') {
-                    line.append(c);
+        void take(byte[] bytes, int count, long now) {
+            for (int i = 0; i < count; i++) {
+                if (bytes[i] != '\n') {
+                    line.append((char) bytes[i]);
                     continue;
                 }
-                track.line(this, line.toString(), now);
+                copy.add(line.toString(), exhaustedAt, now);
                 line.setLength(0);
             }
         }
-    }
 
-    /** One guest, across all its logs. */
-    private static final class Track {
-        private final String vm;
-        private final List<TickObservation.Move> moves = new ArrayList<>();
-        private long ticks;
-        private long last = -1;
-        private long lastAt;
-        private Log lastLog;
-        private long longestElsewhere;
-        private int boots;
-        private int repeated;
-        private int lost;
-
-        @SuppressWarnings("NullAway.Init") // there is no log before the first tick
-        Track(String vm) {
-            this.vm = vm;
-        }
-
-        void line(Log log, String line, long now) {
-            if (line.equals("BOOT")) {
-                boots++;
-                last = -1;
-                return;
-            }
-            long counter = counter(line);
-            if (counter < 0) {
-                return;
-            }
-            ticks++;
-            if (last >= 0) {
-                compare(log, counter, now);
-            }
-            last = counter;
-            lastAt = now;
-            lastLog = log;
-        }
-
-        private void compare(Log log, long counter, long now) {
-            long gap = now - lastAt;
-            if (counter <= last) {
-                repeated++;
-            } else if (log != lastLog) {
-                // A line split across two logs is incomplete in both, so one tick may be missed.
-                moves.add(new TickObservation.Move(last, counter, gap));
-            } else {
-                lost += (int) Math.max(0, counter - last - 1);
-                longestElsewhere = Math.max(longestElsewhere, gap);
-            }
-        }
-
-        private static long counter(String line) {
+        void close() {
             try {
-                return line.length() >= 8 ? Long.parseLong(line.substring(0, 8), 16) : -1;
-            } catch (NumberFormatException e) {
-                return -1;
+                input.close();
+            } catch (IOException e) {
+                throw new UncheckedIOException("serial log " + file, e);
             }
-        }
-
-        TickObservation.Guest result() {
-            return new TickObservation.Guest(vm, ticks, boots, repeated, lost, longestElsewhere, moves);
         }
     }
 }

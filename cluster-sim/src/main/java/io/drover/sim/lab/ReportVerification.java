@@ -28,7 +28,7 @@ public record ReportVerification(List<Row> rows) {
      * @param reported the longest blackout that Drover reports
      * @param measured the longest gap in the guest's counting across a move
      * @param tolerance allowed measurement error: the ticks on either side of the move, plus the guest's longest gap
-     *     outside moves
+     *     outside moves, plus the longest that the observer looked away during a move
      * @param faults problems found, if any
      */
     public record Row(
@@ -88,7 +88,8 @@ public record ReportVerification(List<Row> rows) {
             faults.add("it shows " + guest.moves().size() + " moves, Drover reports " + steps.size());
         }
         Duration reported = Duration.ZERO;
-        Duration tolerance = Duration.ofNanos(guest.longestElsewhereNanos());
+        Duration tolerance = tick.multipliedBy(2).plusNanos(guest.longestElsewhereNanos());
+        long unwatchedNanos = 0;
         for (int i = 0; i < Math.min(steps.size(), guest.moves().size()); i++) {
             Duration blackout = duration(steps.get(i));
             reported = TimeOrder.longer(reported, blackout);
@@ -96,7 +97,8 @@ public record ReportVerification(List<Row> rows) {
             if (move.after() - move.before() > 2) {
                 faults.add("ticks " + (move.before() + 1) + " to " + (move.after() - 1) + " are missing");
             }
-            Duration allowed = blackout.plus(tick.multipliedBy(2)).plus(tolerance);
+            unwatchedNanos = Math.max(unwatchedNanos, move.unwatchedNanos());
+            Duration allowed = blackout.plus(tolerance).plusNanos(move.unwatchedNanos());
             if (Duration.ofNanos(move.gapNanos()).compareTo(allowed) > 0) {
                 faults.add("it stood still for " + millis(Duration.ofNanos(move.gapNanos())) + ", reported "
                         + millis(blackout));
@@ -107,7 +109,7 @@ public record ReportVerification(List<Row> rows) {
                 guest.moves().size(),
                 reported,
                 Duration.ofNanos(guest.longestMoveNanos()),
-                tolerance.plus(tick.multipliedBy(2)),
+                tolerance.plusNanos(unwatchedNanos),
                 faults);
     }
 

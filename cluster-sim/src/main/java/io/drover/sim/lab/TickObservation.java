@@ -42,8 +42,10 @@ public record TickObservation(List<Guest> guests) {
      * @param before the last tick in the old log
      * @param after the first complete tick in the new log
      * @param gapNanos time between their arrivals
+     * @param unwatchedNanos how long the first tick in the new log may have waited for the observer, and so by how much
+     *     the gap may be too long
      */
-    public record Move(long before, long after, long gapNanos) {}
+    public record Move(long before, long after, long gapNanos, long unwatchedNanos) {}
 
     public Optional<Guest> guest(String vm) {
         return guests.stream().filter(guest -> guest.vm().equals(vm)).findFirst();
