@@ -1,6 +1,7 @@
 package io.drover.sim;
 
 import io.drover.sim.bench.BenchCommand;
+import io.drover.sim.client.ClientCommand;
 import io.drover.sim.hyperv.HypervHostsCommand;
 import io.drover.sim.lab.LabCommand;
 import io.drover.sim.lab.ObserveCommand;
@@ -25,6 +26,7 @@ import picocli.CommandLine.Command;
             LabCommand.class,
             ObserveCommand.class,
             VerifyCommand.class,
+            ClientCommand.class,
             BenchCommand.class,
             HypervHostsCommand.class
         },
