@@ -67,8 +67,8 @@ hypervisor:
   binary: qemu-system-x86_64
   # Folder for the sockets, logs and definitions of this node's guests. Required.
   directory: /var/lib/drover/qemu
-  # tcg (works everywhere) or kvm (fast). Default: tcg
-##  accelerator: kvm
+  # kvm (fast), tcg (emulation, works everywhere) or auto (kvm where it works). Default: tcg
+  accelerator: auto
   # Address for incoming migrations. Default: the host of advertisedGrpc
   migrationHost: hv1.example
   # Total memory available to guests. Default: the machine's memory

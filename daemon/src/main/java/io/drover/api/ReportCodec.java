@@ -79,6 +79,7 @@ public final class ReportCodec {
                 .setReadsStepPages(report.featureLevel() >= FeatureLevel.STEP_PAGES)
                 .setFeatureLevel(report.featureLevel())
                 .setKeepsSavedGuests(report.keepsSavedGuests())
+                .setTransport(report.transport())
                 .setLeaseVoterSetVersion(report.leaseVotersVersion())
                 .setVoters(PolicyCodec.toProto(report.voters()));
         message.addAllClosedFor(report.closedFor());
@@ -163,7 +164,8 @@ public final class ReportCodec {
                 Math.max(FeatureLevel.FIRST, message.getFeatureLevel()),
                 message.hasVoters() ? PolicyCodec.fromProto(message.getVoters()) : VoterSet.NONE,
                 message.getLeaseVoterSetVersion(),
-                message.getKeepsSavedGuests());
+                message.getKeepsSavedGuests(),
+                message.getTransport());
     }
 
     private static GuestReport fromProto(io.drover.proto.v1.GuestReport message) {

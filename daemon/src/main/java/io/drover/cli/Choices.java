@@ -8,6 +8,7 @@ import io.drover.proto.v1.FailbackMode;
 import io.drover.proto.v1.MoveKind;
 import io.drover.proto.v1.RuleScope;
 import io.drover.proto.v1.VmPriority;
+import java.io.File;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -196,7 +197,19 @@ final class Choices {
                 throw new TypeConversionException(
                         "disk '" + text + "' (expected: PATH or PATH:FORMAT, where FORMAT is raw, qcow2 or vhdx)");
             }
-            return Disk.newBuilder().setPath(path).setFormat(format).build();
+            return Disk.newBuilder()
+                    .setPath(asHostsSeeIt(path))
+                    .setFormat(format)
+                    .build();
+        }
+
+        /** An agent would look for a relative path in its own folder. */
+        private static String asHostsSeeIt(String path) {
+            File file = new File(path);
+            boolean isRelative = !file.isAbsolute() && !path.startsWith("/");
+            return isRelative && file.isFile()
+                    ? file.toPath().toAbsolutePath().normalize().toString()
+                    : path;
         }
 
         private static String formatOf(String path) {

@@ -57,6 +57,25 @@ public interface Services {
      */
     void checkSettings(Map<String, String> values);
 
+    /** A guest's serial port on this host. */
+    interface SerialConsole {
+        /**
+         * Connects the process's input and output to it, until the person or the guest leaves.
+         *
+         * @param isTerminal whether the input is a terminal
+         * @return whether the guest is still here
+         * @throws io.drover.model.ProblemException if it is in use or cannot be reached
+         */
+        boolean attach(boolean isTerminal);
+    }
+
+    /**
+     * Returns a VM's console, or empty if the agent of a valid configuration file does not run it under QEMU.
+     *
+     * @throws io.drover.model.ProblemException if this account may not look
+     */
+    Optional<SerialConsole> console(Path config, String vm);
+
     /** What became of the test message to one target or log. */
     record TestMessage(String target, Optional<String> failure) {}
 

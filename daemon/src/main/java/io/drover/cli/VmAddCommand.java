@@ -8,6 +8,7 @@ import io.drover.cli.output.VmDetails;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.cli.shell.Sizes;
+import io.drover.model.FeatureLevel;
 import io.drover.model.text.NameMatch;
 import io.drover.model.text.NearMiss;
 import io.drover.model.text.SizeText;
@@ -16,6 +17,7 @@ import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.Disk;
 import io.drover.proto.v1.FailbackMode;
+import io.drover.proto.v1.MachineSpec;
 import io.drover.proto.v1.VmPriority;
 import io.drover.proto.v1.VmSpec;
 import java.nio.file.Path;
@@ -44,6 +46,11 @@ final class VmAddCommand extends WriteCommand.OfVm {
             "cpus",
             "disk",
             "network",
+            "mac",
+            "machine",
+            "processor",
+            "firmware",
+            "disk-bus",
             "priority",
             "preferred",
             "possible",
@@ -72,8 +79,38 @@ final class VmAddCommand extends WriteCommand.OfVm {
             description = "A disk as the hosts see it, raw, qcow2 or vhdx; may be repeated.")
     private @Nullable List<String> disks;
 
-    @Option(names = "--network", paramLabel = "SWITCH", description = "A virtual switch; may be repeated.")
+    @Option(
+            names = "--network",
+            paramLabel = "SWITCH",
+            description = "A virtual switch, on QEMU a Linux bridge; may be repeated.")
     private @Nullable List<String> networks;
+
+    @Option(
+            names = "--mac",
+            paramLabel = "ADDRESS",
+            description = "QEMU: the MAC address for each --network, in their order. Default: a new one.")
+    private @Nullable List<String> macAddresses;
+
+    @Option(
+            names = "--machine",
+            paramLabel = "TYPE",
+            description = "QEMU: a versioned machine type, such as pc-q35-7.2. Default: pc-i440fx-7.2.")
+    private @Nullable String machineType;
+
+    @Option(
+            names = "--processor",
+            paramLabel = "MODEL",
+            description = "QEMU: a processor model that all its hosts have. Default: Nehalem, which is x86-64-v2.")
+    private @Nullable String processor;
+
+    @Option(names = "--firmware", paramLabel = "KIND", description = "QEMU: bios or uefi. Default: bios.")
+    private @Nullable String firmware;
+
+    @Option(
+            names = "--disk-bus",
+            paramLabel = "BUS",
+            description = "QEMU: virtio, or ide for a guest without virtio drivers. Default: virtio.")
+    private @Nullable String diskBus;
 
     @Option(
             names = "--priority",
@@ -135,7 +172,7 @@ final class VmAddCommand extends WriteCommand.OfVm {
         DesiredState desired =
                 converted("state", state, new Choices.State()).orElse(DesiredState.DESIRED_STATE_RUNNING);
         AddVmRequest.Builder request = AddVmRequest.newBuilder()
-                .setSpec(spec)
+                .setSpec(withMachine(spec, client))
                 .setNode(owner)
                 .setDesired(desired)
                 .setConfirmedOff(confirmedOff);
@@ -190,6 +227,21 @@ final class VmAddCommand extends WriteCommand.OfVm {
                 .setBootImage(one("boot-image", bootImage).orElse(""))
                 .setHypervisorId(one("hypervisor-id", hypervisorId).orElse(""))
                 .build();
+    }
+
+    /** Without options, a guest that boots from a disk gets the default machine as soon as the cluster can store it. */
+    private VmSpec withMachine(VmSpec spec, ClusterClient client) {
+        MachineSpec machine = MachineSpec.newBuilder()
+                .setType(one("machine", machineType).orElse(""))
+                .setProcessor(one("processor", processor).orElse(""))
+                .setFirmware(one("firmware", firmware).orElse(""))
+                .setDiskBus(one("disk-bus", diskBus).orElse(""))
+                .addAllMacAddresses(many("mac", macAddresses))
+                .build();
+        boolean bootsFromDisk = spec.getDisksCount() > 0 && spec.getBootImage().isEmpty();
+        boolean isSent = !machine.equals(MachineSpec.getDefaultInstance())
+                || (bootsFromDisk && client.status().getSettings().getFeatureLevel() >= FeatureLevel.MACHINES);
+        return isSent ? spec.toBuilder().setMachine(machine).build() : spec;
     }
 
     private List<Disk> disks() {

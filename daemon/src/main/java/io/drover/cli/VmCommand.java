@@ -35,6 +35,7 @@ import picocli.CommandLine.Parameters;
             VmCommand.Remove.class,
             VmSetCommand.class,
             VmExplainCommand.class,
+            VmConsoleCommand.class,
             VmCommand.Start.class,
             VmCommand.Stop.class,
             VmCommand.Migrate.class,
@@ -141,7 +142,7 @@ final class VmCommand {
             description = {
                 "Moves a running VM to another node, by live migration by default.",
                 "The VMs that an enforced rule keeps together with it move too.",
-                "With --with-storage or --disk its files move, with Hyper-V only: with it, or alone if no --to is given.",
+                "With --with-storage or --disk its files move: with it, or alone if no --to is given.",
                 "With --dry-run the hosts are asked what stands in the way of a live move; nothing is" + " moved."
             })
     static final class Migrate extends WriteCommand.OfVm {

@@ -204,7 +204,7 @@ final class AgentReader {
         return new HypervisorConfig.Qemu(
                 section.optional("binary", ValueKind.PROGRAM, DEFAULT_BINARY),
                 section.required("directory", ValueKind.path(folder)),
-                section.optional("accelerator", ValueKind.oneOf("tcg", "kvm"), "tcg"),
+                section.optional("accelerator", ValueKind.oneOf("auto", "tcg", "kvm"), "tcg"),
                 section.optional("migrationHost", ValueKind.TEXT, advertisedHost),
                 section.optional("memory", ValueKind.size(HYPERVISOR_MEMORY_LEAST)));
     }

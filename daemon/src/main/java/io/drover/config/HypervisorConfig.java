@@ -14,7 +14,7 @@ public sealed interface HypervisorConfig {
      *
      * @param binary the program, as a name on the PATH or an absolute path
      * @param directory holds the sockets, logs and definitions of this node's guests
-     * @param accelerator {@code tcg} or {@code kvm}
+     * @param accelerator {@code tcg}, {@code kvm}, or {@code auto} for KVM wherever it works
      * @param migrationHost the address for incoming migrations
      * @param memory total bytes available to guests; empty for the machine's memory
      */

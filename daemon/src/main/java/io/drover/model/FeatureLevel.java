@@ -20,8 +20,11 @@ public final class FeatureLevel {
     /** Rules may be about racks and sites. Earlier versions would apply them to hosts. */
     public static final int RULE_SCOPES = 4;
 
+    /** QEMU guests may have a {@link MachineSpec}, and their disks may move. Earlier versions would ignore both. */
+    public static final int MACHINES = 5;
+
     /** The highest level that this version knows. */
-    public static final int NEWEST = RULE_SCOPES;
+    public static final int NEWEST = MACHINES;
 
     private FeatureLevel() {}
 }

@@ -1,5 +1,7 @@
 package io.drover.model;
 
+import java.util.Optional;
+
 /**
  * The hypervisor's report on one guest.
  *
@@ -9,6 +11,7 @@ package io.drover.model;
  * @param hypervisorId the hypervisor's own identifier; empty if the hypervisor uses only names
  * @param definition the host path of the file another host can import it from; empty if unknown or not needed
  * @param isShutDown whether it is off because it was shut down from inside or on its host
+ * @param devices what it runs with, if the record has to say that
  */
 public record GuestStatus(
         VmId vm,
@@ -18,7 +21,26 @@ public record GuestStatus(
         String message,
         String hypervisorId,
         String definition,
-        boolean isShutDown) {
+        boolean isShutDown,
+        Optional<GuestDevices> devices) {
+    /** Creates the status of a guest whose hypervisor keeps its devices. */
+    public GuestStatus(
+            VmId vm,
+            GuestState state,
+            long memory,
+            boolean isSending,
+            String message,
+            String hypervisorId,
+            String definition,
+            boolean isShutDown) {
+        this(vm, state, memory, isSending, message, hypervisorId, definition, isShutDown, Optional.empty());
+    }
+
+    public GuestStatus with(GuestDevices found) {
+        return new GuestStatus(
+                vm, state, memory, isSending, message, hypervisorId, definition, isShutDown, Optional.of(found));
+    }
+
     /** Creates the status of a guest identified only by name. */
     public GuestStatus(VmId vm, GuestState state, long memory, boolean isSending, String message) {
         this(vm, state, memory, isSending, message, "", "", false);

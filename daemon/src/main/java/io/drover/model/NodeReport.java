@@ -36,6 +36,7 @@ import java.util.Optional;
  * @param voters the voters it asks for its lease; {@link VoterSet#NONE} if it knows none or does not report them
  * @param leaseVotersVersion it relies on no lease from a voter set older than this; 0 if it cannot say
  * @param keepsSavedGuests whether saved guests cannot leave its host, so that a quick migration restarts them
+ * @param transport the hypervisor and transport of its migrations; empty if it is too old to say
  */
 @RecordBuilder
 public record NodeReport(
@@ -66,7 +67,8 @@ public record NodeReport(
         int featureLevel,
         VoterSet voters,
         long leaseVotersVersion,
-        boolean keepsSavedGuests) {
+        boolean keepsSavedGuests,
+        String transport) {
 
     public NodeReport {
         guests = List.copyOf(guests);
@@ -89,5 +91,10 @@ public record NodeReport(
             worst = worst.worse(probe.level());
         }
         return worst;
+    }
+
+    /** Whether the node runs QEMU guests, whose machines are on record. */
+    public boolean runsQemu() {
+        return transport.startsWith("qemu/");
     }
 }

@@ -74,6 +74,13 @@ public sealed interface Phase {
             this(source, sourceIncarnation, target, operation, attempt, StoragePlan.NONE);
         }
 
+        /** Returns where the files go, with a stamp that no other attempt has. */
+        public StoragePlan stampedStorage() {
+            return storage.isEmpty()
+                    ? storage
+                    : new StoragePlan(storage.folder(), storage.disks(), operation + "." + attempt);
+        }
+
         @Override
         public Set<NodeId> nodes() {
             return Set.of(source, target);

@@ -12,8 +12,9 @@ import java.util.TreeMap;
  *
  * @param folder a host path without a trailing separator; empty for none
  * @param disks new paths, keyed by each disk's path or file name, ignoring case
+ * @param stamp the {@link DiskSpec#stamp} of disks that keep their path on another host; empty outside a migration
  */
-public record StoragePlan(String folder, SortedMap<String, String> disks) {
+public record StoragePlan(String folder, SortedMap<String, String> disks, String stamp) {
     /** Everything stays where it is. */
     public static final StoragePlan NONE = new StoragePlan("", new TreeMap<>());
 
@@ -42,6 +43,11 @@ public record StoragePlan(String folder, SortedMap<String, String> disks) {
             copy.put(disk.toLowerCase(Locale.ROOT), absolute("path of disk '" + disk + "'", path));
         });
         disks = Collections.unmodifiableSortedMap(copy);
+    }
+
+    /** Creates a plan as an operator gives it. */
+    public StoragePlan(String folder, SortedMap<String, String> disks) {
+        this(folder, disks, "");
     }
 
     private static String absolute(String what, String path) {
@@ -75,9 +81,15 @@ public record StoragePlan(String folder, SortedMap<String, String> disks) {
                 .or(() -> Optional.ofNullable(disks.get(fileOf(path).toLowerCase(Locale.ROOT))));
     }
 
-    /** Where a disk is after the move. */
+    /** Whether the plan says where a disk goes. That may be the same path, on another host. */
+    public boolean covers(String path) {
+        return !folder.isEmpty() || named(path).isPresent();
+    }
+
+    /** Where a disk is after the move. A disk that is in its place already stays there. */
     public String place(String path) {
-        return named(path).orElseGet(() -> folder.isEmpty() ? path : inFolder(folder, fileOf(path)));
+        boolean stays = folder.isEmpty() || disks.containsValue(path);
+        return named(path).orElseGet(() -> stays ? path : inFolder(folder, fileOf(path)));
     }
 
     private static String inFolder(String folder, String file) {

@@ -112,7 +112,8 @@ public record VmRecord(
 
     /** Returns the record after arrival: owned by the target, with the disks at their new paths. */
     public VmRecord arrivedAt(NodeId target, long incarnation, MigrationResult result) {
-        StoragePlan storage = phase instanceof Phase.Migrating migrating ? migrating.storage() : StoragePlan.NONE;
+        StoragePlan storage =
+                phase instanceof Phase.Migrating migrating ? migrating.stampedStorage() : StoragePlan.NONE;
         VmRecordBuilder arrived = next(new Phase.Placed(target, incarnation))
                 .generation(generation + 1)
                 .lastMigration(result);

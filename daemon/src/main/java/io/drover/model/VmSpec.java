@@ -4,6 +4,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A VM's hardware and policies.
@@ -26,6 +27,7 @@ import java.util.List;
  * @param isResizePending whether it has not run yet with the memory and processors that an operator set
  * @param startAfter the VMs that must be ready before it starts, if they are starting or waiting to start
  * @param readyAfter how long it must have run to count as ready; up to an hour
+ * @param machine what a QEMU guest sees; empty for the basic machine, and for other hypervisors
  */
 @RecordBuilder
 public record VmSpec(
@@ -47,7 +49,8 @@ public record VmSpec(
         boolean restartAfterShutdown,
         boolean isResizePending,
         List<VmId> startAfter,
-        Duration readyAfter) {
+        Duration readyAfter,
+        Optional<MachineSpec> machine) {
 
     /** Orders VMs by priority, then largest memory first, then by name. */
     public static final Comparator<VmSpec> MOST_IMPORTANT_FIRST = Comparator.comparing(VmSpec::priority)
@@ -126,7 +129,8 @@ public record VmSpec(
                 false,
                 false,
                 List.of(),
-                Duration.ZERO);
+                Duration.ZERO,
+                Optional.empty());
     }
 
     /** A VM with one processor, no disks and the default policies. */
@@ -188,9 +192,7 @@ public record VmSpec(
     /** Returns a copy with the plan's disk paths. */
     public VmSpec movedTo(StoragePlan plan) {
         return VmSpecBuilder.builder(this)
-                .disks(disks.stream()
-                        .map(disk -> new DiskSpec(plan.place(disk.path()), disk.format()))
-                        .toList())
+                .disks(disks.stream().map(disk -> disk.movedTo(plan)).toList())
                 .build();
     }
 

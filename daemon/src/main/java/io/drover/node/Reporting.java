@@ -211,7 +211,7 @@ final class Reporting {
                 now.facts.cpus(),
                 load.cpuLoad(),
                 probes.get(),
-                now.facts.networks(),
+                load.networks().orElse(now.facts.networks()),
                 self.version(),
                 self.grpcAddress(),
                 self.httpAddress(),
@@ -229,7 +229,8 @@ final class Reporting {
                 FeatureLevel.NEWEST,
                 lease.keeper().voters(),
                 lease.keeper().votersVersion(),
-                !ports.moves().hasRegistrations());
+                !ports.moves().hasRegistrations(),
+                now.facts.transport());
     }
 
     /** An older coordinator would drop the whole report because of one guest whose name it cannot read. */

@@ -51,6 +51,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -190,6 +191,11 @@ final class Agent implements AutoCloseable {
         coordination.start();
         closing.add("node", node);
         node.start();
+        if (hypervisor instanceof QemuHypervisor) {
+            LongSupplier membership = () -> node.node().isMember() ? node.node().incarnation() : 0;
+            closing.add(
+                    "disk sweeper", new DiskSweeper(hypervisor::leftovers, coordination.records(), membership).start());
+        }
         if (notifies) {
             new Notifications(config, service, channels, metrics, reasons, clock).start(coordination, closing);
         }

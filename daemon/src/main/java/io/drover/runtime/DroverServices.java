@@ -3,13 +3,24 @@ package io.drover.runtime;
 import io.drover.api.SettingNames;
 import io.drover.cli.Services;
 import io.drover.config.ConfigFile;
+import io.drover.config.HypervisorConfig;
+import io.drover.hypervisor.HypervisorException;
+import io.drover.hypervisor.qemu.GuestConsole;
 import io.drover.hypervisor.qemu.GuestImage;
 import io.drover.model.ClusterSettings;
+import io.drover.model.Problem;
+import io.drover.model.ProblemException;
+import io.drover.model.ProblemKind;
+import io.drover.model.VmId;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Connects the CLI to the packages that do the work, which it must not depend on. */
 public final class DroverServices implements Services {
@@ -57,6 +68,26 @@ public final class DroverServices implements Services {
     public List<TestMessage> testNotifications(Path config) {
         return Notifications.test(
                 ConfigFile.read(config), InstantSource.system().instant());
+    }
+
+    @Override
+    public Optional<SerialConsole> console(Path config, String vm) {
+        if (!(ConfigFile.read(config).hypervisor() instanceof HypervisorConfig.Qemu qemu)) {
+            return Optional.empty();
+        }
+        return explained(() -> GuestConsole.of(qemu, new VmId(vm)))
+                .map(console -> isTerminal -> explained(
+                        () -> console.attach(System.in, new FileOutputStream(FileDescriptor.out), isTerminal)));
+    }
+
+    private static <T> T explained(Supplier<T> call) {
+        try {
+            return call.get();
+        } catch (HypervisorException e) {
+            ProblemKind kind = e.kind() == HypervisorException.Kind.REFUSED ? ProblemKind.REFUSED : ProblemKind.FAILED;
+            throw new ProblemException(
+                    Problem.of(kind, "the console is not opened", String.valueOf(e.getMessage()), e.remedy()));
+        }
     }
 
     @Override

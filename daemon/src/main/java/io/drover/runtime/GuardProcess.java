@@ -162,7 +162,7 @@ final class GuardProcess {
         InstantSource clock = new AgentClock();
         ClusteredFile clustered = new ClusteredFile(folder(config.dataDirectory()));
         if (config.hypervisor() instanceof HypervisorConfig.Qemu qemu) {
-            return new QemuRestraint(qemu, clock);
+            return new QemuRestraint(qemu);
         } else if (config.hypervisor() instanceof HypervisorConfig.Simulated simulated) {
             return new PortRestraint(new SimulatedHypervisor(simulated, config.node(), clock), clustered);
         } else if (config.hypervisor() instanceof HypervisorConfig.Hyperv hyperv) {

@@ -42,6 +42,11 @@ class ServiceLineTest {
         ToIntFunction<Services> service = ServiceLine.of(line).orElseThrow();
         return service.applyAsInt(new Services() {
             @Override
+            public Optional<SerialConsole> console(Path config, String vm) {
+                throw new AssertionError("no service asks for a console");
+            }
+
+            @Override
             public int agent(Path config) {
                 assertThat(config).isEqualTo(CONFIG);
                 return 11;

@@ -44,6 +44,7 @@ public final class GuestSpecs {
                 plain.restartAfterShutdown(),
                 plain.isResizePending(),
                 plain.startAfter(),
-                plain.readyAfter());
+                plain.readyAfter(),
+                plain.machine());
     }
 }

@@ -40,6 +40,7 @@ public final class UsualReport {
                 FeatureLevel.NEWEST,
                 VoterSet.NONE,
                 0,
-                false));
+                false,
+                ""));
     }
 }

@@ -256,4 +256,9 @@ public final class LocalCluster {
             return false;
         }
     }
+
+    /** Returns where the last local cluster has the configuration of a node, if it has such a node. */
+    public static Path configOf(String node, Surroundings surroundings) {
+        return LocalDirectory.find(Optional.empty(), surroundings).path().resolve(node + ".yaml");
+    }
 }

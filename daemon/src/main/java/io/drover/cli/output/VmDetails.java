@@ -1,6 +1,7 @@
 package io.drover.cli.output;
 
 import io.drover.proto.v1.Disk;
+import io.drover.proto.v1.MachineSpec;
 import io.drover.proto.v1.MigrationResult;
 import io.drover.proto.v1.MoveProgress;
 import io.drover.proto.v1.VmFailure;
@@ -61,10 +62,23 @@ public final class VmDetails {
 
     private static void spec(Details details, VmSpec spec) {
         for (Disk disk : spec.getDisksList()) {
-            details.line("disk", disk.getPath() + " (" + disk.getFormat() + ")");
+            String size = disk.hasSize() ? ", " + Quantities.bytes(disk.getSize()) : "";
+            details.line("disk", disk.getPath() + " (" + disk.getFormat() + size + ")");
+        }
+        MachineSpec machine = spec.getMachine();
+        if (spec.hasMachine()) {
+            details.line(
+                    "machine",
+                    String.join(
+                            ", ",
+                            machine.getType(),
+                            machine.getProcessor(),
+                            machine.getFirmware(),
+                            machine.getDiskBus()));
         }
         details.line("boot image", spec.getBootImage());
         details.line("networks", String.join(", ", spec.getNetworksList()));
+        details.line("MAC", String.join(", ", machine.getMacAddressesList()));
         details.line("preferred", String.join(", ", spec.getPreferredOwnersList()));
         details.line(
                 "possible",

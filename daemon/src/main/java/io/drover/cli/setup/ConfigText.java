@@ -72,8 +72,8 @@ public final class ConfigText {
             case "qemu" -> """
                     type: qemu
                     directory: %s
-                    # kvm is much faster where the processor supports it. Use the same on all hosts.
-                    accelerator: tcg""".formatted(guests);
+                    # kvm where it works, else tcg, which is much slower. VMs move live only between hosts with the same.
+                    accelerator: auto""".formatted(guests);
             case "sim" -> """
                     type: simulated
                     # Guests move only between hosts that share this folder.

@@ -1,6 +1,5 @@
 package io.drover.coordination.codec;
 
-import io.drover.model.DiskSpec;
 import io.drover.model.MigrationResult;
 import io.drover.model.MoveProgress;
 import io.drover.model.NodeId;
@@ -12,7 +11,6 @@ import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
 import io.drover.proto.v1.AssignedPhase;
-import io.drover.proto.v1.Disk;
 import io.drover.proto.v1.MigratingPhase;
 import io.drover.proto.v1.PlacedPhase;
 import io.drover.proto.v1.Provenance;
@@ -84,9 +82,8 @@ public final class VmCodec {
         if (!spec.readyAfter().isZero()) {
             message.setReadyAfter(Times.toProto(spec.readyAfter()));
         }
-        for (DiskSpec disk : spec.disks()) {
-            message.addDisks(Disk.newBuilder().setPath(disk.path()).setFormat(disk.format()));
-        }
+        spec.disks().forEach(disk -> message.addDisks(DeviceCodec.toProto(disk)));
+        spec.machine().ifPresent(machine -> message.setMachine(DeviceCodec.toProto(machine)));
         return message.build();
     }
 
@@ -95,9 +92,7 @@ public final class VmCodec {
                 new VmId(message.getName()),
                 message.getMemory(),
                 message.getCpus(),
-                message.getDisksList().stream()
-                        .map(disk -> new DiskSpec(disk.getPath(), disk.getFormat()))
-                        .toList(),
+                message.getDisksList().stream().map(DeviceCodec::fromProto).toList(),
                 message.getNetworksList(),
                 Enums.PRIORITY.fromProto(message.getPriority()),
                 IdCodec.nodes(message.getPreferredOwnersList()),
@@ -112,7 +107,8 @@ public final class VmCodec {
                 message.getRestartAfterShutdown(),
                 message.getResizePending(),
                 message.getStartAfterList().stream().map(VmId::new).toList(),
-                Times.fromProto(message.getReadyAfter()));
+                Times.fromProto(message.getReadyAfter()),
+                message.hasMachine() ? Optional.of(DeviceCodec.fromProto(message.getMachine())) : Optional.empty());
     }
 
     public static io.drover.proto.v1.MigrationResult toProto(MigrationResult result) {

@@ -2,6 +2,7 @@ package io.drover.engine.agent;
 
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
+import io.drover.model.FeatureLevel;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
@@ -85,12 +86,18 @@ public final class Duties {
     /**
      * Returns a duty to record the hypervisor id and definition path of a VM that this node owns and runs, if the
      * record lacks them. Another host needs them when this one is dead and can no longer be asked. A pending size
-     * is settled too, so that later changes in the hypervisor are not undone.
+     * is settled too, so that later changes in the hypervisor are not undone, and so are a QEMU guest's devices.
      */
-    public static Optional<Duty> identify(VmRecord record, GuestStatus guest) {
+    public static Optional<Duty> identify(VmRecord record, GuestStatus guest, ClusterSettings settings) {
         VmSpec known = record.spec().knownAs(guest.hypervisorId(), guest.definition());
         if (known.isResizePending() && guest.memory() == known.memory()) {
             known = known.withResizePending(false);
+        }
+        // A storage move that is asked for writes its own result.
+        if (guest.devices().isPresent()
+                && record.storageMove().isEmpty()
+                && settings.featureLevel() >= FeatureLevel.MACHINES) {
+            known = guest.devices().get().applyTo(known);
         }
         return known.equals(record.spec())
                 ? Optional.empty()

@@ -110,7 +110,7 @@ final class VmReconciler {
         if (next.isPresent() || guest == null || guest.state() != GuestState.RUNNING || vm.isAmbiguous) {
             return next;
         }
-        return core.isPlacedHere(seen) ? Duties.identify(seen.record(), guest) : Optional.empty();
+        return core.isPlacedHere(seen) ? Duties.identify(seen.record(), guest, core.settings) : Optional.empty();
     }
 
     /** Polls the record of a VM about to be assigned, because its new owner will wait for the registration. */

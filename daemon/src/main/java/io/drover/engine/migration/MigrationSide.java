@@ -62,6 +62,11 @@ abstract class MigrationSide {
         return attempt;
     }
 
+    /** Whether the record must name the target before the guest runs there: rule 7 of the package. */
+    final boolean isCommitFirst() {
+        return !terms.isAtomic() && !attempt.migrating().storage().isEmpty();
+    }
+
     public final MoveProgress progress() {
         return progress;
     }

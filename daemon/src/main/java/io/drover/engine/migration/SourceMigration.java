@@ -148,6 +148,10 @@ public final class SourceMigration extends SourceSettlement {
         } else if (event instanceof MigrationEvent.RecordGone) {
             recordGone();
         } else if (event instanceof MigrationEvent.RecordUnreadable) {
+            if (state == State.SENDING && isCommitFirst()) {
+                // The guest would stand still after the switch-over until the record can be written.
+                end(AttemptFailure.failed("its record cannot be read", "try again once ZooKeeper answers"));
+            }
             recordUnreadable();
         } else if (event instanceof MigrationEvent.RecordHint) {
             read();
@@ -193,6 +197,9 @@ public final class SourceMigration extends SourceSettlement {
         if (state == State.SENDING && isStreamOpen && isDue) {
             progressSentAt = Optional.of(now);
             act(new MigrationAction.SendProgress(latest));
+            if (isCommitFirst()) {
+                read();
+            }
         }
     }
 

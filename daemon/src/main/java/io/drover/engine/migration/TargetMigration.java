@@ -14,7 +14,8 @@ import java.util.Optional;
  * <ul>
  *   <li>{@link State#PREPARING}: to {@code RECEIVING}, accepting the offer; to {@code FINISHED}, refusing it, if the
  *       hypervisor fails; to {@code DISCARDING} if the source has gone in the meantime.
- *   <li>{@link State#RECEIVING}: to {@code RESUMING} on HandOver (to {@code LOOKING} with an atomic hypervisor); to
+ *   <li>{@link State#RECEIVING}: to {@code RESUMING} on HandOver (to {@code LOOKING} with an atomic hypervisor, and to
+ *       {@code COMMITTING} first if the guest brings its disks); to
  *       {@code DISCARDING}, even if the copy is complete, when the source reports that it runs the guest, this node
  *       loses its lease, the stream breaks or the source is silent for the expiry period. With an atomic hypervisor the
  *       last two lead to {@code LOOKING}.
@@ -24,7 +25,8 @@ import java.util.Optional;
  *       blackout. A failed resume leads to {@code LOOKING}: a guest that runs anyway is committed, and any other is
  *       discarded.
  *   <li>{@link State#COMMITTING}, which writes only under the lease: to {@code FINISHED} once the record names this
- *       node; to {@code TURNING_OFF} if it names another.
+ *       node; to {@code TURNING_OFF} if it names another. A guest that has not run yet goes to {@code RESUMING} or
+ *       {@code DISCARDING} instead.
  *   <li>{@link State#DISCARDING}: to {@code TELLING} if the stream is open, otherwise to {@code NOTING}.
  *   <li>{@link State#TELLING}, after sending TargetFailed: to {@code NOTING} when the stream ends.
  *   <li>{@link State#NOTING}: to {@code FINISHED} once the record has the note or has moved past this attempt.
@@ -43,7 +45,7 @@ public final class TargetMigration extends TargetSettlement {
         LOOKING,
         /** Resuming the guest, now that HandOver has granted the right to run it. */
         RESUMING,
-        /** Trying to record that the guest is running here. */
+        /** Trying to make the record name this node. */
         COMMITTING,
         /** Destroying the received copy. */
         DISCARDING,
@@ -186,10 +188,10 @@ public final class TargetMigration extends TargetSettlement {
         bytes = given.bytes();
         if (terms.isAtomic()) {
             look();
+        } else if (isCommitFirst()) {
+            startCommitting();
         } else {
-            state = State.RESUMING;
-            retryAt = Optional.empty();
-            act(GuestAct.RESUME);
+            resume();
         }
     }
 
@@ -305,6 +307,10 @@ public final class TargetMigration extends TargetSettlement {
         if (isStreamOpen) {
             act(new MigrationAction.SendResumed());
         }
+        startCommitting();
+    }
+
+    private void startCommitting() {
         state = State.COMMITTING;
         retryAt = Optional.empty();
         decideCommitting();

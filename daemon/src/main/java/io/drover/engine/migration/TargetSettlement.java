@@ -42,15 +42,43 @@ abstract sealed class TargetSettlement extends MigrationSide permits TargetMigra
         if (isCommitting) {
             return;
         }
-        if (attempt.isCurrent(record)) {
-            if (isLeaseHeld) {
-                commit(record.arrivedAt(attempt.self(), attempt.incarnation(), moved()));
-            }
+        if (resumedAt.isEmpty()) {
+            decideBeforeResuming();
+        } else if (attempt.isCurrent(record)) {
+            commitArrival();
         } else if (attempt.isWon(record)) {
             arrived();
         } else {
             turnOff();
         }
+    }
+
+    private void decideBeforeResuming() {
+        if (attempt.isCurrent(record) && !attempt.hasNote(record)) {
+            commitArrival();
+        } else if (!attempt.isWon(record) || !attempt.isArrived(record)) {
+            giveUp();
+        } else if (isLeaseHeld) {
+            resume();
+        }
+    }
+
+    private void commitArrival() {
+        if (isLeaseHeld) {
+            commit(record.arrivedAt(attempt.self(), attempt.incarnation(), moved()));
+        }
+    }
+
+    final void resume() {
+        state = TargetMigration.State.RESUMING;
+        retryAt = Optional.empty();
+        act(GuestAct.RESUME);
+    }
+
+    private void giveUp() {
+        String text = "this attempt has been given up: the record says " + record.phase();
+        ending = ending.or(() -> Optional.of(AttemptFailure.failed(text, "")));
+        discard();
     }
 
     /** Continues the work that was waiting for the lease, starting with a fresh read. */
@@ -106,9 +134,7 @@ abstract sealed class TargetSettlement extends MigrationSide permits TargetMigra
             case NOTING -> decideNoting();
             case RECEIVING -> {
                 if (!attempt.isCurrent(record) || attempt.hasNote(record)) {
-                    String text = "this attempt has been given up: the record says " + record.phase();
-                    ending = ending.or(() -> Optional.of(AttemptFailure.failed(text, "")));
-                    discard();
+                    giveUp();
                 }
             }
             case PREPARING, LOOKING, RESUMING, DISCARDING, TELLING, TURNING_OFF, FINISHED -> {

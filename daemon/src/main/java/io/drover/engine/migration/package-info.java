@@ -24,6 +24,9 @@
  *   <li>No guest is resumed, and no record claimed, by a node that does not hold its lease. A source that loses it
  *       cancels the transfer, or hands over if the guest has left already: that gives a right up and takes none. A target
  *       destroys what has not been handed over, and waits with the record of what runs already.
+ *   <li>A guest that brings its disks runs at an {@code EXPLICIT} target only once the record names that node, and with
+ *       it the new disks. Otherwise the target could die after the guest has written, and the VM would restart from the
+ *       old ones. The source ends such a move early if the record cannot be read.
  * </ol>
  *
  * <p>What the rules ask of an {@code EXPLICIT} hypervisor: once it has said that the guest departed, the source does

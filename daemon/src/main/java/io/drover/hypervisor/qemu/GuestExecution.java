@@ -21,10 +21,13 @@ final class GuestExecution {
     /** How often to check during a shutdown that the stop is still wanted. */
     private static final Duration ASK_EVERY = Duration.ofMillis(200);
 
+    /** How often the switches are told where a guest is. The rounds last 3 s, since a new port may take one to open. */
+    static final int ANNOUNCEMENTS = 9;
+
     private GuestExecution() {}
 
     /** Boots the guest from its disks unless it is already running. */
-    static void start(QemuGuest guest, VmSpec spec) {
+    static void start(QemuHost host, QemuGuest guest, VmSpec spec) {
         Optional<RunState> now = guest.observe();
         if (now.isPresent()) {
             if (now.get().state() == GuestState.RUNNING) {
@@ -39,7 +42,24 @@ final class GuestExecution {
                     "restore it, or forget its saved memory first");
         }
         guest.folder().dropMemory();
-        guest.launch(spec, false);
+        host.launch(guest, spec, false);
+        if (!spec.networks().isEmpty()) {
+            announce(guest);
+        }
+    }
+
+    /**
+     * After a failover the switches still send a silent guest's frames to the old host. After a migration QEMU announces
+     * the guest by itself. The numbers are its defaults, in milliseconds.
+     */
+    private static void announce(QemuGuest guest) {
+        guest.tell(
+                "announce-self",
+                QmpConnection.arguments()
+                        .put("initial", 50)
+                        .put("step", 100)
+                        .put("max", 550)
+                        .put("rounds", ANNOUNCEMENTS));
     }
 
     /** Pauses the guest. On return it is not running and will not resume on its own. */
@@ -49,6 +69,7 @@ final class GuestExecution {
             RunState now = present(guest, "pause");
             if (now.state() == GuestState.RUNNING) {
                 markLetGo(guest, now);
+                DiskMirrors.cutConnections(guest);
                 guest.ask("stop");
             } else if (now.state() == GuestState.INCOMING) {
                 guest.ask("stop"); // Revokes an earlier command to run on arrival.
@@ -66,6 +87,11 @@ final class GuestExecution {
     static void resume(QemuGuest guest) {
         guest.setHeld(false);
         RunState now = present(guest, "resume");
+        new FrameRelay(guest).disconnect();
+        if (now.migration().equals(RunState.BEFORE_SWITCH_OVER)) {
+            abandonSending(guest); // The agent that would have let it go on has died.
+            now = present(guest, "resume");
+        }
         if (now.state() == GuestState.RUNNING) {
             markLetGo(guest, now);
             return;
@@ -165,8 +191,8 @@ final class GuestExecution {
                     || now.get().isInLastPart()) {
                 throw refused("forget", guest, now.get(), "stop it first");
             }
-            guest.end();
         }
+        guest.end();
         guest.folder().forget();
     }
 

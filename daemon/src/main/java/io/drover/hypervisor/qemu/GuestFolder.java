@@ -3,9 +3,11 @@ package io.drover.hypervisor.qemu;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.files.LogFile;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.model.DiskSpec;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import java.io.IOException;
@@ -17,7 +19,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,6 +34,8 @@ import java.util.stream.Stream;
  * spec.json        what it is made of; while this is there, the guest belongs to this host
  * qmp, pid         socket of its QEMU for the agent, and its process number
  * guard            socket of its QEMU for the guard: an agent that hangs keeps its own
+ * tty, agent       sockets of its serial port and of its guest agent's channel
+ * moved            the disks that have moved on this host since it started, each with its new path
  * serial-N.log     what it said on its serial port, one file for each process; outlives {@link #forget}
  * memory           its memory while it is saved; memory.partial: not complete yet; memory.used: being restored
  * disks            size and last write of its disks when it was saved
@@ -45,6 +52,7 @@ final class GuestFolder {
     private static final String SPEC = "spec.json";
     private static final String SHUT_DOWN = "shut-down";
     private static final String DISKS = "disks";
+    private static final String MOVED = "moved";
 
     /** The longest Unix socket path on Linux (unix(7)), excluding the terminating NUL. */
     private static final int SOCKET_PATH_BYTES_MAX = 107;
@@ -135,6 +143,21 @@ final class GuestFolder {
     /** Returns all QMP sockets. Each serves one client at a time. */
     List<Path> sockets() {
         return List.of(path.resolve(AGENTS_SOCKET), path.resolve(GUARDS_SOCKET));
+    }
+
+    Path console() {
+        return path.resolve("tty");
+    }
+
+    Path guestAgent() {
+        return path.resolve("agent");
+    }
+
+    /** Returns the name of a network card's tap. It has at most 15 characters, and differs between agents on one host. */
+    String tap(int card) {
+        String digits = UUID.nameUUIDFromBytes(path.toString().getBytes(StandardCharsets.UTF_8))
+                .toString();
+        return "dr" + digits.replace("-", "").substring(0, 11) + "-" + card;
     }
 
     Path pidFile() {
@@ -233,19 +256,58 @@ final class GuestFolder {
         checkSocket(path.resolve(GUARDS_SOCKET), "VM '" + vm + "'");
         attempt("write '" + SPEC + "'", () -> {
             makePrivate(path);
-            Path written = path.resolve(SPEC + ".new");
-            Files.write(written, SpecFile.write(spec, since));
-            Files.move(written, path.resolve(SPEC), ATOMIC_MOVE, REPLACE_EXISTING);
+            replace(SPEC, SpecFile.write(spec, since));
         });
+    }
+
+    private void replace(String name, byte[] content) throws IOException {
+        Path written = Files.write(path.resolve(name + ".new"), content);
+        Files.move(written, path.resolve(name), ATOMIC_MOVE, REPLACE_EXISTING);
+    }
+
+    /** Returns the new paths of the disks that have moved on this host, by old path. */
+    Map<String, String> movedDisks() {
+        Map<String, String> moved = new TreeMap<>();
+        if (Files.exists(path.resolve(MOVED))) {
+            attempt(
+                    "read its moved disks",
+                    () -> Json.read(Files.readAllBytes(path.resolve(MOVED)))
+                            .properties()
+                            .forEach(disk ->
+                                    moved.put(disk.getKey(), disk.getValue().asText())));
+        }
+        return moved;
+    }
+
+    /** Notes which disks the guest starts with in place of those on record. */
+    void noteMovedDisks(VmSpec recorded, VmSpec actual) {
+        attempt("forget its moved disks", () -> Files.deleteIfExists(path.resolve(MOVED)));
+        for (int i = 0; i < recorded.disks().size(); i++) {
+            if (!recorded.disks().get(i).equals(actual.disks().get(i))) {
+                noteMovedDisk(recorded.disks().get(i), actual.disks().get(i));
+            }
+        }
+    }
+
+    /** Notes that the guest has gone over to a copy of a disk. May be repeated. */
+    void noteMovedDisk(DiskSpec original, DiskSpec copy) {
+        spec().ifPresent(spec -> attempt("note a moved disk", () -> {
+            ObjectNode moved = Json.object();
+            movedDisks().forEach(moved::put);
+            moved.put(original.path(), copy.path()).remove(copy.path());
+            replace(MOVED, Json.text(moved).getBytes(StandardCharsets.UTF_8));
+            replace(SPEC, SpecFile.withDisk(Files.readAllBytes(path.resolve(SPEC)), original, copy));
+        }));
     }
 
     /** Unregisters the guest but keeps its serial logs. */
     void forget() {
         attempt("forget it", () -> {
-            for (String name : List.of(SPEC, DISKS, SHUT_DOWN)) {
+            for (String name : List.of(SPEC, DISKS, MOVED, SHUT_DOWN)) {
                 Files.deleteIfExists(path.resolve(name));
             }
-            for (Path file : List.of(memory(), partialMemory(), usedMemory(), pidFile(), startLog())) {
+            for (Path file :
+                    List.of(memory(), partialMemory(), usedMemory(), pidFile(), startLog(), console(), guestAgent())) {
                 Files.deleteIfExists(file);
             }
             for (Path each : sockets()) {

@@ -49,18 +49,26 @@ final class MigrationTls {
         this.tls = tls;
     }
 
-    /** Prepares a new QEMU to receive only from agents, and returns the prefix of its endpoint; empty without TLS. */
-    String prepareTarget(QemuGuest guest) {
+    /** Prepares a new QEMU to receive only from agents, and returns the name for its endpoint; empty without TLS. */
+    Optional<String> prepareTarget(QemuGuest guest) {
         if (tls.filter(own -> own.mode().connectsWithTls()).isEmpty()) {
-            return "";
+            return Optional.empty();
         }
         TlsKeys keys = tls.orElseThrow().keys();
         addCredentials(guest, "server");
         guest.ask("object-add", agentsOf(keys.subject().cluster()));
-        guest.ask(
-                "migrate-set-parameters",
-                QmpConnection.arguments().put("tls-creds", "server").put("tls-authz", SENDERS));
-        return serverName(keys) + "@";
+        guest.ask("migrate-set-parameters", asServer(QmpConnection.arguments()));
+        return Optional.of(serverName(keys));
+    }
+
+    /** Adds the keys of a prepared target to the arguments for a listening socket. */
+    static ObjectNode asServer(ObjectNode arguments) {
+        return arguments.put("tls-creds", "server").put("tls-authz", SENDERS);
+    }
+
+    /** Adds the keys of a prepared source to the arguments for a connection. */
+    static ObjectNode asClient(ObjectNode arguments) {
+        return arguments.put("tls-creds", "client");
     }
 
     /**
@@ -84,10 +92,9 @@ final class MigrationTls {
         ObjectNode parameters = QmpConnection.arguments().put("tls-creds", "");
         if (serverName.isPresent()) {
             // An earlier attempt may have left keys behind. QEMU runs commands in order, and refuses this one if not.
-            var unused = guest.connection()
-                    .send("object-del", QmpConnection.arguments().put("id", "client"));
+            guest.tell("object-del", QmpConnection.arguments().put("id", "client"));
             addCredentials(guest, "client");
-            parameters.put("tls-creds", "client").put("tls-hostname", serverName.get());
+            asClient(parameters).put("tls-hostname", serverName.get());
         }
         guest.ask("migrate-set-parameters", parameters);
     }

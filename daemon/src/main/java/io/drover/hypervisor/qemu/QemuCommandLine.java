@@ -1,104 +1,170 @@
 package io.drover.hypervisor.qemu;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.drover.config.HypervisorConfig;
 import io.drover.model.DiskSpec;
+import io.drover.model.MachineSpec;
 import io.drover.model.VmSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
- * Builds QEMU command lines. A migration needs identical machines on both sides, so nothing here depends on the host.
+ * Builds QEMU command lines. A migration needs identical machines on both sides, so whatever the guest sees follows from
+ * its specification and the accelerator. A device may be added only together with a new field in {@link MachineSpec}.
  */
 final class QemuCommandLine {
-    /** Precedes the path of the serial log. QEMU appends, so that a full log can be emptied under it. */
-    static final String SERIAL_PORT = "file,id=serial0,append=on,path=";
+    /** The machine of a guest that has none on record. It has no other devices than its disks and a serial port. */
+    static final MachineSpec BASIC =
+            new MachineSpec("pc-i440fx-7.2", "qemu64", MachineSpec.Firmware.BIOS, MachineSpec.DiskBus.IDE, List.of());
 
-    /** The versioned machine type of all guests. */
-    static final String MACHINE = "pc-i440fx-7.2";
+    /** Finds a log to which QEMU appends, so that it can be emptied. Earlier releases started guests with the first form. */
+    static final Pattern SERIAL_LOG = Pattern.compile(".*id=serial0,(?:append=on,path|.*logappend=on,logfile)=(.*)");
 
-    /** The processor model of all guests. */
-    static final String PROCESSOR = "qemu64";
-
-    private static final Set<String> FORMATS = Set.of("raw", "qcow2", "vhdx");
-
-    /** The machine has two disk controllers with two disks each. */
-    private static final int DISKS_MAX = 4;
-
-    private QemuCommandLine() {}
+    private static final Set<String> FORMATS = Set.of("raw", "qcow2", "vhdx", DiskSpec.UEFI_VARIABLES);
+    private static final int IDE_DISKS_MAX = 4;
+    private static final int VIRTIO_DISKS_MAX = 16;
 
     /**
-     * Returns the arguments for a guest.
-     *
-     * @param held whether to wait for incoming state and stay paused until told to run
-     * @throws io.drover.hypervisor.HypervisorException if the machine type cannot support the specification
+     * Before version 9, emulation misses some of a moving guest's writes if its memory is a multiple of this. The guest
+     * then arrives corrupted.
      */
-    static List<String> guest(HypervisorConfig.Qemu config, VmSpec vm, GuestFolder folder, Path serial, boolean held) {
-        check(vm);
-        List<String> line = base(config, folder.pidFile(), folder.sockets());
-        add(line, "-name", "guest=" + vm.id().plain());
-        add(line, "-machine", MACHINE, "-cpu", PROCESSOR, "-vga", "none", "-rtc", "base=utc");
-        add(line, "-m", "size=" + vm.memory() + "B", "-smp", Integer.toString(vm.cpus()));
-        add(line, "-chardev", SERIAL_PORT + serial, "-serial", "chardev:serial0");
-        if (!vm.bootImage().isEmpty()) {
-            ObjectNode image = Json.object().put("driver", "raw").put("node-name", "boot");
-            image.put("read-only", true).putObject("file").put("driver", "file").put("filename", vm.bootImage());
-            add(line, "-blockdev", Json.text(image), "-device", "floppy,drive=boot");
-        }
-        add(line, "-boot", vm.bootImage().isEmpty() ? "c" : "a");
-        for (int i = 0; i < vm.disks().size(); i++) {
-            addDisk(line, i, vm.disks().get(i));
-        }
-        if (held) {
-            add(line, "-S", "-incoming", "defer");
-        }
-        return line;
+    private static final long UNSAFE_MULTIPLE = 256 << 10;
+
+    /** QEMU rounds the memory up to a multiple of this. */
+    private static final long MEMORY_STEP = 8 << 10;
+
+    private final List<String> line = new ArrayList<>();
+
+    private QemuCommandLine(String binary, Accelerator accelerator, Path pidFile, List<Path> sockets) {
+        add(binary, "-daemonize", "-pidfile", pidFile.toString());
+        sockets.forEach(socket -> add("-qmp", "unix:" + socket + ",server=on,wait=off"));
+        add("-nodefaults", "-no-user-config", "-display", "none");
+        add("-accel", accelerator == Accelerator.TCG ? "tcg,thread=single" : "kvm");
     }
 
     /** Returns the arguments for a QEMU that has no machine and only answers queries. */
-    static List<String> probe(HypervisorConfig.Qemu config, Path pidFile, Path socket) {
-        List<String> line = base(config, pidFile, List.of(socket));
-        add(line, "-machine", "none", "-S");
-        return line;
-    }
-
-    private static List<String> base(HypervisorConfig.Qemu config, Path pidFile, List<Path> sockets) {
-        List<String> line = new ArrayList<>(List.of(config.binary(), "-daemonize", "-pidfile", pidFile.toString()));
-        sockets.forEach(socket -> add(line, "-qmp", "unix:" + socket + ",server=on,wait=off"));
-        add(line, "-nodefaults", "-no-user-config", "-display", "none");
-        add(line, "-accel", config.accelerator().equals("tcg") ? "tcg,thread=single" : config.accelerator());
-        return line;
+    static List<String> probe(String binary, Accelerator accelerator, Path pidFile, Path socket) {
+        QemuCommandLine probe = new QemuCommandLine(binary, accelerator, pidFile, List.of(socket));
+        probe.add("-machine", "none", "-S");
+        return probe.line;
     }
 
     /**
-     * QEMU's image lock prevents a guest from running twice. It passes to a migration target only when the target runs.
-     * A disk error pauses the guest instead of being reported to it.
+     * Returns the arguments for a guest that has passed {@link #check}.
+     *
+     * @param held whether to wait for incoming state and stay paused until told to run
      */
-    private static void addDisk(List<String> line, int number, DiskSpec disk) {
-        String name = "disk" + number;
-        ObjectNode drive = Json.object().put("driver", disk.format()).put("node-name", name);
-        drive.putObject("file")
-                .put("driver", "file")
-                .put("filename", disk.path())
-                .put("locking", "on");
-        add(line, "-blockdev", Json.text(drive));
-        String place = ",bus=ide." + number / 2 + ",unit=" + number % 2;
-        add(line, "-device", "ide-hd,drive=" + name + place + ",werror=stop,rerror=stop");
+    static List<String> guest(String binary, Accelerator accelerator, VmSpec vm, GuestFolder folder, boolean held) {
+        QemuCommandLine guest = new QemuCommandLine(binary, accelerator, folder.pidFile(), folder.sockets());
+        MachineSpec machine = vm.machine().orElse(BASIC);
+        guest.add("-name", "guest=" + vm.id().plain(), "-machine", machine.type(), "-rtc", "base=utc");
+        guest.add("-cpu", machine.processor() + (vm.machine().isPresent() ? ",enforce=on" : ""));
+        guest.add("-m", "size=" + memory(vm, accelerator) + "B", "-smp", Integer.toString(vm.cpus()), "-vga", "none");
+        guest.add("-chardev", socket("serial0", folder.console()) + ",logappend=on,logfile=" + folder.nextSerialLog());
+        guest.add("-serial", "chardev:serial0");
+        guest.addBootImage(vm.bootImage(), machine);
+        guest.addDisks(vm.disks(), machine);
+        if (vm.machine().isPresent()) {
+            guest.addDevices(machine, folder);
+        }
+        if (held) {
+            guest.add("-S", "-incoming", "defer");
+        }
+        return guest.line;
     }
 
-    private static void check(VmSpec vm) {
-        String what = "make a QEMU guest of VM '" + vm.id() + "'";
-        if (vm.disks().size() > DISKS_MAX) {
-            throw QemuFailure.refused(
-                    what, vm.disks().size() + " disks (expected: at most " + DISKS_MAX + ")", "remove disks from it");
+    /** A basic machine keeps its exact size, or it could not move to and from earlier releases. */
+    private static long memory(VmSpec vm, Accelerator accelerator) {
+        boolean isPadded = vm.machine().isPresent() && accelerator == Accelerator.TCG && isUnsafeSize(vm.memory());
+        return vm.memory() + (isPadded ? MEMORY_STEP : 0);
+    }
+
+    /** Whether QEMU before version 9 corrupts an emulated guest with this many bytes that runs while it moves. */
+    static boolean isUnsafeSize(long memory) {
+        return Math.floorMod(-memory, UNSAFE_MULTIPLE) < MEMORY_STEP;
+    }
+
+    private void addBootImage(String image, MachineSpec machine) {
+        if (!image.isEmpty()) {
+            addReadOnly("boot", image);
+            if (isQ35(machine)) {
+                add("-device", "isa-fdc");
+            }
+            add("-device", "floppy,drive=boot");
         }
-        if (!vm.networks().isEmpty()) {
+        add("-boot", image.isEmpty() ? "c" : "a");
+    }
+
+    /** A disk error pauses the guest instead of being reported to it. */
+    private void addDisks(List<DiskSpec> disks, MachineSpec machine) {
+        int slot = 0;
+        for (int i = 0; i < disks.size(); i++) {
+            DiskSpec disk = disks.get(i);
+            add("-blockdev", Json.text(DiskFiles.node(diskNode(i), disk)));
+            if (disk.isUefiVariables()) {
+                addReadOnly(
+                        "firmware", UefiFirmware.codeFor(Path.of(disk.path())).toString());
+                add("-machine", "pflash0=firmware,pflash1=" + diskNode(i));
+            } else {
+                add("-device", diskDevice(machine, slot++) + ",drive=" + diskNode(i) + ",werror=stop,rerror=stop");
+            }
+        }
+    }
+
+    private static String diskDevice(MachineSpec machine, int slot) {
+        if (machine.diskBus() == MachineSpec.DiskBus.VIRTIO) {
+            return "virtio-blk-pci";
+        }
+        return isQ35(machine) ? "ide-hd,bus=ide." + slot : "ide-hd,bus=ide." + slot / 2 + ",unit=" + slot % 2;
+    }
+
+    private void addDevices(MachineSpec machine, GuestFolder folder) {
+        for (int i = 0; i < machine.macAddresses().size(); i++) {
+            add("-netdev", "tap,id=" + netdev(i) + ",ifname=" + folder.tap(i) + ",script=no,downscript=no");
+            // A boot ROM would be part of every migration, and its size differs between distributions.
+            add(
+                    "-device",
+                    "virtio-net-pci,romfile=,netdev=" + netdev(i) + ",mac="
+                            + machine.macAddresses().get(i));
+        }
+        // Some boot loaders and Windows do not start without a screen.
+        add("-device", "VGA,vgamem_mb=4");
+        add("-device", "virtio-serial-pci", "-chardev", socket("agent", folder.guestAgent()));
+        add("-device", "virtserialport,chardev=agent,name=org.qemu.guest_agent.0");
+        // QEMU ends when the guest panics, which counts as a failure and restarts it. A pause would last forever.
+        add("-device", "pvpanic", "-action", "panic=shutdown");
+    }
+
+    /** Returns the name of a disk's block node in a QEMU that has just started. */
+    static String diskNode(int disk) {
+        return "disk" + disk;
+    }
+
+    /** Returns the name of the host's end of a network card. */
+    static String netdev(int card) {
+        return "net" + card;
+    }
+
+    /**
+     * Checks what no host could run.
+     *
+     * @throws HypervisorException if the specification does not fit its machine
+     */
+    static void check(VmSpec vm) {
+        String what = "make a QEMU guest of VM '" + vm.id() + "'";
+        MachineSpec machine = vm.machine().orElse(BASIC);
+        long disks = vm.disks().stream().filter(disk -> !disk.isUefiVariables()).count();
+        int most = machine.diskBus() == MachineSpec.DiskBus.IDE ? IDE_DISKS_MAX : VIRTIO_DISKS_MAX;
+        if (disks > most) {
+            throw QemuFailure.refused(what, disks + " disks (expected: at most " + most + ")", "remove disks from it");
+        }
+        if (vm.networks().size() != machine.macAddresses().size()) {
             throw QemuFailure.refused(
                     what,
-                    "networks " + vm.networks() + " (expected: none, this host has no virtual switches)",
-                    "remove the networks from it");
+                    "its record has no MAC addresses for networks " + vm.networks(),
+                    "remove it and add it again");
         }
         for (DiskSpec disk : vm.disks()) {
             if (!FORMATS.contains(disk.format())) {
@@ -110,7 +176,21 @@ final class QemuCommandLine {
         }
     }
 
-    private static void add(List<String> line, String... arguments) {
+    private void addReadOnly(String name, String file) {
+        ObjectNode image = Json.object().put("driver", "raw").put("node-name", name);
+        image.put("read-only", true).putObject("file").put("driver", "file").put("filename", file);
+        add("-blockdev", Json.text(image));
+    }
+
+    private static String socket(String id, Path path) {
+        return "socket,id=" + id + ",path=" + path + ",server=on,wait=off";
+    }
+
+    private static boolean isQ35(MachineSpec machine) {
+        return machine.type().startsWith("pc-q35");
+    }
+
+    private void add(String... arguments) {
         line.addAll(List.of(arguments));
     }
 }

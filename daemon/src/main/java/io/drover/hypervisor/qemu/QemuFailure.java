@@ -2,6 +2,10 @@ package io.drover.hypervisor.qemu;
 
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.hypervisor.Objection;
+import io.drover.model.Severity;
+import java.io.IOException;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Translates QEMU's error messages into exceptions. */
@@ -35,5 +39,23 @@ final class QemuFailure {
     /** Creates the error for an action that the guest's state does not allow. */
     static HypervisorException refused(String what, String why, String remedy) {
         return new HypervisorException(Kind.REFUSED, "cannot " + what + ": " + why, remedy);
+    }
+
+    /** Throws for the first objection that would make the action fail. */
+    static void refuseFor(String what, List<Objection> objections) {
+        for (Objection objection : objections) {
+            if (objection.severity() == Severity.ERROR) {
+                throw refused(what, objection.text(), objection.remedy());
+            }
+        }
+    }
+
+    /** Creates the error for a file that cannot be read or written. */
+    static HypervisorException ofFile(String what, IOException cause) {
+        return new HypervisorException(
+                Kind.STORAGE_UNREACHABLE,
+                "cannot " + what + ": " + cause,
+                "check that the folder has room and that the agent may write there (ReadWritePaths= under systemd)",
+                cause);
     }
 }

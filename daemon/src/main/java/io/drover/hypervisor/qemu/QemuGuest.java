@@ -3,18 +3,22 @@ package io.drover.hypervisor.qemu;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.drover.config.HypervisorConfig;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.model.DiskSpec;
+import io.drover.model.GuestDevices;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
+import io.drover.model.VmSpecBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -37,9 +41,11 @@ final class QemuGuest {
 
     private final VmId vm;
     private final GuestFolder folder;
-    private final HypervisorConfig.Qemu config;
-    private final InstantSource clock;
+
     private @Nullable QmpConnection connection;
+    /** The sizes of the disks by path, asked once for each connection. */
+    private @Nullable CompletableFuture<Map<String, Long>> diskSizes;
+
     private boolean closed;
 
     /** Set while the guest must stay paused, so that a pending arrival or resume does not run it. */
@@ -48,9 +54,7 @@ final class QemuGuest {
     /** The last reported state, used only to report on an unresponsive QEMU. */
     private volatile GuestState lastKnown = GuestState.PAUSED;
 
-    QemuGuest(HypervisorConfig.Qemu config, VmId vm, GuestFolder folder, InstantSource clock) {
-        this.clock = clock;
-        this.config = config;
+    QemuGuest(VmId vm, GuestFolder folder) {
         this.vm = vm;
         this.folder = folder;
     }
@@ -72,29 +76,6 @@ final class QemuGuest {
     }
 
     /**
-     * Starts QEMU and registers the guest on this host.
-     *
-     * @param forState whether to wait for incoming state and stay paused until told to run
-     */
-    void launch(VmSpec spec, boolean forState) {
-        held = false;
-        boolean isNew = folder.spec().isEmpty();
-        folder.keep(spec, clock.instant());
-        folder.noteShutdown(false);
-        try {
-            QemuProcess.start(
-                    "start VM '" + vm + "'",
-                    QemuCommandLine.guest(config, spec, folder, folder.nextSerialLog(), forState),
-                    folder.startLog());
-        } catch (HypervisorException e) {
-            if (isNew && process().isEmpty()) {
-                folder.forget();
-            }
-            throw e;
-        }
-    }
-
-    /**
      * Returns the QEMU connection, which may be pending or refused.
      *
      * @throws HypervisorException after {@link #close}
@@ -105,9 +86,12 @@ final class QemuGuest {
         }
         if (connection == null || !connection.isOpen()) {
             connection = QmpConnection.open(vm.value(), folder.socket());
+            diskSizes = null;
             connection.listen(event -> {
                 if (event.isShutdownByGuest()) {
                     folder.noteShutdown(true);
+                } else if (event.name().equals("GUEST_PANICKED")) {
+                    LOG.warn("vm {}: its system has crashed; see its serial log", vm);
                 }
             });
         }
@@ -122,6 +106,53 @@ final class QemuGuest {
     /** Runs a QMP command and waits for the result. */
     JsonNode ask(String command, ObjectNode arguments) {
         return connection().ask(command, arguments, ANSWER_DEADLINE);
+    }
+
+    /** Sends a QMP command whose result does not matter. QEMU runs it before any later one. */
+    void tell(String command, ObjectNode arguments) {
+        var unused = connection().send(command, arguments);
+    }
+
+    /** Asks for the sizes of the disks, by path, unless they are known. They do not change while QEMU runs. */
+    synchronized CompletableFuture<Map<String, Long>> diskSizes() {
+        QmpConnection current = connection();
+        if (diskSizes == null || diskSizes.isCompletedExceptionally()) {
+            diskSizes = askDiskSizes(current);
+        }
+        return diskSizes;
+    }
+
+    private static CompletableFuture<Map<String, Long>> askDiskSizes(QmpConnection asked) {
+        return asked.send("query-named-block-nodes", QmpConnection.arguments().put("flat", true))
+                .thenApply(QemuGuest::sizesOf);
+    }
+
+    private static Map<String, Long> sizesOf(JsonNode nodes) {
+        Map<String, Long> sizes = new HashMap<>();
+        for (JsonNode node : nodes) {
+            if (!node.path("drv").asText().equals("file")) {
+                sizes.put(
+                        node.path("file").asText(),
+                        node.path("image").path("virtual-size").asLong());
+            }
+        }
+        return sizes;
+    }
+
+    /** Returns what the running guest is made of, with the sizes of its disks. */
+    VmSpec specWithSizes() {
+        VmSpec spec = folder.spec().orElseThrow(() -> unreachable(new IllegalStateException("it has been forgotten")));
+        return withSizes(
+                spec,
+                sizesOf(ask("query-named-block-nodes", QmpConnection.arguments().put("flat", true))));
+    }
+
+    private static VmSpec withSizes(VmSpec spec, Map<String, Long> sizes) {
+        return VmSpecBuilder.builder(spec)
+                .disks(spec.disks().stream()
+                        .map(disk -> disk.withSize(sizes.getOrDefault(disk.path(), disk.size())))
+                        .toList())
+                .build();
     }
 
     /** Enables or disables QEMU migration capabilities. */
@@ -173,11 +204,18 @@ final class QemuGuest {
     }
 
     /** Builds the guest's status from a query that may have failed or timed out. */
-    GuestStatus report(VmSpec spec, QmpConnection asked, CompletableFuture<RunState> answer) {
+    GuestStatus report(
+            VmSpec spec,
+            QmpConnection asked,
+            CompletableFuture<Map<String, Long>> sizes,
+            CompletableFuture<RunState> answer) {
         if (answer.isDone() && !answer.isCompletedExceptionally()) {
             GuestStatus status = answer.join().toStatus(spec);
             lastKnown = status.state();
-            return status;
+            boolean areKnown = sizes.isDone() && !sizes.isCompletedExceptionally();
+            List<DiskSpec> disks =
+                    withSizes(spec, areKnown ? sizes.join() : Map.of()).disks();
+            return status.with(new GuestDevices(spec.machine(), spec.networks(), disks, folder.movedDisks()));
         }
         if (hasNoProcess(asked)) {
             GuestState state = folder.isSaved() ? GuestState.SAVED : GuestState.OFF;
@@ -200,6 +238,7 @@ final class QemuGuest {
         Optional<ProcessHandle> process = process();
         if (process.isEmpty()) {
             disconnect();
+            Bridges.unplug(folder);
             return;
         }
         QmpConnection current = connection();
@@ -214,6 +253,7 @@ final class QemuGuest {
         }
         disconnect();
         removeRemains();
+        Bridges.unplug(folder);
     }
 
     /** Disconnects permanently. QEMU serves one agent at a time, and the next may already be waiting. */

@@ -1,27 +1,32 @@
 package io.drover.hypervisor.qemu;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.management.OperatingSystemMXBean;
 import io.drover.config.HypervisorConfig;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.hypervisor.Objection;
+import io.drover.model.MachineSpec;
+import io.drover.model.VmSpec;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/** Reports the host's capabilities and load. */
+/** This host as guests need it: its QEMU, memory and bridges. Thread-safe. */
 final class QemuHost {
     private final HypervisorConfig.Qemu config;
     private final Path root;
+    private final InstantSource clock;
+    private final Bridges bridges = new Bridges();
     private final OperatingSystemMXBean machine = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+    private @Nullable QemuAbilities abilities;
 
-    QemuHost(HypervisorConfig.Qemu config, Path root) {
+    QemuHost(HypervisorConfig.Qemu config, Path root, InstantSource clock) {
         this.config = config;
         this.root = root;
+        this.clock = clock;
     }
 
     /** Returns the total memory for guests, in bytes. */
@@ -35,63 +40,86 @@ final class QemuHost {
         return load >= 0 ? Math.min(1, load) : 0;
     }
 
-    /** Queries the QEMU binary by starting it without a machine. */
-    HostFacts facts() {
-        // VM names never start with a dot.
-        Path socket = root.resolve(".probe");
-        Path pidFile = root.resolve(".probe.pid");
-        String what = "ask '" + config.binary() + "' what it can do";
-        QemuProcess.start(what, QemuCommandLine.probe(config, pidFile, socket), root.resolve(".probe.log"));
-        try (QmpConnection connection = QmpConnection.open("probe", socket)) {
-            HostFacts facts = facts(connection);
-            connection.ask("quit", QemuGuest.ANSWER_DEADLINE);
-            return facts;
-        } finally {
-            QemuProcess.of(pidFile).ifPresent(process -> QemuProcess.kill(what, process, pidFile));
-        }
+    List<String> bridges() {
+        return bridges.names();
     }
 
-    private HostFacts facts(QmpConnection connection) {
-        JsonNode version =
-                connection.ask("query-version", QemuGuest.ANSWER_DEADLINE).path("qemu");
-        checkMachine(connection.ask("query-machines", QemuGuest.ANSWER_DEADLINE));
+    HostFacts facts() {
+        QemuAbilities qemu = abilities();
         return new HostFacts(
                 memory(),
                 Runtime.getRuntime().availableProcessors(),
-                features(connection),
-                QemuCommandLine.MACHINE,
+                qemu.basicFeatures(),
+                QemuCommandLine.BASIC.type(),
                 "qemu/tcp",
-                List.of(),
-                "QEMU " + version.path("major").asText() + "."
-                        + version.path("minor").asText() + "."
-                        + version.path("micro").asText());
+                bridges(),
+                "QEMU " + qemu.version());
     }
 
-    private void checkMachine(JsonNode machines) {
-        for (JsonNode known : machines) {
-            if (known.path("name").asText().equals(QemuCommandLine.MACHINE)) {
-                return;
-            }
-        }
-        throw new HypervisorException(
-                Kind.FAILED,
-                "'" + config.binary() + "' does not know the machine type " + QemuCommandLine.MACHINE,
-                "install QEMU 7.2 or newer");
+    synchronized QemuAbilities abilities() {
+        return abilities == null ? askAgain() : abilities;
     }
 
-    private static List<String> features(QmpConnection connection) {
-        ObjectNode arguments = QmpConnection.arguments().put("type", "static");
-        arguments.putObject("model").put("name", QemuCommandLine.PROCESSOR);
-        JsonNode properties = connection
-                .ask("query-cpu-model-expansion", arguments, QemuGuest.ANSWER_DEADLINE)
-                .path("model")
-                .path("props");
-        List<String> features = new ArrayList<>();
-        for (Map.Entry<String, JsonNode> property : properties.properties()) {
-            if (property.getValue().isBoolean() && property.getValue().asBoolean()) {
-                features.add(property.getKey());
-            }
+    private synchronized QemuAbilities askAgain() {
+        abilities = QemuAbilities.of(config, root);
+        return abilities;
+    }
+
+    /**
+     * Returns what this host lacks for a guest, apart from memory and disks.
+     *
+     * @param isRunning whether the guest comes by live migration
+     */
+    List<Objection> objections(VmSpec vm, boolean isRunning) {
+        if (vm.machine().isEmpty()) {
+            return List.of();
         }
-        return features.stream().sorted().toList();
+        MachineSpec wanted = vm.machine().get();
+        List<Objection> objections = new ArrayList<>(bridges.objections(vm.networks(), isRunning));
+        // QEMU may have been upgraded since it was asked.
+        abilities()
+                .objection(wanted)
+                .flatMap(old -> askAgain().objection(wanted))
+                .ifPresent(objections::add);
+        if (wanted.firmware() == MachineSpec.Firmware.UEFI) {
+            UefiFirmware.objection().ifPresent(objections::add);
+        }
+        return objections;
+    }
+
+    /**
+     * Starts QEMU and registers the guest on this host.
+     *
+     * @param forState whether to wait for incoming state and stay paused until told to run
+     */
+    void launch(QemuGuest guest, VmSpec recorded, boolean forState) {
+        String what = "start VM '" + recorded.id() + "'";
+        QemuCommandLine.check(recorded);
+        QemuFailure.refuseFor(what, objections(recorded, false));
+        VmSpec spec = DiskCopies.withCurrentDisks(recorded);
+        GuestFolder folder = guest.folder();
+        boolean isNew = folder.spec().isEmpty();
+        guest.setHeld(false);
+        folder.keep(spec, clock.instant());
+        folder.noteShutdown(false);
+        folder.noteMovedDisks(recorded, spec);
+        try {
+            if (!forState) {
+                UefiFirmware.createVariables(spec);
+            }
+            bridges.plugIn(spec, folder);
+            QemuProcess.start(
+                    what,
+                    QemuCommandLine.guest(config.binary(), abilities().accelerator(), spec, folder, forState),
+                    folder.startLog());
+        } catch (HypervisorException e) {
+            if (guest.process().isEmpty()) {
+                Bridges.unplug(folder);
+                if (isNew) {
+                    folder.forget();
+                }
+            }
+            throw e;
+        }
     }
 }

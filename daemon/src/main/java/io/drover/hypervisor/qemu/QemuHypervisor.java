@@ -8,13 +8,16 @@ import io.drover.hypervisor.HostLoad;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.hypervisor.Leftover;
 import io.drover.hypervisor.LiveMigration;
+import io.drover.model.DiskSpec;
 import io.drover.model.GuestControl;
 import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import io.drover.tls.NodeTls;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -23,12 +26,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,11 +46,11 @@ public final class QemuHypervisor implements Hypervisor {
     private static final Logger LOG = LoggerFactory.getLogger(QemuHypervisor.class);
     private static final Duration REPORT_DEADLINE = Duration.ofMillis(900);
 
-    private final HypervisorConfig.Qemu config;
     private final NodeId node;
-    private final InstantSource clock;
+
     private final Path root;
     private final QemuHost host;
+    private final QemuStorage storage;
     private final QemuMigration migration;
     private final Map<VmId, QemuGuest> guests = new ConcurrentHashMap<>();
 
@@ -61,17 +66,24 @@ public final class QemuHypervisor implements Hypervisor {
 
     /** Creates an adapter whose migrations use TLS if the node's mode says so. */
     public QemuHypervisor(HypervisorConfig.Qemu config, NodeId node, InstantSource clock, Optional<NodeTls> tls) {
-        if (!config.accelerator().equals("tcg") && !config.accelerator().equals("kvm")) {
+        if (!Set.of("auto", "tcg", "kvm").contains(config.accelerator())) {
             throw new IllegalArgumentException(
-                    "hypervisor accelerator: '" + config.accelerator() + "' (expected: tcg or kvm)");
+                    "hypervisor accelerator: '" + config.accelerator() + "' (expected: auto, tcg or kvm)");
         }
-        this.config = config;
+
         this.node = node;
-        this.clock = clock;
+
         this.root = GuestFolder.root(config.directory());
-        this.host = new QemuHost(config, root);
+        this.host = new QemuHost(config, root, clock);
+        this.storage = new QemuStorage(root, this::guest);
         this.migration = new QemuMigration(
-                config.migrationHost(), this::guest, this::checkMemory, new Foresight(this), new MigrationTls(tls));
+                config.migrationHost(),
+                host,
+                this::guest,
+                this::checkMemory,
+                new Foresight(this),
+                new MigrationTls(tls),
+                storage);
     }
 
     @Override
@@ -81,7 +93,7 @@ public final class QemuHypervisor implements Hypervisor {
 
     @Override
     public HostLoad load() {
-        return new HostLoad(memoryFree(), host.cpuLoad());
+        return new HostLoad(memoryFree(), host.cpuLoad(), Optional.of(host.bridges()));
     }
 
     private long memoryFree() {
@@ -103,7 +115,7 @@ public final class QemuHypervisor implements Hypervisor {
             Optional<VmSpec> spec = guest.folder().spec();
             if (spec.isPresent()) { // Otherwise the guest was just forgotten.
                 QmpConnection connection = guest.connection();
-                asked.add(new Asked(guest, spec.get(), connection, guest.observe(connection)));
+                asked.add(new Asked(guest, spec.get(), connection, guest.diskSizes(), guest.observe(connection)));
             }
         }
         CompletableFuture<Void> all =
@@ -119,14 +131,19 @@ public final class QemuHypervisor implements Hypervisor {
     }
 
     /** A guest and its state query. */
-    private record Asked(QemuGuest guest, VmSpec spec, QmpConnection connection, CompletableFuture<RunState> answer) {
+    private record Asked(
+            QemuGuest guest,
+            VmSpec spec,
+            QmpConnection connection,
+            CompletableFuture<Map<String, Long>> diskSizes,
+            CompletableFuture<RunState> answer) {
         GuestStatus report() {
-            return guest.report(spec, connection, answer);
+            return guest.report(spec, connection, diskSizes, answer);
         }
     }
 
     /**
-     * Rotates the serial logs that are full, so that no guest can fill the host's disk. Guests that an earlier release
+     * Rotates the serial logs that are full, so that no guest can fill the host's disk. Guests that the first release
      * started do not append to theirs, and are left alone. Blocks; a failure is logged, not thrown.
      */
     public void limitSerialLogs() {
@@ -135,8 +152,9 @@ public final class QemuHypervisor implements Hypervisor {
                     .flatMap(vm ->
                             guest(vm).process().flatMap(qemu -> qemu.info().arguments()).stream())
                     .flatMap(Arrays::stream)
-                    .filter(argument -> argument.startsWith(QemuCommandLine.SERIAL_PORT))
-                    .map(argument -> Path.of(argument.substring(QemuCommandLine.SERIAL_PORT.length())))
+                    .map(QemuCommandLine.SERIAL_LOG::matcher)
+                    .filter(Matcher::matches)
+                    .map(argument -> Path.of(argument.group(1)))
                     .forEach(log -> new LogFile(log).rotateIfFull());
         } catch (HypervisorException e) {
             LOG.debug("the serial logs are not checked: {}", e.getMessage());
@@ -146,7 +164,7 @@ public final class QemuHypervisor implements Hypervisor {
     @Override
     public void start(VmSpec vm) {
         checkMemory(vm);
-        GuestExecution.start(guest(vm.id()), vm);
+        GuestExecution.start(host, guest(vm.id()), vm);
     }
 
     private void checkMemory(VmSpec vm) {
@@ -173,7 +191,7 @@ public final class QemuHypervisor implements Hypervisor {
 
     @Override
     public void restore(VmId vm, Runnable checkPermit) {
-        SavedMemory.restore(guest(vm), checkPermit);
+        SavedMemory.restore(host, guest(vm), checkPermit);
     }
 
     @Override
@@ -187,12 +205,26 @@ public final class QemuHypervisor implements Hypervisor {
     }
 
     @Override
+    public boolean reaches(DiskSpec disk) {
+        try {
+            return Files.isReadable(Path.of(DiskCopies.current(disk).path()));
+        } catch (HypervisorException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public List<Leftover> leftovers() {
+        return storage.leftovers();
+    }
+
+    @Override
     public LiveMigration migration() {
         return migration;
     }
 
     private QemuGuest guest(VmId vm) {
-        return guests.computeIfAbsent(vm, name -> new QemuGuest(config, name, GuestFolder.ofAgent(root, name), clock));
+        return guests.computeIfAbsent(vm, name -> new QemuGuest(name, GuestFolder.ofAgent(root, name)));
     }
 
     @Override

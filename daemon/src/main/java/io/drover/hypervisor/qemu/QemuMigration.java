@@ -12,17 +12,18 @@ import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.Reception;
 import io.drover.hypervisor.SendListener;
 import io.drover.hypervisor.SendOptions;
+import io.drover.hypervisor.StorageListener;
 import io.drover.model.GuestState;
+import io.drover.model.Severity;
 import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Pre-copy live migration over TCP between QEMUs of the same machine type. QEMU's own handover is not atomic: if the
@@ -30,37 +31,39 @@ import java.util.regex.Pattern;
  * until told to.
  */
 final class QemuMigration implements LiveMigration {
-    /** Allows only an address and port; other text could make QEMU run programs or write files. */
-    private static final Pattern ENDPOINT =
-            Pattern.compile("(?:(?<name>[^@]+)@)?(?<address>([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:.]+]):[0-9]{1,5})");
-
-    private final String host;
+    private final String address;
     private final String listening;
+    private final QemuHost host;
     private final Function<VmId, QemuGuest> guests;
     private final Consumer<VmSpec> memoryCheck;
     private final Foresight foresight;
     private final MigrationTls tls;
+    private final QemuStorage storage;
 
     /**
      * Creates the migration service for one host.
      *
-     * @param host the address for incoming migrations
+     * @param address for incoming migrations
      * @param memoryCheck throws if a guest does not fit
      * @param foresight the host's pre-move checks
      */
     QemuMigration(
-            String host,
+            String address,
+            QemuHost host,
             Function<VmId, QemuGuest> guests,
             Consumer<VmSpec> memoryCheck,
             Foresight foresight,
-            MigrationTls tls) {
-        this.host = host.contains(":") ? "[" + host + "]" : host;
+            MigrationTls tls,
+            QemuStorage storage) {
+        this.address = address.contains(":") ? "[" + address + "]" : address;
         // QEMU listens on all addresses if the host is empty.
-        this.listening = OwnName.isOnLoopback(host) ? "" : this.host;
+        this.listening = OwnName.isOnLoopback(address) ? "" : this.address;
+        this.host = host;
         this.guests = guests;
         this.memoryCheck = memoryCheck;
         this.foresight = foresight;
         this.tls = tls;
+        this.storage = storage;
     }
 
     @Override
@@ -70,20 +73,28 @@ final class QemuMigration implements LiveMigration {
 
     @Override
     public Incoming receive(VmSpec vm) {
+        return receive(vm, StoragePlan.NONE);
+    }
+
+    @Override
+    public Incoming receive(VmSpec vm, StoragePlan plan) {
         QemuGuest guest = guests.apply(vm.id());
+        String what = "receive VM '" + vm.id() + "'";
         Optional<RunState> now = guest.observe();
         if (now.isPresent()) {
             throw GuestExecution.refused("receive", guest, now.get(), "stop or forget the copy that is here");
         }
         if (guest.folder().isSaved()) {
-            throw QemuFailure.refused(
-                    "receive VM '" + vm.id() + "'", "it is SAVED here", "restore it, or forget its saved memory");
+            throw QemuFailure.refused(what, "it is SAVED here", "restore it, or forget its saved memory");
         }
         memoryCheck.accept(vm);
+        QemuFailure.refuseFor(what, objections(vm, plan));
+        List<Integer> disks = DiskTransfer.moving(vm, plan);
+        storage.createCopies(vm, DiskTransfer.copies(vm, plan, disks, DiskCopy.Side.COPY));
         guest.folder().dropMemory();
-        guest.launch(vm, true);
+        host.launch(guest, vm.movedTo(plan), true);
         try {
-            return new Receiving(guest, tls.prepareTarget(guest) + host + ":" + listen(guest));
+            return new Receiving(guest, listen(guest, vm.machine().isPresent(), disks));
         } catch (HypervisorException e) {
             guest.end();
             guest.folder().forget();
@@ -91,22 +102,69 @@ final class QemuMigration implements LiveMigration {
         }
     }
 
+    private List<Objection> objections(VmSpec vm, StoragePlan plan) {
+        List<Objection> objections = new ArrayList<>(host.objections(vm, true));
+        objections.addAll(QemuStorage.objections(vm, plan, DiskTransfer.moving(vm, plan)));
+        return objections;
+    }
+
     /** The port is unknown until QEMU is listening. */
     @Override
     public Reception examine(VmSpec vm, StoragePlan plan) {
-        return foresight.examine(host + ":0", vm, plan);
+        Reception basic = foresight.examine(address + ":0", vm, StoragePlan.NONE);
+        List<Objection> objections = new ArrayList<>(basic.objections());
+        objections.addAll(objections(vm, plan));
+        return new Reception(basic.endpoint(), host.abilities().accelerator().toString(), basic.networks(), objections);
     }
 
     @Override
     public List<Objection> check(
             VmSpec vm, Optional<Reception> target, StoragePlan plan, Counterpart counterpart, Duration within) {
-        return foresight.check(vm, plan);
+        List<Objection> objections = new ArrayList<>(foresight.check(vm, StoragePlan.NONE));
+        if (target.isEmpty()) {
+            objections.addAll(QemuStorage.objections(vm, plan));
+            return objections;
+        }
+        otherAccelerator(target.get().processors()).ifPresent(objections::add);
+        if (host.abilities().corruptsRunning(vm)) {
+            objections.add(new Objection(
+                    "UNSUPPORTED",
+                    "it stands still for the whole copy, because this QEMU would corrupt its basic machine otherwise",
+                    "stop it, remove it and add it again, which gives it a current machine",
+                    Severity.WARNING));
+        }
+        return objections;
+    }
+
+    private Optional<Objection> otherAccelerator(String there) {
+        String here = host.abilities().accelerator().toString();
+        return there.isEmpty() || there.equals(here)
+                ? Optional.empty()
+                : Optional.of(Objection.blocking(
+                        "INCOMPATIBLE_CPU",
+                        "it runs under " + here + ", and the target uses " + there,
+                        "give both hosts the same hypervisor.accelerator, or move it with --type restart"));
+    }
+
+    private MigrationEndpoint listen(QemuGuest guest, boolean hasMachine, List<Integer> disks) {
+        Optional<String> tlsName = tls.prepareTarget(guest);
+        return new MigrationEndpoint(
+                tlsName,
+                address,
+                listenForMemory(guest),
+                hasMachine || !disks.isEmpty() ? host.abilities().accelerator().toString() : "",
+                new FrameRelay(guest).listen(listening, tlsName.isPresent()),
+                disks.isEmpty() ? 0 : DiskTransfer.serve(guest, listening, tlsName.isPresent(), disks),
+                disks);
     }
 
     /** Makes QEMU listen and returns the port. Commands are pipelined, since round trips delay the migration. */
-    private String listen(QemuGuest guest) {
+    private int listenForMemory(QemuGuest guest) {
         QmpConnection connection = guest.connection();
         ObjectNode uri = QmpConnection.arguments().put("uri", "tcp:" + listening + ":0");
+        guest.tell(
+                "migrate-set-parameters",
+                QmpConnection.arguments().put("announce-rounds", GuestExecution.ANNOUNCEMENTS));
         var capabilities = connection.send(
                 "migrate-set-capabilities", QemuGuest.capabilities(true, "events", "late-block-activate"));
         var incoming = connection.send("migrate-incoming", uri);
@@ -114,8 +172,8 @@ final class QemuMigration implements LiveMigration {
         connection.await("migrate-set-capabilities", capabilities, QemuGuest.ANSWER_DEADLINE);
         connection.await("migrate-incoming", incoming, QemuGuest.ANSWER_DEADLINE);
         JsonNode answer = connection.await("query-migrate", addresses, QemuGuest.ANSWER_DEADLINE);
-        String port = answer.path("socket-address").path(0).path("port").asText();
-        if (port.isEmpty()) {
+        int port = answer.path("socket-address").path(0).path("port").asInt();
+        if (port == 0) {
             throw new HypervisorException(
                     Kind.FAILED,
                     "cannot receive VM '" + guest.vm() + "': QEMU does not say on which port it listens",
@@ -127,31 +185,50 @@ final class QemuMigration implements LiveMigration {
     @Override
     public Outgoing send(VmId vm, String endpoint, SendOptions options, SendListener listener) {
         QemuGuest guest = guests.apply(vm);
-        Matcher target = ENDPOINT.matcher(endpoint);
-        if (!target.matches()) {
-            throw QemuFailure.refused(
-                    "send VM '" + vm + "'",
-                    "endpoint '" + endpoint + "' (expected: an address and a port, for example 192.0.2.7:49152)",
-                    "use the endpoint that the target gave");
-        }
+        String what = "send VM '" + vm + "'";
+        MigrationEndpoint target = MigrationEndpoint.parse(endpoint)
+                .orElseThrow(() -> QemuFailure.refused(
+                        what,
+                        "endpoint '" + endpoint + "' (expected: an address and a port, for example 192.0.2.7:49152)",
+                        "use the endpoint that the target gave"));
         RunState now = GuestExecution.present(guest, "send");
         boolean sendable = now.state() == GuestState.RUNNING || now.state() == GuestState.PAUSED;
         if (!sendable || now.isMigrationActive()) {
             throw GuestExecution.refused(
                     "send", guest, now, "end its other migration first, or send it from elsewhere");
         }
-        tls.prepareSource(guest, Optional.ofNullable(target.group("name")));
+        QemuFailure.refuseFor(
+                what, otherAccelerator(target.accelerator()).stream().toList());
+        storage.concludeEarlierMoves(guest);
+        VmSpec spec = guest.folder().spec().orElseThrow(() -> GuestExecution.refused("send", guest, now, "restart it"));
+        if (target.disks().stream()
+                .anyMatch(position -> position >= spec.disks().size())) {
+            throw QemuFailure.refused(what, "it runs with other disks than its record names", "restart it");
+        }
+        tls.prepareSource(guest, target.tlsName());
         GuestExecution.markLetGo(guest, now);
         guest.folder().dropMemory();
-        Sending sending = new Sending(guest, target.group("address"), options, listener);
-        Thread thread = new Thread(sending, "send-" + vm);
+        Shipment shipment = new Shipment(
+                guest, storage.copies(), spec, target, options, host.abilities().corruptsRunning(spec));
+        return inBackground("send-" + vm, new Sending(guest, shipment, options.timeout(), listener));
+    }
+
+    @Override
+    public Outgoing moveStorage(VmId vm, StoragePlan plan, Duration timeout, StorageListener listener) {
+        return inBackground("move-disks-" + vm, storage.localMove(guests.apply(vm), plan, timeout, listener));
+    }
+
+    private static <T extends Outgoing & Runnable> Outgoing inBackground(String name, T work) {
+        Thread thread = new Thread(work, name);
         thread.setDaemon(true);
         thread.start();
-        return sending;
+        return work;
     }
 
     @Override
     public void abandonSending(VmId vm) {
-        GuestExecution.abandonSending(guests.apply(vm));
+        QemuGuest guest = guests.apply(vm);
+        GuestExecution.abandonSending(guest);
+        new FrameRelay(guest).disconnect();
     }
 }

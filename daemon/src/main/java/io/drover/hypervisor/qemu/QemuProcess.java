@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /** Manages a QEMU process, which runs in the background without a terminal and is not the agent's child. */
 final class QemuProcess {
@@ -31,7 +32,7 @@ final class QemuProcess {
      * @throws HypervisorException if it does not start
      */
     static void start(String what, List<String> line, Path log) {
-        ProcessBuilder builder = new ProcessBuilder(line)
+        ProcessBuilder builder = new ProcessBuilder(unprivileged(line))
                 .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
@@ -61,6 +62,14 @@ final class QemuProcess {
             Thread.currentThread().interrupt();
             throw new HypervisorException(Kind.FAILED, "cannot " + what + ": interrupted", "try again", e);
         }
+    }
+
+    /** A guest that breaks out of QEMU must not get the agent's power over the host's networks. */
+    private static List<String> unprivileged(List<String> line) {
+        return OwnProcess.passesOnCapabilities()
+                ? Stream.concat(Stream.of("setpriv", "--ambient-caps=-all", "--inh-caps=-all", "--"), line.stream())
+                        .toList()
+                : line;
     }
 
     /** Returns the live process that wrote a pid file, if any. */

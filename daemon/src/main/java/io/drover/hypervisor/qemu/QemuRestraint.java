@@ -8,7 +8,6 @@ import io.drover.model.GuestState;
 import io.drover.model.VmId;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -22,17 +21,13 @@ import org.jspecify.annotations.Nullable;
 public final class QemuRestraint implements Restraint {
     private static final Duration LOOK_DEADLINE = Duration.ofSeconds(1);
 
-    private final HypervisorConfig.Qemu config;
-    private final InstantSource clock;
     private final Path root;
     private final Map<VmId, QemuGuest> guests = new ConcurrentHashMap<>();
 
     /** The latest query per guest. A guest is not queried again while one is pending. */
     private final Map<VmId, CompletableFuture<Boolean>> asked = new ConcurrentHashMap<>();
 
-    public QemuRestraint(HypervisorConfig.Qemu config, InstantSource clock) {
-        this.config = config;
-        this.clock = clock;
+    public QemuRestraint(HypervisorConfig.Qemu config) {
         this.root = GuestFolder.root(config.directory());
     }
 
@@ -86,7 +81,7 @@ public final class QemuRestraint implements Restraint {
     }
 
     private QemuGuest guest(VmId vm) {
-        return guests.computeIfAbsent(vm, name -> new QemuGuest(config, name, GuestFolder.ofGuard(root, name), clock));
+        return guests.computeIfAbsent(vm, name -> new QemuGuest(name, GuestFolder.ofGuard(root, name)));
     }
 
     @Override

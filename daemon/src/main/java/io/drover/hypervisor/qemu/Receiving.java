@@ -16,16 +16,16 @@ final class Receiving implements LiveMigration.Incoming {
     private static final Duration ARRIVAL_DEADLINE = Duration.ofSeconds(30);
 
     private final QemuGuest guest;
-    private final String endpoint;
+    private final MigrationEndpoint endpoint;
 
-    Receiving(QemuGuest guest, String endpoint) {
+    Receiving(QemuGuest guest, MigrationEndpoint endpoint) {
         this.guest = guest;
         this.endpoint = endpoint;
     }
 
     @Override
     public String endpoint() {
-        return endpoint;
+        return endpoint.text();
     }
 
     @Override
@@ -40,8 +40,12 @@ final class Receiving implements LiveMigration.Incoming {
         };
         connection.listen(listener);
         try {
+            if (!endpoint.disks().isEmpty()) {
+                DiskTransfer.stopServing(guest);
+            }
             giveTheWord();
             awaitRunning(connection, changes);
+            new FrameRelay(guest).stopListeningSoon();
         } catch (HypervisorException e) {
             takeBackTheWord(e);
             throw e;

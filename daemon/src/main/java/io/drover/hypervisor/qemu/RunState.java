@@ -36,11 +36,14 @@ record RunState(String runState, String migration, boolean lateActivation, boole
     static final String INCOMING = "inmigrate";
     static final String COMPLETED = "completed";
 
+    /** The status in which a migration waits for the disks, with its guest paused. */
+    static final String BEFORE_SWITCH_OVER = "pre-switchover";
+
     private static final String PAUSED = "paused";
     private static final String LAST_PART = "finish-migrate";
     private static final String AFTER_MIGRATION = "postmigrate";
     private static final Set<String> ACTIVE =
-            Set.of("setup", "active", "cancelling", "pre-switchover", "device", "wait-unplug", "postcopy-active");
+            Set.of("setup", "active", "cancelling", BEFORE_SWITCH_OVER, "device", "wait-unplug", "postcopy-active");
     private static final Map<String, String> MESSAGES = Map.of(
             "io-error", "held because its disk failed",
             "internal-error", "held because QEMU cannot go on",

@@ -50,6 +50,7 @@ final class SavedMemory {
         folder.dropMemory();
         try {
             guest.setCapability(true, "events");
+            guest.setCapability(false, "pause-before-switchover");
             guest.ask(
                     "migrate-set-parameters",
                     QmpConnection.arguments().put("max-bandwidth", NO_LIMIT).put("tls-creds", ""));
@@ -88,7 +89,7 @@ final class SavedMemory {
      *
      * @param checkPermit throws if the loaded guest must not run
      */
-    static void restore(QemuGuest guest, Runnable checkPermit) {
+    static void restore(QemuHost host, QemuGuest guest, Runnable checkPermit) {
         Optional<RunState> now = guest.observe();
         if (now.isPresent()) {
             if (now.get().state() == GuestState.RUNNING) {
@@ -108,7 +109,7 @@ final class SavedMemory {
                     "its disks have changed since it was saved, so it has run elsewhere",
                     "start it from its disks");
         }
-        guest.launch(spec, true);
+        host.launch(guest, spec, true);
         try {
             guest.setCapability(true, "events");
             copy(guest, "restore", "migrate-incoming", "cat " + folder.memory());

@@ -1,11 +1,9 @@
 package io.drover.hypervisor.qemu;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.LiveMigration;
 import io.drover.hypervisor.SendListener;
-import io.drover.hypervisor.SendOptions;
 import io.drover.model.GuestState;
 import io.drover.model.MoveProgress;
 import java.time.Duration;
@@ -33,7 +31,6 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
     private static final Duration FIGURES_DEADLINE = Duration.ofMillis(20);
 
     private static final int SIGNALS_MAX = 256;
-    private static final long NO_LIMIT = 1L << 40;
 
     /** Progress stays below 100 until the guest has departed. */
     private static final int PERCENT_MAX = 99;
@@ -42,8 +39,8 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
     private static final double MEGABIT = 1e6;
 
     private final QemuGuest guest;
-    private final String endpoint;
-    private final SendOptions options;
+    private final Shipment shipment;
+    private final Duration timeout;
     private final SendListener listener;
     private final BlockingQueue<Runnable> signals = new ArrayBlockingQueue<>(SIGNALS_MAX);
     private final Consumer<QmpEvent> events;
@@ -56,11 +53,12 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
     private int percent;
     private boolean cancelled;
     private boolean timedOut;
+    private String failure = "";
 
-    Sending(QemuGuest guest, String endpoint, SendOptions options, SendListener listener) {
+    Sending(QemuGuest guest, Shipment shipment, Duration timeout, SendListener listener) {
         this.guest = guest;
-        this.endpoint = endpoint;
-        this.options = options;
+        this.shipment = shipment;
+        this.timeout = timeout;
         this.listener = listener;
         this.connection = guest.connection();
         this.events = event -> signal(() -> onEvent(event));
@@ -95,6 +93,7 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
             }
         }
         connection.unlisten(events);
+        shipment.end();
     }
 
     private void signal(Runnable signal) {
@@ -112,15 +111,15 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
     private void begin() {
         try {
             attach(guest.connection());
-            guest.setCapability(true, "events");
-            ObjectNode parameters = QmpConnection.arguments();
-            parameters.put("max-bandwidth", options.bandwidth() == 0 ? NO_LIMIT : options.bandwidth());
-            parameters.put("downtime-limit", Math.max(1, options.downtimeLimit().toMillis()));
-            guest.ask("migrate-set-parameters", parameters);
-            guest.ask("migrate", QmpConnection.arguments().put("uri", "tcp:" + endpoint));
+            shipment.begin();
         } catch (HypervisorException e) {
-            over(() -> tellWhereItIs(String.valueOf(e.getMessage())));
+            fail(e);
         }
+    }
+
+    private void fail(HypervisorException cause) {
+        failure = String.valueOf(cause.getMessage());
+        over(() -> tellWhereItIs(failure));
     }
 
     private void onEvent(QmpEvent event) {
@@ -137,22 +136,42 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
 
     private void onStatus(String status) {
         switch (status) {
+            case RunState.BEFORE_SWITCH_OVER -> switchOver();
             case "completed" -> over(this::tellDeparted);
             case "failed", "cancelled" -> over(() -> tellWhereItIs("QEMU says " + status));
             default -> LOG.trace("vm {}: migration {}", guest.vm(), status);
         }
     }
 
+    private void switchOver() {
+        try {
+            shipment.switchOver();
+        } catch (HypervisorException e) {
+            fail(e);
+        }
+    }
+
     private void onTick() {
-        if (!timedOut && System.nanoTime() - began > options.timeout().toNanos()) {
+        try {
+            shipment.advance().ifPresent(this::onDiskProgress);
+        } catch (HypervisorException e) {
+            fail(e);
+            return;
+        }
+        if (!timedOut && System.nanoTime() - began > timeout.toNanos()) {
             timedOut = true;
             askToCancel();
-        } else if (!progressAsked) {
+        } else if (!progressAsked && shipment.isSendingMemory()) {
             progressAsked = true;
             CompletableFuture<JsonNode> unusedAnswer = connection
                     .send("query-migrate", QmpConnection.arguments())
-                    .whenComplete((answer, failure) -> signal(() -> onProgress(Optional.ofNullable(answer))));
+                    .whenComplete((answer, error) -> signal(() -> onProgress(Optional.ofNullable(answer))));
         }
+    }
+
+    private void onDiskProgress(MoveProgress disks) {
+        percent = (int) (shipment.diskShare() * disks.percent());
+        listener.progress(new MoveProgress(percent, disks.bytesSent(), disks.bytesLeft(), 0, 0, disks.rate()));
     }
 
     private void onProgress(Optional<JsonNode> answer) {
@@ -167,11 +186,12 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
 
     private MoveProgress progress(JsonNode migration) {
         JsonNode ram = migration.path("ram");
-        long sent = ram.path("transferred").asLong();
+        long sent = shipment.diskBytes() + ram.path("transferred").asLong();
         long left = ram.path("remaining").asLong();
         long total = Math.max(1, ram.path("total").asLong());
         // Dirtied pages increase the remainder, but progress should never go backwards.
-        percent = Math.max(percent, (int) Math.min(PERCENT_MAX, 100 - Math.round(100.0 * left / total)));
+        percent = Math.max(percent, (int)
+                Math.min(PERCENT_MAX, 100 - Math.round(100 * (1 - shipment.diskShare()) * left / total)));
         return new MoveProgress(
                 percent,
                 sent,
@@ -182,7 +202,11 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
     }
 
     private void askToCancel() {
-        CompletableFuture<JsonNode> unusedAnswer = connection.send("migrate_cancel", QmpConnection.arguments());
+        if (shipment.isSendingMemory()) {
+            CompletableFuture<JsonNode> unusedAnswer = connection.send("migrate_cancel", QmpConnection.arguments());
+        } else {
+            over(() -> tellWhereItIs("its disks were still being copied"));
+        }
     }
 
     /** Handles a broken connection. QEMU may or may not have exited. */
@@ -237,6 +261,7 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
     }
 
     private void tellDeparted() {
+        shipment.departed();
         tellPaused();
         Duration time = Duration.ofNanos(System.nanoTime() - began);
         long end = System.nanoTime() + FIGURES_DEADLINE.toNanos();
@@ -246,9 +271,10 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
             while (figures.path("total-time").asLong() == 0 && System.nanoTime() - end < 0) {
                 figures = guest.ask("query-migrate"); // QEMU fills this in shortly after "completed".
             }
-            bytes = figures.path("ram").path("transferred").asLong();
+            bytes = shipment.diskBytes()
+                    + figures.path("ram").path("transferred").asLong();
             long millis = figures.path("total-time").asLong();
-            time = millis > 0 ? Duration.ofMillis(millis) : time;
+            time = millis > 0 && shipment.diskBytes() == 0 ? Duration.ofMillis(millis) : time;
         } catch (HypervisorException e) {
             LOG.debug("vm {}: no figures, its QEMU has ended after it had sent everything", guest.vm(), e);
         }
@@ -265,6 +291,7 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
             } else if (now.get().state() == GuestState.DEPARTED) {
                 tellDeparted();
             } else {
+                shipment.undo();
                 listener.stayed(cancelled, reason(why));
             }
         } catch (HypervisorException e) {
@@ -274,10 +301,13 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
 
     private String reason(String why) {
         if (timedOut) {
-            return "not converged within " + options.timeout().toSeconds() + " s";
+            return "not converged within " + timeout.toSeconds() + " s";
         }
         if (cancelled) {
             return "cancelled";
+        }
+        if (!failure.isEmpty() || !shipment.isSendingMemory()) {
+            return why;
         }
         String said = guest.ask("query-migrate").path("error-desc").asText();
         return said.isEmpty() ? why : said;

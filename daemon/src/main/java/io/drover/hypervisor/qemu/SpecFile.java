@@ -5,10 +5,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.model.DiskSpec;
 import io.drover.model.FailbackMode;
+import io.drover.model.MachineSpec;
 import io.drover.model.NodeId;
 import io.drover.model.Priority;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
+import io.drover.model.VmSpecBuilder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -27,10 +29,8 @@ final class SpecFile {
         ObjectNode root = Json.object();
         ObjectNode fields = root.putObject("spec");
         fields.put("id", spec.id().value()).put("memory", spec.memory()).put("cpus", spec.cpus());
-        ArrayNode disks = fields.putArray("disks");
-        for (DiskSpec disk : spec.disks()) {
-            disks.addObject().put("path", disk.path()).put("format", disk.format());
-        }
+        spec.disks().stream().map(SpecFile::toJson).forEach(fields.putArray("disks")::add);
+        spec.machine().ifPresent(machine -> fields.set("machine", toJson(machine)));
         spec.networks().forEach(fields.putArray("networks")::add);
         fields.put("priority", spec.priority().name());
         spec.preferredOwners()
@@ -57,7 +57,7 @@ final class SpecFile {
         try {
             VmId id = new VmId(fields.path("id").asText());
             VmSpec usual = VmSpec.of(id, fields.path("memory").asLong());
-            return new VmSpec(
+            VmSpec spec = new VmSpec(
                     id,
                     usual.memory(),
                     fields.path("cpus").asInt(usual.cpus()),
@@ -74,13 +74,59 @@ final class SpecFile {
                     fields.path("maxRelocates").asInt(usual.maxRelocates()),
                     fields.path("bootImage").asText(usual.bootImage()),
                     fields.path("hypervisorId").asText(usual.hypervisorId()));
+            return fields.has("machine")
+                    ? VmSpecBuilder.builder(spec)
+                            .machine(machine(fields.path("machine")))
+                            .build()
+                    : spec;
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }
     }
 
-    private static DiskSpec disk(JsonNode disk) {
-        return new DiskSpec(disk.path("path").asText(), disk.path("format").asText());
+    /** Returns the content with one disk in place of another. */
+    static byte[] withDisk(byte[] content, DiskSpec before, DiskSpec after) throws IOException {
+        JsonNode root = Json.read(content);
+        ArrayNode disks = root.path("spec").withArrayProperty("disks");
+        for (int i = 0; i < disks.size(); i++) {
+            if (disk(disks.get(i)).isSameCopy(before)) {
+                disks.set(i, toJson(after));
+            }
+        }
+        return Json.text(root).getBytes(StandardCharsets.UTF_8);
+    }
+
+    static ObjectNode toJson(DiskSpec disk) {
+        return Json.object()
+                .put("path", disk.path())
+                .put("format", disk.format())
+                .put("size", disk.size())
+                .put("stamp", disk.stamp());
+    }
+
+    static DiskSpec disk(JsonNode disk) {
+        return new DiskSpec(
+                disk.path("path").asText(),
+                disk.path("format").asText(),
+                disk.path("size").asLong(),
+                disk.path("stamp").asText());
+    }
+
+    private static ObjectNode toJson(MachineSpec machine) {
+        ObjectNode fields = Json.object().put("type", machine.type()).put("processor", machine.processor());
+        fields.put("firmware", machine.firmware().name())
+                .put("diskBus", machine.diskBus().name());
+        machine.macAddresses().forEach(fields.putArray("macAddresses")::add);
+        return fields;
+    }
+
+    private static MachineSpec machine(JsonNode fields) {
+        return MachineSpec.of(
+                fields.path("type").asText(),
+                fields.path("processor").asText(),
+                fields.path("firmware").asText(),
+                fields.path("diskBus").asText(),
+                list(fields.path("macAddresses"), JsonNode::asText));
     }
 
     private static <T> List<T> list(JsonNode array, Function<JsonNode, T> element) {

@@ -9,6 +9,7 @@ import io.drover.engine.migration.MigrationOffer;
 import io.drover.engine.migration.Refusal;
 import io.drover.engine.migration.RefusalCause;
 import io.drover.hypervisor.HostFacts;
+import io.drover.hypervisor.HostLoad;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.DiskSpec;
 import io.drover.model.GuestState;
@@ -70,7 +71,7 @@ final class Admissions {
     }
 
     /** The state reported by the host. */
-    private record Gathered(long memoryAvailable, List<GuestStatus> guests, List<DiskSpec> unreachable) {}
+    private record Gathered(HostLoad load, List<GuestStatus> guests, List<DiskSpec> unreachable) {}
 
     Admissions(MovePorts ports, MoveHost host, Standing standing) {
         this.ports = ports;
@@ -200,18 +201,16 @@ final class Admissions {
     private CompletionStage<Gathered> gathered(MigrationOffer offer, StoragePlan plan) {
         // Disks that move with the guest are reachable only from the source. The hosts check the new location.
         List<DiskSpec> staying = offer.spec().disks().stream()
-                .filter(disk -> plan.place(disk.path()).equals(disk.path()))
+                .filter(disk -> !plan.covers(disk.path()))
                 .toList();
         return ports.guests()
                 .load()
-                .thenCombine(
-                        ports.guests().look(),
-                        (load, guests) -> new Gathered(load.memoryFree() - ports.memoryReserve(), guests, List.of()))
+                .thenCombine(ports.guests().look(), (load, guests) -> new Gathered(load, guests, List.of()))
                 .thenCombine(
                         staying.isEmpty()
                                 ? CompletableFuture.completedStage(List.<DiskSpec>of())
                                 : ports.guests().unreachable(staying),
-                        (found, unreachable) -> new Gathered(found.memoryAvailable, found.guests, unreachable));
+                        (found, unreachable) -> new Gathered(found.load, found.guests, unreachable));
     }
 
     /**
@@ -264,12 +263,12 @@ final class Admissions {
                 host.isLeaseHeld(),
                 standing.slotsInUse(),
                 host.settings().migrationsPerNode(),
-                gathered.memoryAvailable(),
+                gathered.load().memoryFree() - ports.memoryReserve(),
                 standing.memoryPromised(taken),
                 facts.transport(),
                 facts.machine(),
                 Set.copyOf(facts.cpuFeatures()),
-                Set.copyOf(facts.networks()),
+                Set.copyOf(gathered.load().networks().orElse(facts.networks())),
                 gathered.unreachable(),
                 present);
     }

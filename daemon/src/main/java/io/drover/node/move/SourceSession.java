@@ -100,7 +100,7 @@ final class SourceSession extends MoveSession {
                 settings.migrationBandwidth(),
                 settings.downtimeLimit(),
                 terms.copyTimeout().plus(HYPERVISOR_GRACE),
-                attempt.migrating().storage(),
+                attempt.migrating().stampedStorage(),
                 () -> {});
         return ports.moves()
                 .send(offered.spec(), attempt.migrating().target(), endpoint, options, new Listener())

@@ -70,10 +70,12 @@ final class TargetSession extends MoveSession {
     CompletionStage<MigrationEvent> perform(GuestAct act) {
         return switch (act) {
             case RECEIVE ->
-                ports.moves().receive(spec, attempt.migrating().storage()).thenApply(ready -> {
-                    incoming = Optional.of(ready);
-                    return new MigrationEvent.Prepared(ready.endpoint());
-                });
+                ports.moves()
+                        .receive(spec, attempt.migrating().stampedStorage())
+                        .thenApply(ready -> {
+                            incoming = Optional.of(ready);
+                            return new MigrationEvent.Prepared(ready.endpoint());
+                        });
             case DISCARD -> done(act, received(GuestMoves.Incoming::discard));
             case SEND, FORGET, ABANDON, RESUME, TURN_OFF, LOOK -> throw new AssertionError("not for a target: " + act);
         };

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -118,5 +119,10 @@ public final class FakeServices implements Services {
             }
         }
         return status.build();
+    }
+
+    @Override
+    public Optional<SerialConsole> console(Path config, String vm) {
+        return Optional.empty();
     }
 }

@@ -14,6 +14,7 @@ import io.drover.model.FencingState;
 import io.drover.model.ForcedQuorum;
 import io.drover.model.LeaseTerms;
 import io.drover.model.LiveNode;
+import io.drover.model.MachineSpec;
 import io.drover.model.Maintenance;
 import io.drover.model.MigrationFigures;
 import io.drover.model.MigrationResult;
@@ -75,7 +76,7 @@ final class Samples {
                 new VmId("sql1"),
                 4L << 30,
                 4,
-                List.of(new DiskSpec("/mnt/a.vhdx", "vhdx"), new DiskSpec("/mnt/b.vhdx", "vhdx")),
+                List.of(new DiskSpec("/mnt/a.vhdx", "vhdx"), new DiskSpec("/mnt/b.vhdx", "vhdx", 1L << 30, "op-7.1")),
                 List.of("lan", "storage"),
                 Priority.HIGH,
                 List.of(HV1),
@@ -90,7 +91,9 @@ final class Samples {
                 true,
                 true,
                 List.of(new VmId("db1")),
-                Duration.ofSeconds(30));
+                Duration.ofSeconds(30),
+                Optional.of(MachineSpec.of(
+                        "pc-q35-7.2", "EPYC", "uefi", "ide", List.of("52:54:00:00:00:01", "52:54:00:00:00:02"))));
     }
 
     static VmRecord vm(Phase phase) {

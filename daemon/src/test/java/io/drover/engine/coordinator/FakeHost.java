@@ -36,6 +36,7 @@ final class FakeHost {
     private boolean remembersOtherRecords;
     private boolean queuesStarts;
     private boolean keepsSavedGuests;
+    private String transport = "";
     private int featureLevel = FeatureLevel.NEWEST;
     private boolean leaving;
     private boolean isCut;
@@ -280,6 +281,10 @@ final class FakeHost {
         keepsSavedGuests = true;
     }
 
+    void runsQemu() {
+        transport = "qemu/tcp";
+    }
+
     void slow() {
         agent.slow();
     }
@@ -327,7 +332,8 @@ final class FakeHost {
                 featureLevel,
                 lease.voters(),
                 lease.leaseVotersVersion(),
-                keepsSavedGuests);
+                keepsSavedGuests,
+                transport);
     }
 
     /** Runs the agent for one round. */

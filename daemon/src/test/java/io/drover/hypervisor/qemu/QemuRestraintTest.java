@@ -50,7 +50,7 @@ class QemuRestraintTest {
         HypervisorConfig.Qemu config = new HypervisorConfig.Qemu(
                 "qemu-system-x86_64", folder.resolve("a"), "tcg", "127.0.0.1", Optional.of(1L << 30));
         agent = new QemuHypervisor(config, new NodeId("a"), InstantSource.system());
-        guard = new QemuRestraint(config, InstantSource.system());
+        guard = new QemuRestraint(config);
     }
 
     @AfterEach
@@ -170,10 +170,8 @@ class QemuRestraintTest {
         start();
         agent.close();
         guard.close();
-        guard = new QemuRestraint(
-                new HypervisorConfig.Qemu(
-                        "qemu-system-x86_64", folder.resolve("a"), "tcg", "127.0.0.1", Optional.of(1L << 30)),
-                InstantSource.system());
+        guard = new QemuRestraint(new HypervisorConfig.Qemu(
+                "qemu-system-x86_64", folder.resolve("a"), "tcg", "127.0.0.1", Optional.of(1L << 30)));
 
         assertThat(guard.guests()).containsOnlyKeys(VM);
         guard.hold(VM);

@@ -7,11 +7,14 @@ import io.drover.engine.coordinator.scheduling.MovePreview;
 import io.drover.engine.coordinator.scheduling.MoveSteps;
 import io.drover.engine.coordinator.scheduling.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.placement.Choice;
 import io.drover.model.DesiredState;
+import io.drover.model.FeatureLevel;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
+import io.drover.model.NodeReport;
 import io.drover.model.Operation;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationStep;
@@ -138,6 +141,16 @@ final class MigrateRequests {
         if (!request.storage().isEmpty() && request.kind() != MoveKind.LIVE) {
             return Optional.of(
                     Verdicts.refused(what(vm), "files move only while it runs", "omit --type, or say --type live"));
+        }
+        boolean isOnQemu = Optional.ofNullable(view.nodes().get(placed.owner()))
+                .flatMap(NodeView::report)
+                .filter(NodeReport::runsQemu)
+                .isPresent();
+        if (!request.storage().isEmpty() && isOnQemu && view.settings().featureLevel() < FeatureLevel.MACHINES) {
+            return Optional.of(Verdicts.refused(
+                    what(vm),
+                    "older versions of Drover could start it from the wrong copy of a disk, and the cluster still admits them",
+                    "once all nodes run this version: drover upgrade commit"));
         }
         return request.target().equals(Optional.of(placed.owner()))
                         && request.storage().isEmpty()

@@ -42,13 +42,14 @@ final class VmAdditions {
     static Verdict add(ClusterView view, Request.AddVm request) {
         VmId id = request.spec().id();
         String what = "VM '" + id + "' is not added";
-        Optional<Verdict> badName = namesake(view, id)
+        Optional<Verdict> mistake = namesake(view, id)
                 .map(known -> Verdicts.refused(
                         what, "the cluster has a VM of that name", "drover vm show " + known.argument()))
                 .or(() -> Verdicts.unlessStorable(view, what, id))
-                .or(() -> Verdicts.unlessOrderly(view, what, request.spec()));
-        if (badName.isPresent()) {
-            return badName.get();
+                .or(() -> Verdicts.unlessOrderly(view, what, request.spec()))
+                .or(() -> NewMachines.refusal(view, what, request.spec()));
+        if (mistake.isPresent()) {
+            return mistake.get();
         }
         if (view.isUnreadable(id)) {
             return Verdicts.unreadable("VM '" + id + "'");
@@ -175,7 +176,7 @@ final class VmAdditions {
      */
     private static VmRecord first(ClusterView view, Request.AddVm request) {
         long sinceElection = Duration.between(view.since(), view.now()).toMillis();
-        return VmRecordBuilder.builder(VmRecord.added(request.spec(), request.desired()))
+        return VmRecordBuilder.builder(VmRecord.added(NewMachines.completed(view, request.spec()), request.desired()))
                 .generation(view.epoch() * GENERATIONS_PER_EPOCH + sinceElection)
                 .build();
     }

@@ -1,0 +1,118 @@
+package io.drover.engine.coordinator.requests;
+
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.DiskSpec;
+import io.drover.model.FeatureLevel;
+import io.drover.model.MachineSpec;
+import io.drover.model.NodeReport;
+import io.drover.model.Problem;
+import io.drover.model.ProblemKind;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
+import io.drover.model.VmSpecBuilder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/** Completes the machine of a VM that is added, so that all of it is on record before the guest first starts. */
+final class NewMachines {
+    private NewMachines() {}
+
+    /** Returns why the VM cannot have the machine that is asked for, or empty if it can. */
+    static Optional<Verdict> refusal(ClusterView view, String what, VmSpec vm) {
+        if (!runsQemu(view)) {
+            return vm.machine()
+                    .filter(machine -> !machine.equals(MachineSpec.DEFAULT))
+                    .map(machine -> Verdicts.refused(
+                            what,
+                            "no node reports QEMU, and other hypervisors keep a VM's machine themselves",
+                            "leave out --machine, --processor, --firmware, --disk-bus and --mac"));
+        }
+        if (!needsMachine(vm)) {
+            return Optional.empty();
+        }
+        if (view.settings().featureLevel() < FeatureLevel.MACHINES) {
+            return Optional.of(Verdicts.refused(
+                    what,
+                    "older versions of Drover would start it as another machine, and the cluster still admits them",
+                    "once all nodes run this version: drover upgrade commit"));
+        }
+        return mistake(view, vm)
+                .map(why -> new Verdict.Refused(Problem.of(ProblemKind.USAGE, what, why, "drover vm add --help")));
+    }
+
+    private static Optional<String> mistake(ClusterView view, VmSpec vm) {
+        MachineSpec machine = vm.machine().orElse(MachineSpec.DEFAULT);
+        if (vm.networks().size() > MachineSpec.CARDS_MAX) {
+            return Optional.of(vm.networks().size() + " networks (expected: at most " + MachineSpec.CARDS_MAX + ")");
+        }
+        if (machine.macAddresses().size() > vm.networks().size()) {
+            return Optional.of("it has more MAC addresses than networks (expected: at most one for each)");
+        }
+        if (machine.firmware() == MachineSpec.Firmware.UEFI && vm.disks().isEmpty()) {
+            return Optional.of("it has UEFI and no disk (expected: a disk to keep its UEFI variables beside)");
+        }
+        Map<String, VmId> used = usedAddresses(view);
+        return machine.macAddresses().stream()
+                .filter(used::containsKey)
+                .findFirst()
+                .map(address -> "VM '" + used.get(address) + "' has the MAC address " + address + " already");
+    }
+
+    /** Returns the VM as it is recorded. Call only if there is no {@link #refusal}. */
+    static VmSpec completed(ClusterView view, VmSpec vm) {
+        VmSpecBuilder next = VmSpecBuilder.builder(vm);
+        if (!runsQemu(view) || !needsMachine(vm)) {
+            return next.machine(Optional.empty()).build();
+        }
+        MachineSpec machine = vm.machine().orElse(MachineSpec.DEFAULT);
+        List<DiskSpec> disks = new ArrayList<>(vm.disks());
+        if (machine.firmware() == MachineSpec.Firmware.UEFI && disks.stream().noneMatch(DiskSpec::isUefiVariables)) {
+            disks.add(new DiskSpec(disks.get(0).path() + "." + DiskSpec.UEFI_VARIABLES, DiskSpec.UEFI_VARIABLES));
+        }
+        return next.machine(machine.withMacAddresses(addresses(view, vm, machine)))
+                .disks(disks)
+                .build();
+    }
+
+    /** The time goes into each address, so that VMs of one name in two clusters can share a network. */
+    private static List<String> addresses(ClusterView view, VmSpec vm, MachineSpec machine) {
+        Set<String> addresses = new LinkedHashSet<>(machine.macAddresses());
+        Map<String, VmId> used = usedAddresses(view);
+        for (int draw = 0; addresses.size() < vm.networks().size(); draw++) {
+            String seed = vm.id() + " " + view.now() + " " + draw;
+            String digits = UUID.nameUUIDFromBytes(seed.getBytes(StandardCharsets.UTF_8))
+                    .toString();
+            String address = "52:54" + digits.substring(0, 8).replaceAll("..", ":$0");
+            if (!used.containsKey(address)) {
+                addresses.add(address);
+            }
+        }
+        return List.copyOf(addresses);
+    }
+
+    private static Map<String, VmId> usedAddresses(ClusterView view) {
+        Map<String, VmId> used = new HashMap<>();
+        for (VmRecord vm : view.vms().values()) {
+            vm.spec().machine().ifPresent(machine -> machine.macAddresses().forEach(each -> used.put(each, vm.id())));
+        }
+        return used;
+    }
+
+    private static boolean needsMachine(VmSpec vm) {
+        return vm.machine().isPresent() || !vm.networks().isEmpty();
+    }
+
+    private static boolean runsQemu(ClusterView view) {
+        return view.nodes().values().stream()
+                .flatMap(node -> node.report().stream())
+                .anyMatch(NodeReport::runsQemu);
+    }
+}
