@@ -38,6 +38,10 @@
     <!-- For each test; the longest takes two minutes, and a busy machine several times as long. -->
     <test.limit>10 m</test.limit>
     <test.parallelism>4</test.parallelism>
+    <!-- Which tests run, as a JUnit tag expression. PIT reads it too, and would split it at spaces. -->
+    <test.tags>any()|none()</test.tags>
+    <!-- Off, so that a build with checks compiles everything again, also after a build without them. -->
+    <proto.reuse>false</proto.reuse>
   </properties>
 
   <dependencyManagement>
@@ -252,6 +256,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
+            <groups>${test.tags}</groups>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <!-- A test that hangs fails, and the others go on. In a thread of its own, since not all that a test may wait
@@ -348,7 +353,8 @@
 
   <profiles>
     <profile>
-      <!-- To see Drover run, not to change it: what runs is compiled, and nothing is checked. -->
+      <!-- To see Drover run, not to change it: what runs is compiled, and nothing is checked. With
+           -DskipTests=false, the tests are compiled and run too. -->
       <id>quick</id>
       <properties>
         <skipTests>true</skipTests>
@@ -378,7 +384,8 @@
                        empty one. -->
                   <id>default-testCompile</id>
                   <configuration combine.self="override">
-                    <skip>true</skip>
+                    <skip>${skipTests}</skip>
+                    <parameters>true</parameters>
                   </configuration>
                 </execution>
               </executions>

@@ -10,6 +10,10 @@
   <artifactId>drover-cluster-sim</artifactId>
   <name>Drover test laboratory and benchmarks</name>
 
+  <properties>
+    <test.clusters>2</test.clusters>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.drover</groupId>
@@ -97,17 +101,17 @@
             </configuration>
           </execution>
           <execution>
-            <!-- Whole clusters of real processes, when nothing else runs. They wait more than half of their time: three
-                 keep two processors busy, and with more of them leases end that should not. -->
+            <!-- Whole clusters of real processes, when nothing else runs. With more than two at a time on two
+                 processors, leases end that should not. -->
             <id>laboratories</id>
             <goals>
               <goal>test</goal>
             </goals>
             <configuration>
-              <groups>laboratory</groups>
+              <groups>laboratory &amp; (${test.tags})</groups>
               <systemPropertyVariables>
-                <junit.jupiter.execution.parallel.config.fixed.parallelism>3</junit.jupiter.execution.parallel.config.fixed.parallelism>
-                <junit.jupiter.execution.parallel.config.fixed.max-pool-size>3</junit.jupiter.execution.parallel.config.fixed.max-pool-size>
+                <junit.jupiter.execution.parallel.config.fixed.parallelism>${test.clusters}</junit.jupiter.execution.parallel.config.fixed.parallelism>
+                <junit.jupiter.execution.parallel.config.fixed.max-pool-size>${test.clusters}</junit.jupiter.execution.parallel.config.fixed.max-pool-size>
               </systemPropertyVariables>
             </configuration>
           </execution>

@@ -49,6 +49,7 @@
           <pluginId>grpc-java</pluginId>
           <pluginArtifact>io.grpc:protoc-gen-grpc-java:1.83.1:exe:${os.detected.classifier}</pluginArtifact>
           <pluginParameter>@generated=omit</pluginParameter>
+          <checkStaleness>${proto.reuse}</checkStaleness>
         </configuration>
         <executions>
           <execution>

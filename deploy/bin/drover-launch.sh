@@ -6,6 +6,9 @@
 #   here      the directory of the launcher, links resolved
 # POSIX sh only. Nothing here starts another process on the way to Java: it runs before every command.
 
+# The caller sets its variables, "command" is a word here, and every sh in use knows -nt.
+# shellcheck disable=SC2154,SC2209,SC3013
+
 java_oldest=17
 
 # Says what is wrong and what to do, and ends as for a wrong configuration (2).

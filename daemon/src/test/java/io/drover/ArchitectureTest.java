@@ -28,6 +28,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Holds the walls of the house: which room may know which, and what the deciding rooms may not touch. The rooms and
  * the reasons are in docs/develop.md; a change of a line here is a change of the architecture.
  */
+@Tag("structure")
 class ArchitectureTest {
     private static final ImportOption HAND_WRITTEN = location -> !location.contains("/proto/");
     static final JavaClasses PRODUCTION = new ClassFileImporter()

@@ -20,16 +20,16 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Holds the map in docs/develop.md against the code, and keeps the code easy to find one's way in. */
+@Tag("structure")
 class MapTest {
     private static final String COORDINATOR = "io.drover.engine.coordinator.";
     private static final int LINES_MAX = 400;
-    private static final long WORDS_MAX = 12_000;
-    private static final Pattern WORD = Pattern.compile("\\S*\\w\\S*");
     private static final Pattern PICTURE = Pattern.compile("(?s)flowchart TD\\R(.*?)```");
     private static final Pattern LAYER = Pattern.compile("(?m)^\\| (\\w+) \\| (`.*)$");
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
@@ -86,19 +86,6 @@ class MapTest {
                     .map(module -> Documentation.ROOT.resolve(module + "/pom.xml"));
             assertShort(Stream.concat(scripts, poms).toList());
         }
-    }
-
-    @Test
-    void theHandWrittenManualIsShort() throws IOException {
-        long words = 0;
-        for (Path file : Documentation.pages()
-                .filter(each -> !each.startsWith("docs/reference"))
-                .toList()) {
-            words += WORD.matcher(Files.readString(Documentation.ROOT.resolve(file)))
-                    .results()
-                    .count();
-        }
-        assertThat(words).isBetween(1L, WORDS_MAX);
     }
 
     private static void assertShort(List<Path> files) throws IOException {

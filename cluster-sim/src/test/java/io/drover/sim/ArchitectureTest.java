@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Holds the walls of the laboratory, as docs/develop.md draws them. Rooms that are not built yet are on the plan
  * already: their rules hold from their first class.
  */
+@Tag("structure")
 class ArchitectureTest {
     private static final JavaClasses PRODUCTION = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("integration")
+@Tag("extended")
 class AlertRulesTest {
     private static final Path FOLDER = Path.of("..", "deploy", "prometheus");
 

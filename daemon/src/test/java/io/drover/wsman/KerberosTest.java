@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("integration")
 @Order(1)
 @Timeout(180)
+@Tag("extended")
 class KerberosTest extends KerberosFixture {
     private static final String CALL = "PT20S";
 

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.text.RateText;
 import io.drover.sim.plan.RandomProblems;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Simulated drains end at the speed of the links. */
+@Tag("search")
 class ScheduleBenchTest {
 
     @ParameterizedTest

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.sim.shell.Defect;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Guards that are left out are missed. These are the ones that few histories find; the whole table is {@code drover-sim
  * fuzz --defect all}.
  */
+@Tag("search")
 class DefectsTest {
     private static final long SEEDS = 60;
 

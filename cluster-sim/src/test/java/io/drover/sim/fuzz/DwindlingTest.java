@@ -23,6 +23,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Five to seven hosts end one after another, each in order or by a crash, down to one. They return in another order. In
  * two of three runs, the agents replace the ZooKeeper servers.
  */
+@Tag("search")
 class DwindlingTest {
     private static final long SECOND = 1_000_000_000L;
     private static final long GIB = 1L << 30;

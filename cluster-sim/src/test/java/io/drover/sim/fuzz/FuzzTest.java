@@ -16,7 +16,7 @@ class FuzzTest {
     /** deploy/test names another one for each commit, so that each plays histories that none before it has played. */
     private static final long FRESH = Long.getLong("fuzz.fresh", SEEDS + 1);
 
-    private static final long FRESH_SEEDS = 200;
+    private static final long FRESH_SEEDS = SEEDS / 2;
 
     @Test
     void noPromiseIsBroken() {

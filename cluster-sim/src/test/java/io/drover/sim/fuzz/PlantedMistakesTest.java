@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Mistakes in production code, as somebody who is tired makes them, are found by random histories. */
+@Tag("search")
 class PlantedMistakesTest {
     private static final String HOLDER = "engine.lease.LeaseHolder";
     private static final String COUNT = "ends[known - needed]";

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * one mistake would go well together.
  */
 @Tag("integration")
+@Tag("extended")
 class ForeignClientsTest {
     private static final long SECONDS_MAX = 120;
 

@@ -27,10 +27,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** VMs whose specifications name their disks by the paths that hosts go by, which mean nothing to this machine. */
+@Tag("integration")
 class DiskReachTest {
     private static final Duration LIMIT = Duration.ofSeconds(50);
     private static final String PLACE = EmulatedHosts.SHARE + "\\web";

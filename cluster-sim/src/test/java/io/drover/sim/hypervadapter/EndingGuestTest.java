@@ -26,10 +26,12 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A guest that is turned off while it is sent: in the time of people, so that a look finds it in the middle of that. */
+@Tag("integration")
 class EndingGuestTest {
     private static final Duration CALL = Duration.ofSeconds(30);
     private static final int TURN_OFF = 3;

@@ -10,10 +10,12 @@ import io.drover.sim.hyperv.EmulatedHostsSettings;
 import io.drover.wsman.WsmanSession;
 import java.nio.file.Path;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A guard's way to the guests of a Hyper-V host. */
+@Tag("integration")
 class GuardOnHypervTest {
     private static final int VMS = 3;
 

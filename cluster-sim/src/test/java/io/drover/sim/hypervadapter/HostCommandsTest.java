@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** {@code drover host} against emulated hosts, from the command line to the wire and back. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("integration")
 class HostCommandsTest {
     private static final int UNUSED_PORT = 9;
     private static final Duration CALL = Duration.ofSeconds(20);

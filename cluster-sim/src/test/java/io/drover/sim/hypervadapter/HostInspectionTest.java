@@ -25,10 +25,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a host is looked at for, apart from whether it answers. */
+@Tag("integration")
 class HostInspectionTest {
     private static final String PLACE = EmulatedHosts.SHARE + "\\web";
     private static final VmId OTHER = new VmId("other");

@@ -2,11 +2,13 @@ package io.drover.sim.hypervadapter;
 
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The numbers decide, whatever the language of the host: both run beside each other, each on hosts of its own. */
 @Order(2)
+@Tag("integration")
 class HostNumbersTest {
     @Nested
     @Execution(ExecutionMode.CONCURRENT)
@@ -18,6 +20,7 @@ class HostNumbersTest {
 
     @Nested
     @Execution(ExecutionMode.CONCURRENT)
+    @Tag("extended")
     class InJapanese extends HostNumbersContract {
         InJapanese() {
             super("ja-JP");

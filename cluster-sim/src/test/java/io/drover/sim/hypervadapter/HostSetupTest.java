@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** {@code drover host setup} with a cluster whose agent names its VMs. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("integration")
 class HostSetupTest {
     private static final String LATER = "C7E6F6E0-0C5C-4C8B-9C3D-0123456789AB";
     private static final String FOREIGN = "D7E6F6E0-0C5C-4C8B-9C3D-0123456789AB";

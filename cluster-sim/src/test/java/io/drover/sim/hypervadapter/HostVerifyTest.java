@@ -30,6 +30,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What verifying finds of two emulated hosts that have no VMs but those of a test. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("integration")
 class HostVerifyTest {
     private static final String ONE = "hv1.drover.test";
     private static final String TWO = "hv2.drover.test";

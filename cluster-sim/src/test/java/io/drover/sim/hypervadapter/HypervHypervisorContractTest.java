@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * power, so that every first start registers it anew.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("integration")
 class HypervHypervisorContractTest extends HypervisorContract {
     private static final long MEMORY_MIB = 64;
     private static final long TICKS_OF_A_BOOT = 1_000_000;

@@ -24,12 +24,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What a look at all VMs of a host asks and knows, with few VMs and with more than fit into one answer. */
+@Tag("integration")
 class HypervPollTest {
     private static final int FEW = 3;
     private static final int MANY = 300;

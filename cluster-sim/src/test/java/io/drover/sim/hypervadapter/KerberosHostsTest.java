@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The adapter and the command against emulated hosts that take tickets of a real KDC, all in processes of their own. */
 @Tag("integration")
 @Timeout(180)
+@Tag("extended")
 class KerberosHostsTest {
     private static final String CLIENT = "drover@" + Kdc.REALM;
     private static final List<String> NAMES = List.of("hv1.drover.test", "hv2.drover.test");

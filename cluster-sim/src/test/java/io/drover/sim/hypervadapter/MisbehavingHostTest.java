@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * the right recovery, and no VM executes twice.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("integration")
 class MisbehavingHostTest {
     private static final VmId VM = new VmId("vm1");
     private static final long MEMORY_MIB = 64;

@@ -19,6 +19,7 @@ import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Migrations between hosts that lie, lose answers or refuse. The VM must end up running exactly once. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("integration")
 class MisbehavingMovesTest extends MisbehavingMovesFixture {
 
     /** A move that is under way. */

@@ -13,6 +13,7 @@ import io.drover.hypervisor.SendRecord;
 import io.drover.hypervisor.hyperv.HypervHypervisor;
 import io.drover.model.GuestState;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Migrations during which a host service or an agent restarts. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("integration")
 class MovesAcrossRestartsTest extends MisbehavingMovesFixture {
 
     @ParameterizedTest

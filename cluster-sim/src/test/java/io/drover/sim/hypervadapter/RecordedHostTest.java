@@ -17,10 +17,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A recording of a host is worth as much to the adapter's reads as the host: so one of a real host can become a test. */
+@Tag("integration")
 class RecordedHostTest {
     @TempDir
     Path folder;

@@ -28,10 +28,12 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A host that was dead comes back, with a registration of a VM that runs elsewhere since. */
+@Tag("integration")
 class StaleRegistrationTest {
     private static final Duration LIMIT = Duration.ofSeconds(50);
     private static final SendOptions USUAL = new SendOptions(0, Duration.ofMillis(30), LIMIT);

@@ -70,6 +70,7 @@ class DrainLabTest {
     }
 
     @Test
+    @Tag("smoke")
     void drainAndResumeMoveAllGuestsLiveAndTheReportedBlackoutIsWhatGuestsLivedThrough() {
         Set<String> operationsBefore = operationIds();
         List<String> moved = Statuses.on(lab.status(), "node1");

@@ -31,6 +31,7 @@ import org.w3c.dom.Element;
  */
 @Tag("laboratory")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the launcher of drover-sim that is written here is a shell script")
+@Tag("smoke")
 class HypervDrainTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String DRAINED = "node1";

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,6 +28,7 @@ class LeaseLabTest extends LeaseLab {
     }
 
     @Test
+    @Tag("smoke")
     void vmsOfAHostThatCrashedRunElsewhereOnceAndTheOthersDoNotNotice() {
         GetStatusResponse before = lab.status();
         String victim = before.getCoordinator();

@@ -56,10 +56,11 @@ class UpgradeLabTest {
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void noGuestRestartsAndNothingIsLost() throws IOException {
         String stored = backup();
+        int level = Math.max(FeatureLevel.FIRST, lab.status().getSettings().getFeatureLevel());
 
         List<ProcessHandle> guards =
                 lab.nodes().stream().map(node -> node.guard().orElseThrow()).toList();
-        upgrade();
+        upgrade(level);
         assertThat(guards).as("the old guards").noneMatch(ProcessHandle::isAlive);
         assertThat(backup()).isEqualTo(stored);
         List<OperationRecord> operations = lab.operations();
@@ -67,19 +68,22 @@ class UpgradeLabTest {
         assertThat(backup()).isEqualTo(stored);
         assertThat(lab.operations()).containsAll(operations);
 
-        upgrade();
-        assertThat(lab.drover("upgrade", "status").out()).contains("feature level 1; raise it");
+        upgrade(level);
+        assertThat(lab.drover("upgrade", "status").out())
+                .contains("feature level " + level + (level < FeatureLevel.NEWEST ? "; raise it" : ""));
         succeeds(NEW, "upgrade", "commit");
         assertThat(lab.status().getSettings().getFeatureLevel()).isEqualTo(FeatureLevel.NEWEST);
         Guests.assertCounting(lab, VMS);
         Guests.assertUnharmed(lab, VMS);
     }
 
-    private void upgrade() {
+    private void upgrade(int level) {
         for (LabNode node : lab.nodes()) {
-            assertThat(lab.drover("upgrade", "commit").code())
-                    .as("a commit before %s is upgraded", node)
-                    .isNotZero();
+            if (level < FeatureLevel.NEWEST) {
+                assertThat(lab.drover("upgrade", "commit").code())
+                        .as("a commit before %s is upgraded", node)
+                        .isNotZero();
+            }
             restart(node, NEW);
         }
     }

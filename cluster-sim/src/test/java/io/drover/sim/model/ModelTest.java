@@ -10,10 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Searches the settings of the build to the end, and holds the page about the model against what is found. */
 @Order(3)
+@Tag("search")
 class ModelTest {
     private static final Path PAGE = Path.of("..", "docs", "reference", "model.md");
 

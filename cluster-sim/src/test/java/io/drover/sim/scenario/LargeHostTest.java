@@ -16,11 +16,13 @@ import io.drover.sim.world.Ensemble;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Hosts with hundreds of VMs in the simulator, with every invariant checked. */
+@Tag("extended")
 class LargeHostTest {
     private static final long SECOND = 1_000_000_000L;
     private static final NodeId LARGE = LargeCluster.host(5);

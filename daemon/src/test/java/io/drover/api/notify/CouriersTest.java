@@ -47,6 +47,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Delivers to real servers on loopback. The mail server is aiosmtpd. */
 @Tag("integration")
 @Execution(ExecutionMode.SAME_THREAD)
+@Tag("extended")
 class CouriersTest {
     private static final Notification NOTIFICATION = new Notification(
             "prod",

@@ -18,10 +18,12 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real servers that end one after the other, and return. */
+@Tag("integration")
 class ServerMembershipTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

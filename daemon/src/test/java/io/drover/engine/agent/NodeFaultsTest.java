@@ -3,12 +3,14 @@ package io.drover.engine.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Searches for an order of events that breaks a promise. {@code -Ddrover.seed=N} repeats one seed and prints its story;
  * {@code -Ddrover.seeds=N} sets how many are tried.
  */
+@Tag("search")
 class NodeFaultsTest {
     private static final int SEEDS = Integer.getInteger("drover.seeds", 1_000);
 

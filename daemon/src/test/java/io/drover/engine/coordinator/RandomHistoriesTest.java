@@ -3,12 +3,14 @@ package io.drover.engine.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Thousands of random histories, each with {@link Invariants} after every round, and an end in which everything has come
  * to rest. A failure names its seed; {@code -Dseed=N} repeats it and prints its story.
  */
+@Tag("search")
 class RandomHistoriesTest {
     private static final int HISTORIES = Integer.getInteger("histories", 1000);
 

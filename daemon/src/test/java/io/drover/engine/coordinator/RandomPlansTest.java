@@ -26,12 +26,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Plans for thousands of random clusters, checked by {@link PlanChecker} against hosts that this test counts up by
  * itself. A failure names its seed; {@code -Dseed=N} repeats it.
  */
+@Tag("search")
 class RandomPlansTest {
     private static final int CLUSTERS = Integer.getInteger("clusters", 2000);
 

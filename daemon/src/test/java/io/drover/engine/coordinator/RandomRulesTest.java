@@ -14,12 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Clusters in random disorder, with random rules: they come to rest, with no rule broken that could be put right, and stay
  * so. A failure names its seed; {@code -Dseed=N} repeats it.
  */
+@Tag("search")
 class RandomRulesTest {
     private static final int CLUSTERS = Integer.getInteger("clusters", 100);
 

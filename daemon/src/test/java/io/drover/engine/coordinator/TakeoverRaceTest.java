@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.model.LeaseTerms;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
  * disks, and coordinators that follow each other. {@code -Dseed=N} repeats one race and prints its story; {@code -Draces=N}
  * sets how many are run.
  */
+@Tag("search")
 class TakeoverRaceTest {
     private static final int RACES = Integer.getInteger("races", 400);
     private static final int SECONDS = 60;

@@ -2,9 +2,11 @@ package io.drover.engine.ensemble;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random histories of crashes, returns, partitions and lost messages. Others: {@code -Ddrover.ensemble.seeds=FIRST-LAST}. */
+@Tag("search")
 class EnsembleHistoriesTest {
     @Test
     void deadMemberIsNotGivenUpForASuccessorThatNeverComes() {

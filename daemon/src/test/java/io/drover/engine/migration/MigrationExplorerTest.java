@@ -14,6 +14,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Searches for a sequence of faults that breaks a promise. {@code -Ddrover.seed=N} repeats one seed and prints its
  * story; {@code -Ddrover.seeds=N} sets how many are tried.
  */
+@Tag("search")
 class MigrationExplorerTest {
     private static final int SEEDS = Integer.getInteger("drover.seeds", 3_000);
     private static final int MUTANT_SEEDS = 4_000;

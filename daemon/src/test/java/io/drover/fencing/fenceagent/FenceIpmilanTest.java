@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 /** The contract with the agent that people use, against a controller that speaks IPMI. */
 @Order(4)
 @Tag("integration")
+@Tag("extended")
 class FenceIpmilanTest extends FencingDeviceContract {
     private static final String USER = "fencer";
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Holds the fake service to what a client that we have not written understands of Redfish. */
 @Tag("integration")
+@Tag("extended")
 class FenceRedfishOracleTest {
     @TempDir
     Path folder;

@@ -1,0 +1,174 @@
+# shellcheck shell=bash
+# What the parts of deploy/test need, and how it is installed.
+
+missing=()
+wants_powershell=
+
+needs() { # PROGRAM-OR-FILE PACKAGE
+    [[ $1 == /* && -e $1 ]] || command -v "$1" >/dev/null || lacks "$2"
+}
+
+lacks() { # PACKAGE
+    [[ " ${missing[*]} " == *" $1 "* ]] || missing+=("$1")
+}
+
+# The system's Python may not be the first on the PATH.
+needs_python_module() { # MODULE PACKAGE
+    /usr/bin/python3 -c "import $1" 2>/dev/null || lacks "$2"
+}
+
+needs_root() { # WHAT
+    [[ $(id -u) -eq 0 ]] || die "$1 needs root, for network namespaces and containers"
+}
+
+needs_micromamba() { # WHAT
+    command -v micromamba >/dev/null || die "$1 needs micromamba, which fetches it from conda-forge"
+}
+
+needs_to_build() {
+    # A runtime alone will not do.
+    local major
+    major=$(javac -version 2>&1 | sed -n 's/^javac \([0-9]*\).*/\1/p')
+    [[ ${major:-0} -ge 17 || -x ${JAVA_HOME:-/nonexistent}/bin/javac ]] || lacks openjdk-17-jdk-headless
+    needs mvn maven
+    needs as binutils
+}
+
+needs_qemu() {
+    needs qemu-system-x86_64 qemu-system-x86
+    needs qemu-img qemu-utils
+    needs /usr/share/OVMF ovmf
+    needs ip iproute2
+    needs python3 python3
+}
+
+# Other people's programs that the tests tagged "extended" hold Drover against.
+needs_peers() {
+    needs fence_ipmilan fence-agents
+    needs ipmitool ipmitool
+    needs ipmi_sim openipmi
+    needs krb5kdc krb5-kdc
+    needs kadmin.local krb5-admin-server
+    needs kinit krb5-user
+    needs faketime faketime
+    needs promtool prometheus
+    needs_python_module winrm python3-winrm
+    needs_python_module aiosmtpd python3-aiosmtpd
+}
+
+# A node from another source includes its own npm.
+needs_node() {
+    needs node nodejs
+    needs npm npm
+}
+
+needs_zip() {
+    needs zip zip
+    needs unzip unzip
+}
+
+# deploy/guest/build downloads packages, so it needs apt's lists of them.
+needs_linux_guest() {
+    needs mke2fs e2fsprogs
+    is_known linux-image-cloud-amd64 || [[ $(id -u) -ne 0 ]] || apt-get update -q
+}
+
+needs_of_classes() { # CLASS,...
+    local files
+    mapfile -t files < <(files_of "$1")
+    ! grep -qE '@Tag\("(integration|laboratory)"\)|extends LeaseLab' "${files[@]}" || needs_qemu
+    ! grep -q '@Tag("extended")' "${files[@]}" || needs_peers
+    [[ ${files[*]} != */LinuxGuest* ]] || needs_linux_guest
+    if [[ ${files[*]} == */MonitoringLabTest.java* ]]; then
+        needs prometheus prometheus
+        wants_powershell=1
+    fi
+}
+
+needs_of() { # PART
+    needs_to_build
+    case $1 in
+        fast | search | seeds | reproducible) ;;
+        usual) needs_qemu ;;
+        extended) needs_peers ;;
+        page)
+            needs_qemu
+            needs_node
+            needs chromium chromium
+            ;;
+        scripts)
+            needs_node
+            needs_zip
+            wants_powershell=1
+            ;;
+        wine)
+            [[ $(uname -m) == x86_64 ]] || die "wine needs an x86-64 processor"
+            [[ -d ${XDG_CACHE_HOME:-$HOME/.cache}/drover/windows-jdk ]] || needs_micromamba "the JDK for Wine"
+            needs_node
+            needs_zip
+            needs /usr/lib/wine/wine64 wine64
+            needs pgrep procps
+            ;;
+        quickstart)
+            needs_qemu
+            needs_linux_guest
+            ;;
+        packages)
+            needs_root packages
+            needs_micromamba "the JDK of the Windows package"
+            needs_zip
+            needs_linux_guest
+            needs ip iproute2
+            needs pgrep procps
+            needs rpmbuild rpm
+            needs go-md2man go-md2man
+            needs mmdebstrap mmdebstrap
+            needs systemd-nspawn systemd-container
+            ;;
+        upgrade-*)
+            git cat-file -e "${1#upgrade-}" 2>/dev/null || die "$1 needs the history of the repository"
+            needs_qemu
+            ;;
+        *) needs_of_classes "$1" ;;
+    esac
+}
+
+is_known() { # PACKAGE...
+    local package
+    for package in "$@"; do
+        apt-cache show "$package" >/dev/null 2>&1 || return 1
+    done
+}
+
+install_packages() {
+    # Newer releases have dropped Java 17 for a later one.
+    [[ ${missing[0]} != openjdk-17-jdk-headless ]] || is_known "${missing[0]}" || missing[0]=default-jdk-headless
+    DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends "${missing[@]}"
+}
+
+# Debian has no PowerShell.
+install_powershell() {
+    local folder=${XDG_CACHE_HOME:-$HOME/.cache}/drover/powershell
+    if [[ ! -x $folder/bin/pwsh ]]; then
+        needs_micromamba "PowerShell (pwsh)"
+        echo "deploy/test: installing PowerShell in $folder"
+        micromamba create --yes --quiet --prefix "$folder" --override-channels --channel conda-forge powershell ||
+            die "could not install PowerShell (see above)"
+    fi
+    PATH=$PATH:$folder/bin
+}
+
+install_missing() {
+    if [[ ${#missing[@]} -gt 0 ]]; then
+        if [[ $(id -u) -ne 0 ]] || ! command -v apt-get >/dev/null; then
+            die "missing: ${missing[*]} (packages of Debian and Ubuntu)" \
+                "run as root once to have them installed there, or install them: apt-get install ${missing[*]}"
+        fi
+        echo "deploy/test: installing ${missing[*]}"
+        # Fetch the package lists only if they are missing or too old to find the packages.
+        if ! is_known "${missing[@]}" || ! install_packages; then
+            { apt-get update -q && install_packages; } || die "could not install ${missing[*]} (see above)"
+        fi
+    fi
+    [[ -z $wants_powershell ]] || command -v pwsh >/dev/null || install_powershell
+}

@@ -1,0 +1,53 @@
+# shellcheck shell=bash
+# What deploy/test says at its end, mostly from Maven's reports.
+
+forget_reports() { rm -rf {daemon,cluster-sim}/target/surefire-reports; }
+
+read_reports() { # AWK-PROGRAM, which may call attribute(NAME)
+    cat {daemon,cluster-sim}/target/surefire-reports/TEST-*.xml 2>/dev/null | awk '
+        function attribute(name) {
+            if (!match($0, " " name "=\"[^\"]*")) return ""
+            return substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 3)
+        }'"$1"
+}
+
+print_slowest_classes() {
+    local slowest
+    slowest=$(read_reports '
+        /<testsuite / { name = attribute("name"); sub(/.*\./, "", name); printf "%6d s  %s\n", attribute("time"), name }
+    ' | sort -rn | sed -n 1,10p)
+    [[ -z $slowest ]] || printf '\ndeploy/test: the slowest classes:\n%s\n' "$slowest"
+}
+
+# Prints each test that passed only when it was retried, with the start of its failure. Fails for more than two.
+print_second_tries() {
+    local second
+    second=$(read_reports '
+        /<testcase / { test = attribute("classname") "." attribute("name") }
+        /<flaky(Failure|Error)/ {
+            why = attribute("message")
+            gsub(/(&#10;| )+/, " ", why); sub(/^ /, "", why)
+            gsub(/&lt;/, "<", why); gsub(/&gt;/, ">", why); gsub(/&quot;/, "\"", why); gsub(/&amp;/, "\\&", why)
+            printf "  %s: %s\n", test, substr(why, 1, 160)
+        }')
+    [[ -n $second ]] || return 0
+    printf '\ndeploy/test: FAILED AT FIRST, passed at the second try, to check:\n%s\n' "$second"
+    [[ $(wc -l <<<"$second") -le 2 ]]
+}
+
+print_left_out() { # PART...
+    local skipped
+    printf '\ndeploy/test: left out:\n'
+    if [[ $# -gt 0 ]]; then
+        echo "  these parts, which deploy/test PART or --all runs:"
+        fold -s -w 110 <<<"${*//,/ }" | sed 's/^/    /'
+    fi
+    skipped=$(read_reports '
+        /<testcase / { name = attribute("classname"); sub(/.*\./, "", name); sub(/\[.*/, "", name) }
+        /<skipped/ { print name }' | sort | uniq -c | awk '{ printf "%s (%s) ", $2, $1 }')
+    if [[ -n $skipped ]]; then
+        echo "  tests that skipped themselves; target/surefire-reports says why:"
+        fold -s -w 110 <<<"$skipped" | sed 's/^/    /'
+    fi
+    echo "  what reports rather than passes: deploy/mutation-test, deploy/check-libraries, the benchmarks"
+}
