@@ -9,7 +9,8 @@ Release: 1
 Summary: High availability for the virtual machines of a cluster
 License: Apache-2.0
 AutoReqProv: no
-Requires: glibc >= %{glibc}, libstdc++, zlib
+Requires: glibc >= %{glibc}, libstdc++, zlib, iproute, /usr/bin/setpriv
+Suggests: qemu-img, edk2-ovmf
 Requires(post): /usr/sbin/useradd
 
 %description
