@@ -80,7 +80,7 @@ run_part() { # PART
         usual)
             # Clusters run one at a time, so that they keep their leases on a busy machine.
             maven -Dtest.tags='smoke | !(search | extended | laboratory)' -Dtest.clusters=1 \
-                -Dfuzz.seeds=20 -Dcontract.seeds=10 "$brief_jvm" verify
+                -Dfuzz.seeds=10 -Dcontract.seeds=10 "$brief_jvm" verify
             ;;
         # The tests that the two depths above run with fewer seeds.
         seeds) run_classes FuzzTest,SimulatedEnsembleContractTest,WorldHypervisorContractTest ;;

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Processes whose jar is overwritten while they run, as a build does it. */
 @Tag("integration")
+@Tag("extended")
 class ReplacedJarTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final VmId VM = new VmId("vm1");

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("integration")
+@Tag("extended")
 class EnsembleForcingTest {
     @TempDir
     private Path folder;

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real servers that end one after the other, and return. */
 @Tag("integration")
+@Tag("extended")
 class ServerMembershipTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

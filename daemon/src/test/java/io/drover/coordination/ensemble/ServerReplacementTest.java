@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("integration")
+@Tag("extended")
 class ServerReplacementTest {
     @Test
     void newServerReplacesTheDeadOneThatItsListLeavesOut(@TempDir Path folder) throws Exception {

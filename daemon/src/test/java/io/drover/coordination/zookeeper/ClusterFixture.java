@@ -31,9 +31,15 @@ public final class ClusterFixture implements AutoCloseable {
 
     final TestEnsemble ensemble;
     final String cluster;
+    private final Duration session;
     private final Deque<Runnable> opened = new ArrayDeque<>();
 
     public ClusterFixture(TestEnsemble ensemble) {
+        this(ensemble, SESSION);
+    }
+
+    ClusterFixture(TestEnsemble ensemble, Duration session) {
+        this.session = session;
         this.ensemble = ensemble;
         this.cluster = "test" + ProcessHandle.current().pid() + "-" + NUMBER.incrementAndGet();
     }
@@ -58,7 +64,7 @@ public final class ClusterFixture implements AutoCloseable {
 
     private ZooKeeperCoordination open(String node, String connect) {
         ZooKeeperCoordination coordination =
-                new ZooKeeperCoordination(connect, cluster, new NodeId(node), SESSION, InstantSource.system());
+                new ZooKeeperCoordination(connect, cluster, new NodeId(node), session, InstantSource.system());
         opened.push(coordination::close);
         coordination.start();
         BlockingQueue<Connection> states = new LinkedBlockingQueue<>();

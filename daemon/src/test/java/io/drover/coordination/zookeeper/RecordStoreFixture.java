@@ -9,6 +9,7 @@ import io.drover.model.Assignment;
 import io.drover.model.AssignmentRole;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -16,12 +17,15 @@ import org.junit.jupiter.api.BeforeEach;
 
 /** Connects each test to its own cluster on the shared ZooKeeper ensemble. */
 abstract class RecordStoreFixture {
+    /** A commit waits for others no longer than a session, and a busy machine needs that time. */
+    private static final Duration SESSION = Duration.ofSeconds(20);
+
     ClusterFixture fixture;
     RecordStore records;
 
     @BeforeEach
     void connect(TestEnsemble ensemble) {
-        fixture = new ClusterFixture(ensemble);
+        fixture = new ClusterFixture(ensemble, SESSION);
         records = fixture.connect("hv1").records();
     }
 

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Order(3)
 @Tag("integration")
+@Tag("extended")
 class RedfishDeviceTest extends FencingDeviceContract {
     private static final UUID ANOTHER = UUID.fromString("4c4c4544-0042-3510-8056-b7c04f4d4a33");
     private static final String RESET = "POST /redfish/v1/Systems/2/Actions/ComputerSystem.Reset";
