@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.std.NullSerializer;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
@@ -47,11 +48,15 @@ import java.util.stream.Stream;
  * locks. All access happens under one cross-process lock.
  */
 final class SharedFolder {
-    /** The files of earlier versions lack some lists and durations. These are read as empty and zero. */
+    /** The files of earlier versions lack some lists, texts and durations. These are read as empty and zero. */
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .withConfigOverride(List.class, list -> list.setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)))
+            .withConfigOverride(
+                    String.class, text -> text.setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)))
             .addModule(new SimpleModule()
+                    .addSerializer(Optional.class, NullSerializer.instance)
+                    .addDeserializer(Optional.class, new NoMachine())
                     .addSerializer(Duration.class, ToStringSerializer.instance)
                     .addDeserializer(Duration.class, new DurationReader()))
             .build();
@@ -226,6 +231,20 @@ final class SharedFolder {
         @Override
         public Duration getNullValue(DeserializationContext context) {
             return Duration.ZERO;
+        }
+    }
+
+    /** The only optional part of a specification is its machine, which a simulated guest never has. */
+    private static final class NoMachine extends JsonDeserializer<Optional<?>> {
+        @Override
+        public Optional<?> deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+            parser.skipChildren();
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<?> getNullValue(DeserializationContext context) {
+            return Optional.empty();
         }
     }
 }
