@@ -178,7 +178,9 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
         progressAsked = false;
         if (answer.isPresent()) {
             if (answer.get().has("ram")) { // Absent until the target has responded.
-                listener.progress(progress(answer.get()));
+                MoveProgress progress = progress(answer.get());
+                shipment.onPasses(progress.passes());
+                listener.progress(progress);
             }
             onStatus(answer.get().path("status").asText()); // In case the event was lost.
         }

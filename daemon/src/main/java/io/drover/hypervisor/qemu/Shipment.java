@@ -15,6 +15,12 @@ final class Shipment {
     /** QEMU has no "unlimited" value, so this is 1 TiB per second. */
     private static final long NO_LIMIT = 1L << 40;
 
+    /** A guest with clients first aims at this fraction of the allowed blackout. */
+    private static final int FIRST_AIM_DIVISOR = 8;
+
+    /** The first pass copies all memory and the second what changed meanwhile. Only later ones show how short they get. */
+    private static final int PASSES_BEFORE_YIELDING = 3;
+
     private final QemuGuest guest;
     private final DiskCopies copies;
     private final VmSpec spec;
@@ -26,6 +32,8 @@ final class Shipment {
     private final FrameRelay frames;
     private boolean isSendingMemory;
     private boolean hasFinishedDisks;
+    private long aimMillis;
+    private int passesSeen = PASSES_BEFORE_YIELDING;
 
     /**
      * Tells QEMU nothing yet.
@@ -91,7 +99,9 @@ final class Shipment {
         guest.setCapability(!moves.isEmpty(), "pause-before-switchover");
         ObjectNode parameters = QmpConnection.arguments();
         parameters.put("max-bandwidth", options.bandwidth() == 0 ? NO_LIMIT : options.bandwidth());
-        parameters.put("downtime-limit", Math.max(1, options.downtimeLimit().toMillis()));
+        aimMillis = Math.max(
+                1, options.downtimeLimit().toMillis() / (spec.networks().isEmpty() ? 1 : FIRST_AIM_DIVISOR));
+        parameters.put("downtime-limit", aimMillis);
         guest.ask("migrate-set-parameters", parameters);
         frames.connect(target);
         if (isCopiedPaused) {
@@ -99,6 +109,18 @@ final class Shipment {
         }
         isSendingMemory = true;
         guest.ask("migrate", QmpConnection.arguments().put("uri", "tcp:" + target.host() + ":" + target.port()));
+    }
+
+    /**
+     * Allows a longer blackout, up to the limit, if the passes over the memory go on. QEMU pauses the guest as soon as
+     * the rest fits into its aim, although one more pass would often leave much less.
+     */
+    void onPasses(int passes) {
+        if (passes > passesSeen && aimMillis < options.downtimeLimit().toMillis()) {
+            passesSeen = passes;
+            aimMillis = Math.min(2 * aimMillis, options.downtimeLimit().toMillis());
+            guest.tell("migrate-set-parameters", QmpConnection.arguments().put("downtime-limit", aimMillis));
+        }
     }
 
     /** Finishes the disks of the guest, which QEMU has paused, and lets the migration end. */
