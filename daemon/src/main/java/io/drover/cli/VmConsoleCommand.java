@@ -6,9 +6,6 @@ import io.drover.cli.setup.HostDiscovery;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.cli.shell.Surroundings;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
 import io.drover.proto.v1.VmState;
 import io.drover.proto.v1.VmStatus;
 import java.nio.file.Files;
@@ -39,18 +36,7 @@ final class VmConsoleCommand extends BaseCommand.Client {
 
     @Override
     ExitCode run(ClusterClient client) {
-        try {
-            attach(Lookup.vm(client.status(), name));
-            return ExitCode.DONE;
-        } catch (ProblemException e) {
-            Problem problem = e.problem();
-            ExitCode code = problem.kind() == ProblemKind.REFUSED ? ExitCode.REFUSED : ExitCode.FAILED;
-            throw CommandException.of(
-                    code, problem.what(), problem.why(), problem.remedies().toArray(String[]::new));
-        }
-    }
-
-    private void attach(VmStatus vm) {
+        VmStatus vm = Lookup.vm(client.status(), name);
         Services.SerialConsole console = configurations(vm)
                 .map(file -> AgentFile.read(file).file())
                 .flatMap(file -> Drover.services().console(file, vm.getName()).stream())
@@ -65,6 +51,7 @@ final class VmConsoleCommand extends BaseCommand.Client {
         if (!console.attach(isTerminal)) {
             program().note("\n" + vm.getName() + " has stopped, or has moved to another host");
         }
+        return ExitCode.DONE;
     }
 
     private Stream<Path> configurations(VmStatus vm) {

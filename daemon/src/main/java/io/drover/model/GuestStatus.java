@@ -22,7 +22,7 @@ public record GuestStatus(
         String hypervisorId,
         String definition,
         boolean isShutDown,
-        Optional<GuestDevices> devices) {
+        Optional<GuestHardware> devices) {
     /** Creates the status of a guest whose hypervisor keeps its devices. */
     public GuestStatus(
             VmId vm,
@@ -36,7 +36,7 @@ public record GuestStatus(
         this(vm, state, memory, isSending, message, hypervisorId, definition, isShutDown, Optional.empty());
     }
 
-    public GuestStatus with(GuestDevices found) {
+    public GuestStatus with(GuestHardware found) {
         return new GuestStatus(
                 vm, state, memory, isSending, message, hypervisorId, definition, isShutDown, Optional.of(found));
     }

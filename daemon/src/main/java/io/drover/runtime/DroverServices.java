@@ -2,15 +2,14 @@ package io.drover.runtime;
 
 import io.drover.api.SettingNames;
 import io.drover.cli.Services;
+import io.drover.cli.shell.CommandException;
+import io.drover.cli.shell.ExitCode;
 import io.drover.config.ConfigFile;
 import io.drover.config.HypervisorConfig;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.qemu.GuestConsole;
 import io.drover.hypervisor.qemu.GuestImage;
 import io.drover.model.ClusterSettings;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
 import io.drover.model.VmId;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -84,9 +83,8 @@ public final class DroverServices implements Services {
         try {
             return call.get();
         } catch (HypervisorException e) {
-            ProblemKind kind = e.kind() == HypervisorException.Kind.REFUSED ? ProblemKind.REFUSED : ProblemKind.FAILED;
-            throw new ProblemException(
-                    Problem.of(kind, "the console is not opened", String.valueOf(e.getMessage()), e.remedy()));
+            ExitCode code = e.kind() == HypervisorException.Kind.REFUSED ? ExitCode.REFUSED : ExitCode.FAILED;
+            throw CommandException.of(code, "the console is not opened", String.valueOf(e.getMessage()), e.remedy());
         }
     }
 

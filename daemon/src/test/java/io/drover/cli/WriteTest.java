@@ -2,6 +2,7 @@ package io.drover.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.model.FeatureLevel;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.CompatibilityReport;
 import io.drover.proto.v1.DesiredState;
@@ -9,6 +10,7 @@ import io.drover.proto.v1.Disk;
 import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.EvacuateNodeRequest;
 import io.drover.proto.v1.FailbackMode;
+import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.MigrateVmRequest;
 import io.drover.proto.v1.MoveKind;
 import io.drover.proto.v1.Objection;
@@ -263,6 +265,23 @@ class WriteTest {
         assertThat(request.getSpec().getDisks(1).getFormat()).isEqualTo("raw");
         assertThat(request.getSpec().getLiveMigratable()).isFalse();
         assertThat(request.getDesired()).isEqualTo(DesiredState.DESIRED_STATE_OFF);
+    }
+
+    @Test
+    void machineIsAskedForOnlyWhereItCanBeStoredAndAGuestBootsFromItsDisk() {
+        run().drover("vm", "add", "before-the-upgrade", "--memory", "1GiB", "--disk", "/vms/a");
+        GetStatusResponse.Builder upgraded = Samples.status().toBuilder();
+        upgraded.getSettingsBuilder().setFeatureLevel(FeatureLevel.MACHINES);
+        cluster.status(upgraded.build());
+        run().drover("vm", "add", "floppy", "--memory", "1GiB", "--disk", "/vms/a", "--boot-image", "/vms/f");
+        run().drover("vm", "add", "disk", "--memory", "1GiB", "--disk", "pom.xml:raw");
+
+        List<AddVmRequest> requests = cluster.requests(AddVmRequest.class);
+        assertThat(requests)
+                .extracting(request -> request.getSpec().hasMachine())
+                .containsExactly(false, false, true);
+        assertThat(requests.get(2).getSpec().getDisks(0).getPath())
+                .isEqualTo(Path.of("pom.xml").toAbsolutePath().toString());
     }
 
     @Test

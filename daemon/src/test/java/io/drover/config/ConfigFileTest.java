@@ -187,7 +187,7 @@ class ConfigFileTest {
     @Test
     void exampleFileNeedsNothingThatAPlainHostLacks() {
         AgentConfig config = ConfigFile.read(Path.of("..", "deploy", "agent.example.yaml"));
-        assertThat(((HypervisorConfig.Qemu) config.hypervisor()).accelerator()).isEqualTo("tcg");
+        assertThat(((HypervisorConfig.Qemu) config.hypervisor()).accelerator()).isEqualTo("auto");
         assertThat(config.probes()).extracting(ProbeConfig::name).containsExactly("hypervisor", "memory", "disk");
         assertThat(config.fencing().nodes()).isEmpty();
     }

@@ -205,10 +205,10 @@ public final class SourceMigration extends SourceSettlement {
 
     private void cancelAsked(String why) {
         boolean isTooLate = state != State.OFFERED && (state != State.SENDING || pausedAt.isPresent());
-        if (isTooLate) {
-            tell(Severity.WARNING, "cancel came too late: the switch-over has begun and the migration goes on");
-        } else if (ending.isPresent()) {
+        if (ending.isPresent()) {
             tell(Severity.INFO, "cancel: the copy is being ended already");
+        } else if (isTooLate) {
+            tell(Severity.WARNING, "cancel came too late: the switch-over has begun and the migration goes on");
         } else {
             end(AttemptFailure.cancelled(why));
         }

@@ -157,7 +157,7 @@ final class DiskMirrors {
             }
         }
         if (!instances.isEmpty()) {
-            guest.ask("yank", arguments);
+            guest.tell("yank", arguments);
         }
     }
 

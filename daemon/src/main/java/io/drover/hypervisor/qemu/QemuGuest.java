@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.model.DiskSpec;
-import io.drover.model.GuestDevices;
+import io.drover.model.GuestHardware;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.VmId;
@@ -215,7 +215,7 @@ final class QemuGuest {
             boolean areKnown = sizes.isDone() && !sizes.isCompletedExceptionally();
             List<DiskSpec> disks =
                     withSizes(spec, areKnown ? sizes.join() : Map.of()).disks();
-            return status.with(new GuestDevices(spec.machine(), spec.networks(), disks, folder.movedDisks()));
+            return status.with(new GuestHardware(spec.machine(), spec.networks(), disks, folder.movedDisks()));
         }
         if (hasNoProcess(asked)) {
             GuestState state = folder.isSaved() ? GuestState.SAVED : GuestState.OFF;

@@ -76,7 +76,9 @@ final class Samples {
                 new VmId("sql1"),
                 4L << 30,
                 4,
-                List.of(new DiskSpec("/mnt/a.vhdx", "vhdx"), new DiskSpec("/mnt/b.vhdx", "vhdx", 1L << 30, "op-7.1")),
+                List.of(
+                        new DiskSpec("/mnt/a.vhdx", "vhdx", 1L << 31, "op-7.1"),
+                        new DiskSpec("/mnt/b.vhdx", "vhdx", 1L << 30, "op-7.1")),
                 List.of("lan", "storage"),
                 Priority.HIGH,
                 List.of(HV1),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.agent.Duties;
 import io.drover.engine.agent.Duty;
+import io.drover.model.ClusterSettings;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.VmRecord;
@@ -60,9 +61,15 @@ class ResizingTest {
         VmRecord pending = vm.withSpec(vm.spec().withResizePending(true));
         long memory = vm.spec().memory();
 
-        assertThat(Duties.identify(pending, new GuestStatus(vm.id(), GuestState.RUNNING, memory / 2, false, "")))
+        assertThat(Duties.identify(
+                        pending,
+                        new GuestStatus(vm.id(), GuestState.RUNNING, memory / 2, false, ""),
+                        ClusterSettings.DEFAULTS))
                 .isEmpty();
-        assertThat(Duties.identify(pending, new GuestStatus(vm.id(), GuestState.RUNNING, memory, false, "")))
+        assertThat(Duties.identify(
+                        pending,
+                        new GuestStatus(vm.id(), GuestState.RUNNING, memory, false, ""),
+                        ClusterSettings.DEFAULTS))
                 .contains(new Duty.Store(pending.withSpec(vm.spec()), "has its definition recorded"));
     }
 

@@ -7,6 +7,7 @@ import io.drover.model.MigrationFigures;
 import io.drover.model.MigrationResult;
 import io.drover.model.NodeId;
 import io.drover.model.Phase;
+import io.drover.model.StoragePlan;
 import io.drover.model.VmRecord;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,12 +32,17 @@ class MigrationExplorerTest {
 
     @Test
     void explicitHandOverKeepsThePromisesWhateverFails() {
-        explore(false);
+        explore(false, StoragePlan.NONE);
     }
 
     @Test
     void atomicHandOverKeepsThePromisesWhateverFails() {
-        explore(true);
+        explore(true, StoragePlan.NONE);
+    }
+
+    @Test
+    void guestNeverRunsOnDisksThatTheRecordDoesNotName() {
+        explore(false, new StoragePlan("/vms", new TreeMap<>()));
     }
 
     @Test
@@ -90,19 +97,23 @@ class MigrationExplorerTest {
         assertThat(twice.orElse("")).contains("goes on by itself");
     }
 
-    private static void explore(boolean isAtomic) {
+    private static void explore(boolean isAtomic, StoragePlan storage) {
         Long only = Long.getLong("drover.seed");
         long first = only == null ? 0 : only;
         long end = only == null ? SEEDS : only + 1;
         for (long seed = first; seed < end; seed++) {
-            Optional<String> broken = breaks(seed, isAtomic, new MigrationWorld.Rules() {});
+            Optional<String> broken =
+                    breaks(new MigrationWorld(seed, isAtomic, storage, new MigrationWorld.Rules() {}));
             assertThat(broken).as("seed %d, atomic %s", seed, isAtomic).isEmpty();
         }
     }
 
     /** The story of a seed that breaks a promise. */
     private static Optional<String> breaks(long seed, boolean isAtomic, MigrationWorld.Rules rules) {
-        MigrationWorld world = new MigrationWorld(seed, isAtomic, rules);
+        return breaks(new MigrationWorld(seed, isAtomic, StoragePlan.NONE, rules));
+    }
+
+    private static Optional<String> breaks(MigrationWorld world) {
         try {
             world.run(250, 3_000);
             return Optional.empty();

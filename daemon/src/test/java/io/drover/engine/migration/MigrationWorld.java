@@ -7,6 +7,7 @@ import io.drover.model.MoveProgress;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.Phase;
+import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
@@ -86,7 +87,7 @@ final class MigrationWorld {
 
     private Duration now = Duration.ZERO;
 
-    MigrationWorld(long seed, boolean isAtomic, Rules rules) {
+    MigrationWorld(long seed, boolean isAtomic, StoragePlan storage, Rules rules) {
         this.random = new SplittableRandom(seed);
         this.rules = rules;
         this.isAtomic = isAtomic;
@@ -94,7 +95,7 @@ final class MigrationWorld {
                 .assignedTo(A)
                 .claimedBy(A, 1);
         history.add(placed);
-        history.add(placed.migrating(new Phase.Migrating(A, 1, B, new OperationId("1-1"), 1)));
+        history.add(placed.migrating(new Phase.Migrating(A, 1, B, new OperationId("1-1"), 1, storage)));
         hosts = new WorldHosts(this);
         stream = new WorldStream(this);
         source = new WorldSource(this);
@@ -229,7 +230,8 @@ final class MigrationWorld {
         boolean isAtSource = placed.owner().equals(A);
         Optional<GuestState> winner = isAtSource ? sourceGuest : targetGuest;
         Optional<GuestState> loser = isAtSource ? targetGuest : sourceGuest;
-        boolean isRunning = isExecuting(winner) || (winner.isEmpty() && (hasDeadHandDestroyed || hosts.hasRebooted));
+        boolean isRunning = isExecuting(winner)
+                || (winner.isEmpty() && (hasDeadHandDestroyed || hosts.hasRebooted || hosts.restartsFromNewDisks()));
         return isRunning && loser.isEmpty();
     }
 

@@ -74,6 +74,11 @@ final class WorldHosts {
     }
 
     void check() {
+        if (takesDisks()
+                && MigrationWorld.isExecuting(world.targetGuest)
+                && world.record().phase() instanceof Phase.Migrating) {
+            throw new MigrationWorld.Broken("the guest writes to disks that the record does not name");
+        }
         boolean isExecuting =
                 MigrationWorld.isExecuting(world.sourceGuest) || MigrationWorld.isExecuting(world.targetGuest);
         if (isRecovered && isExecuting) {
@@ -97,5 +102,16 @@ final class WorldHosts {
 
     private static boolean isIdle(WorldSide side) {
         return side.isHostDead || side.isIdle();
+    }
+
+    /** A target that was named first, and could not resume the guest, starts it from the disks that it has received. */
+    boolean restartsFromNewDisks() {
+        return takesDisks()
+                && world.record().phase().node().equals(Optional.of(MigrationWorld.B))
+                && !world.hasTargetExecuted;
+    }
+
+    private boolean takesDisks() {
+        return !((Phase.Migrating) world.history.get(1).phase()).storage().isEmpty();
     }
 }

@@ -10,9 +10,9 @@ import java.util.Optional;
  * @param disks with their sizes
  * @param movedDisks the new paths of disks that have moved on this host, by old path, until the record names them
  */
-public record GuestDevices(
+public record GuestHardware(
         Optional<MachineSpec> machine, List<String> networks, List<DiskSpec> disks, Map<String, String> movedDisks) {
-    public GuestDevices {
+    public GuestHardware {
         networks = List.copyOf(networks);
         disks = List.copyOf(disks);
         movedDisks = Map.copyOf(movedDisks);

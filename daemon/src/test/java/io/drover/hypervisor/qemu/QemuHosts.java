@@ -1,0 +1,109 @@
+package io.drover.hypervisor.qemu;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.drover.config.HypervisorConfig;
+import io.drover.hypervisor.GuestSpecs;
+import io.drover.hypervisor.LiveMigration;
+import io.drover.hypervisor.SendOptions;
+import io.drover.hypervisor.SendRecord;
+import io.drover.model.DiskSpec;
+import io.drover.model.NodeId;
+import io.drover.model.StoragePlan;
+import io.drover.model.VmId;
+import io.drover.model.VmSpec;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** QEMU hosts in one folder, for tests with one counting guest. */
+final class QemuHosts implements AutoCloseable {
+    static final VmId VM = new VmId("vm");
+    static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    private final Path folder;
+    private final Map<String, QemuHypervisor> hosts = new TreeMap<>();
+
+    QemuHosts(Path folder) {
+        this.folder = folder;
+    }
+
+    /** Returns a guest that counts on its serial port and its disk. */
+    VmSpec counting(DiskSpec disk) throws IOException {
+        GuestImage.write(folder.resolve("boot.img"), 100, 1, 1 << 20, true);
+        return GuestSpecs.withDisk(
+                VM, 32L << 20, disk, folder.resolve("boot.img").toString());
+    }
+
+    QemuHypervisor host(String name) {
+        return hosts.computeIfAbsent(
+                name, same -> new QemuHypervisor(config(name), new NodeId(name), InstantSource.system()));
+    }
+
+    HypervisorConfig.Qemu config(String name) {
+        return new HypervisorConfig.Qemu(
+                "qemu-system-x86_64", folder.resolve(name), "tcg", "127.0.0.1", Optional.of(1L << 30));
+    }
+
+    GuestFolder folder(String name) {
+        return GuestFolder.ofAgent(folder.resolve(name), VM);
+    }
+
+    /** Ends a host's agent. The next call for that host gets a new one. */
+    void endAgent(String name) {
+        hosts.remove(name).close();
+    }
+
+    void killGuest(String name) {
+        Path pidFile = folder(name).pidFile();
+        QemuProcess.kill("kill the guest", QemuProcess.of(pidFile).orElseThrow(), pidFile);
+    }
+
+    /** Waits until the guest has counted on for a while, and returns how far it is. */
+    long awaitCounting(String name) throws IOException {
+        long before = counter(name);
+        await().atMost(PATIENCE).until(() -> counter(name) > before + 3 * GuestDisk.TICKS_PER_SECTOR);
+        return counter(name);
+    }
+
+    long counter(String name) throws IOException {
+        List<Path> logs = folder(name).serialLogs();
+        return SerialLog.last(logs.get(logs.size() - 1))
+                .map(SerialLog.Tick::counter)
+                .orElse(0L);
+    }
+
+    SendRecord send(String source, String endpoint, StoragePlan plan, long bandwidth) {
+        SendRecord told = new SendRecord();
+        host(source).migration().send(VM, endpoint, options(plan, bandwidth), told);
+        return told;
+    }
+
+    static SendOptions options(StoragePlan plan, long bandwidth) {
+        return new SendOptions(bandwidth, Duration.ofMillis(50), PATIENCE, plan, () -> {});
+    }
+
+    /** Moves the guest, and returns what the source was told. */
+    SendRecord move(VmSpec vm, String source, String target, StoragePlan plan) throws Exception {
+        LiveMigration.Incoming incoming = host(target).migration().receive(vm, plan);
+        SendRecord told = send(source, incoming.endpoint(), plan, 0);
+        assertThat(told.await().kind()).as(told.await().reason()).isEqualTo("departed");
+        incoming.resume();
+        host(source).forget(VM);
+        return told;
+    }
+
+    @Override
+    public void close() {
+        for (QemuHypervisor host : hosts.values()) {
+            host.stop(VM, Duration.ZERO);
+            host.close();
+        }
+    }
+}
