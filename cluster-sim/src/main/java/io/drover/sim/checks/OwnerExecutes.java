@@ -2,6 +2,7 @@ package io.drover.sim.checks;
 
 import io.drover.coordination.RecordKind;
 import io.drover.model.NodeId;
+import io.drover.model.Phase;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.sim.shell.SimCluster;
@@ -10,7 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** A VM runs only on its recorded owner, or on the source or target of its migration. */
+/** A VM runs only on its recorded owner, or on the source or target of its migration. It never runs on
+ * disks that the record does not name yet. */
 final class OwnerExecutes extends Invariant {
     private final Executions executions;
 
@@ -40,7 +42,10 @@ final class OwnerExecutes extends Invariant {
 
     private void check(VmId vm, VmRecord record, String what) {
         executions.hosts(vm).forEach((host, execution) -> {
-            if (!record.phase().nodes().contains(host) && !execution.isLate()) {
+            boolean isOnNewDisks = record.phase() instanceof Phase.Migrating move
+                    && move.target().equals(host)
+                    && !move.storage().isEmpty();
+            if ((isOnNewDisks || !record.phase().nodes().contains(host)) && !execution.isLate()) {
                 broken(vm + " on " + host + " " + what + ", its record says " + record.phase() + "; "
                         + cluster.console().describe(host));
             }

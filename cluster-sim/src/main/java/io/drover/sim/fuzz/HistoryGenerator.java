@@ -4,10 +4,13 @@ import io.drover.model.ClusterSettings;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.FailoverPolicyBuilder;
 import io.drover.model.FeatureLevel;
+import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
+import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import io.drover.sim.kernel.Dice;
+import io.drover.sim.scenario.Act;
 import io.drover.sim.scenario.Scenario;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.world.FaultRates;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Generates histories from seeds. */
 final class HistoryGenerator {
@@ -88,6 +92,9 @@ final class HistoryGenerator {
                 moments.addAll(acts.of(trouble, dice.between(5 * SECOND, end)));
             }
         }
+        if (profile == Profile.STORAGE) {
+            moments.replaceAll(HistoryGenerator::withStorage);
+        }
         if (on.contains(Trouble.GUEST_FAULT)) {
             guestFaults();
         }
@@ -100,6 +107,16 @@ final class HistoryGenerator {
                 guestFaults,
                 moments,
                 end + dice.between(0, 60) * SECOND);
+    }
+
+    private static Scenario.Moment withStorage(Scenario.Moment moment) {
+        StoragePlan plan = new StoragePlan("/vms", new TreeMap<>());
+        List<Act> acts = moment.acts().stream()
+                .map(act -> act instanceof Act.Migrate move
+                        ? new Act.Migrate(move.vm(), move.to(), MoveKind.LIVE, plan)
+                        : act)
+                .toList();
+        return new Scenario.Moment(moment.at(), acts, moment.line());
     }
 
     /** Picks a random non-empty subset of the profile's troubles. */

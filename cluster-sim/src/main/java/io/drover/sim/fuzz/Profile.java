@@ -190,7 +190,19 @@ public enum Profile {
             Trouble.MIGRATE)),
 
     /** Everything, while the agents replace the ZooKeeper servers of nodes that are down. */
-    REPLACEMENTS(EnumSet.allOf(Trouble.class));
+    REPLACEMENTS(EnumSet.allOf(Trouble.class)),
+
+    /** Live migrations that take the VM's disks along, and are disturbed at every point. */
+    STORAGE(EnumSet.of(
+            Trouble.MIGRATE,
+            Trouble.AMBUSH,
+            Trouble.SEVERED_MOVE,
+            Trouble.POWER,
+            Trouble.KILL,
+            Trouble.FREEZE,
+            Trouble.BAD_HYPERVISOR,
+            Trouble.BAD_ZOOKEEPER,
+            Trouble.STORE_LINK));
 
     @SuppressWarnings("ImmutableEnumChecker") // never modified, and only copies are returned
     private final EnumSet<Trouble> troubles;

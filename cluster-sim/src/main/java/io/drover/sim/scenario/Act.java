@@ -3,6 +3,7 @@ package io.drover.sim.scenario;
 import io.drover.model.FailbackMode;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
+import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import io.drover.sim.world.Baseboard;
@@ -192,7 +193,12 @@ public sealed interface Act {
     record Stop(VmId vm, boolean turnOff) implements Command {}
 
     /** Move a VM. */
-    record Migrate(VmId vm, Optional<NodeId> to, MoveKind kind) implements Command {}
+    record Migrate(VmId vm, Optional<NodeId> to, MoveKind kind, StoragePlan storage) implements Command {
+        /** Creates a move that leaves the files in place. */
+        public Migrate(VmId vm, Optional<NodeId> to, MoveKind kind) {
+            this(vm, to, kind, StoragePlan.NONE);
+        }
+    }
 
     /** Cancel the move of a VM. */
     record Cancel(VmId vm) implements Command {}

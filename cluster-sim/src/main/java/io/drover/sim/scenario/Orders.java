@@ -70,7 +70,7 @@ final class Orders {
         } else if (command instanceof Act.Stop stop) {
             return new Request.StopVm(context, stop.vm(), stop.turnOff());
         } else if (command instanceof Act.Migrate migrate) {
-            return new Request.MigrateVm(context, migrate.vm(), migrate.to(), migrate.kind());
+            return new Request.MigrateVm(context, migrate.vm(), migrate.to(), migrate.kind(), migrate.storage());
         } else if (command instanceof Act.Cancel cancel) {
             return new Request.CancelVm(context, cancel.vm());
         } else if (command instanceof Act.Add add) {

@@ -33,6 +33,11 @@ class FuzzTest {
         play(Profile.REPLACEMENTS, FRESH, FRESH_SEEDS / 2);
     }
 
+    @Test
+    void noGuestRunsOnDisksThatItsRecordDoesNotName() {
+        play(Profile.STORAGE, FRESH, FRESH_SEEDS / 2);
+    }
+
     private static void play(long first, long seeds) {
         play(Profile.SWARM, first, seeds);
     }
