@@ -7,7 +7,8 @@ brief_jvm=-DargLine=-XX:TieredStopAtLevel=1
 
 # Prints what --all runs after the usual tests, one part a line.
 further_parts() {
-    printf '%s\n' search seeds extended page scripts wine quickstart packages reproducible "${releases[@]/#/upgrade-}"
+    printf '%s\n' search seeds extended page scripts wine quickstart endurance packages reproducible \
+        "${releases[@]/#/upgrade-}"
     local clusters
     mapfile -t clusters < <(cluster_tests)
     # Two clusters run at a time. A slow one has the machine to itself.
@@ -90,6 +91,7 @@ run_part() { # PART
         # The limit is about four times what it needs.
         wine) build && timeout --foreground --verbose 8m deploy/check-wine ;;
         quickstart) deploy/quickstart --check ;;
+        endurance) properties+=(-Ddrover.endurance=true) && run_classes LinuxGuestLabTest ;;
         packages) deploy/package && deploy/check-packages ;;
         reproducible) deploy/check-reproducible ;;
         upgrade-*) deploy/check-upgrade "${1#upgrade-}" ;;

@@ -11,6 +11,7 @@ import picocli.CommandLine.Command;
             FailoverBench.class,
             SimulatedFailoverBench.class,
             MigrationBench.class,
+            ClientBench.class,
             StatusBench.class,
             CommandBench.class,
             AgentBench.class,

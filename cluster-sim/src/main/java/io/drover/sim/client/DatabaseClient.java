@@ -25,7 +25,9 @@ public final class DatabaseClient implements AutoCloseable {
     /** Where the guest's Redis listens. */
     public static final int PORT = 6379;
 
-    private static final Duration PACE = Duration.ofMillis(5);
+    /** The usual time from one request to the next. */
+    public static final Duration PACE = Duration.ofMillis(5);
+
     private static final Duration SUSPICIOUS_SILENCE = Duration.ofSeconds(1);
     private static final Duration RETRY = Duration.ofMillis(50);
     private static final Duration CONNECT_PATIENCE = Duration.ofMillis(250);
@@ -42,6 +44,7 @@ public final class DatabaseClient implements AutoCloseable {
     public record Tally(long acknowledged, long lost, int connectionsBroken) {}
 
     private final InetSocketAddress server;
+    private final Duration pace;
     private final String request = "INCR counter-" + UUID.randomUUID();
     private final Thread writer = new Thread(this::run, "database-client");
     private volatile boolean isClosed;
@@ -54,13 +57,19 @@ public final class DatabaseClient implements AutoCloseable {
     private int connectionsBroken;
     private String lastTrouble = "none";
 
-    private DatabaseClient(InetSocketAddress server) {
+    private DatabaseClient(InetSocketAddress server, Duration pace) {
+        this.pace = pace;
         this.server = server;
     }
 
     /** Starts writing, and returns at once. The server need not be up yet. */
     public static DatabaseClient start(InetSocketAddress server) {
-        DatabaseClient client = new DatabaseClient(server);
+        return start(server, PACE);
+    }
+
+    /** Starts writing with another time from one request to the next. */
+    public static DatabaseClient start(InetSocketAddress server, Duration pace) {
+        DatabaseClient client = new DatabaseClient(server, pace);
         client.writer.setDaemon(true);
         client.writer.start();
         return client;
@@ -146,7 +155,7 @@ public final class DatabaseClient implements AutoCloseable {
 
     private void write(LineConnection connection, String process) throws IOException {
         while (!isClosed) {
-            long due = System.nanoTime() + PACE.toNanos();
+            long due = System.nanoTime() + pace.toNanos();
             connection.send(request);
             awaitAnswer(connection, process);
             while (due - System.nanoTime() > 0) {
