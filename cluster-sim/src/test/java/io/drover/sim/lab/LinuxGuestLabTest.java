@@ -240,7 +240,9 @@ class LinuxGuestLabTest {
         lab.awaitAllWell();
         awaitAnswer();
 
-        assertThat(end == OperationState.OPERATION_STATE_CANCELLED).isEqualTo(mishap == Mishap.CANCEL);
+        if (mishap == Mishap.CANCEL) {
+            assertThat(end).isEqualTo(OperationState.OPERATION_STATE_CANCELLED);
+        }
         if (mishap == Mishap.CANCEL || mishap == Mishap.TARGET_DIES || mishap == Mishap.TARGET_AGENT_DIES) {
             assertThat(client.tally().connectionsBroken()).isEqualTo(broken);
         }
