@@ -1,5 +1,7 @@
 package io.drover.hypervisor.qemu;
 
+import java.util.Collections;
+
 import static io.drover.hypervisor.qemu.QemuHosts.PATIENCE;
 import static io.drover.hypervisor.qemu.QemuHosts.VM;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -85,10 +88,9 @@ class QemuDiskMoveTest {
                     .containsExactly(recorded.disks().get(0).path());
         }
         long step = GuestDisk.TICKS_PER_SECTOR;
-        // A guest does not wait for a write, and skips the next ones while its disk is busy.
-        assertThat(countersOn(recorded.disks().get(0)))
-                .contains(step)
-                .anyMatch(counter -> counter > counted - 3 * step);
+        // The guest does not wait for its last write.
+        Long[] written = LongStream.range(1, counted / step).map(n -> n * step).boxed().toArray(Long[]::new);
+        assertThat(countersOn(recorded.disks().get(0))).startsWith(written);
     }
 
     private List<Long> countersOn(DiskSpec disk) throws IOException {
@@ -237,13 +239,13 @@ class QemuDiskMoveTest {
 
     @Test
     void hostThatDiesInASwitchHasWrittenNothingThatTheCopyLacks() throws Exception {
-        start("qcow2");
-        freezeAndDie(true);
-        hosts.awaitCounting("a"); // This guest does not wait for its writes.
+        start("raw"); freezeAndDie(true);
+        List<Long> written = GuestDisk.counters(Path.of(vm.disks().get(0).path()), GuestImage.DISK_SECTORS);
+        long nextWrite = Collections.max(written) + GuestDisk.TICKS_PER_SECTOR;
+        await().atMost(PATIENCE).until(() -> hosts.counter("a") > nextWrite);
         hosts.killGuest("a");
         assertThat(countersOn(vm.movedTo(plan).disks().get(0)))
-                .isNotEmpty()
-                .isEqualTo(countersOn(vm.disks().get(0)));
+                .isEqualTo(countersOn(vm.disks().get(0))).isEqualTo(written);
 
         hosts.host("b").start(vm);
 

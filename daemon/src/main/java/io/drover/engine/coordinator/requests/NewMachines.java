@@ -1,5 +1,7 @@
 package io.drover.engine.coordinator.requests;
 
+import java.util.Locale;
+
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.DiskSpec;
 import io.drover.model.FeatureLevel;
@@ -87,10 +89,8 @@ final class NewMachines {
         Set<String> addresses = new LinkedHashSet<>(machine.macAddresses());
         Map<String, VmId> used = usedAddresses(view);
         for (int draw = 0; addresses.size() < vm.networks().size(); draw++) {
-            String seed = vm.id() + " " + view.now() + " " + draw;
-            String digits = UUID.nameUUIDFromBytes(seed.getBytes(StandardCharsets.UTF_8))
-                    .toString();
-            String address = "52:54" + digits.substring(0, 8).replaceAll("..", ":$0");
+            int number = (vm.id() + " " + view.now() + " " + draw).hashCode();
+            String address = "52:54" + String.format(Locale.ROOT, "%08x", number).replaceAll("..", ":$0");
             if (!used.containsKey(address)) {
                 addresses.add(address);
             }
