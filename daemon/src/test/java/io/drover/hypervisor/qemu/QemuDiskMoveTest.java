@@ -1,7 +1,5 @@
 package io.drover.hypervisor.qemu;
 
-import java.util.Collections;
-
 import static io.drover.hypervisor.qemu.QemuHosts.PATIENCE;
 import static io.drover.hypervisor.qemu.QemuHosts.VM;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,7 +88,8 @@ class QemuDiskMoveTest {
         }
         long step = GuestDisk.TICKS_PER_SECTOR;
         // The guest does not wait for its last write.
-        Long[] written = LongStream.range(1, counted / step).map(n -> n * step).boxed().toArray(Long[]::new);
+        Long[] written =
+                LongStream.range(1, counted / step).map(n -> n * step).boxed().toArray(Long[]::new);
         assertThat(countersOn(recorded.disks().get(0))).startsWith(written);
     }
 
@@ -239,13 +239,15 @@ class QemuDiskMoveTest {
 
     @Test
     void hostThatDiesInASwitchHasWrittenNothingThatTheCopyLacks() throws Exception {
-        start("raw"); freezeAndDie(true);
+        start("raw");
+        freezeAndDie(true);
         List<Long> written = GuestDisk.counters(Path.of(vm.disks().get(0).path()), GuestImage.DISK_SECTORS);
         long nextWrite = Collections.max(written) + GuestDisk.TICKS_PER_SECTOR;
         await().atMost(PATIENCE).until(() -> hosts.counter("a") > nextWrite);
         hosts.killGuest("a");
         assertThat(countersOn(vm.movedTo(plan).disks().get(0)))
-                .isEqualTo(countersOn(vm.disks().get(0))).isEqualTo(written);
+                .isEqualTo(countersOn(vm.disks().get(0)))
+                .isEqualTo(written);
 
         hosts.host("b").start(vm);
 

@@ -20,7 +20,9 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** QEMU hosts in one folder, for tests with one counting guest. */
 final class QemuHosts implements AutoCloseable {
@@ -29,6 +31,7 @@ final class QemuHosts implements AutoCloseable {
 
     private final Path folder;
     private final Map<String, QemuHypervisor> hosts = new TreeMap<>();
+    private final Set<String> withoutAgent = new TreeSet<>();
 
     QemuHosts(Path folder) {
         this.folder = folder;
@@ -58,6 +61,7 @@ final class QemuHosts implements AutoCloseable {
     /** Ends a host's agent. The next call for that host gets a new one. */
     void endAgent(String name) {
         hosts.remove(name).close();
+        withoutAgent.add(name);
     }
 
     void killGuest(String name) {
@@ -101,6 +105,7 @@ final class QemuHosts implements AutoCloseable {
 
     @Override
     public void close() {
+        withoutAgent.forEach(this::host);
         for (QemuHypervisor host : hosts.values()) {
             host.stop(VM, Duration.ZERO);
             host.close();

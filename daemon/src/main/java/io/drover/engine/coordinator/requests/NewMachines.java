@@ -1,7 +1,5 @@
 package io.drover.engine.coordinator.requests;
 
-import java.util.Locale;
-
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.DiskSpec;
 import io.drover.model.FeatureLevel;
@@ -13,15 +11,14 @@ import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
 import io.drover.model.VmSpecBuilder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 
 /** Completes the machine of a VM that is added, so that all of it is on record before the guest first starts. */
 final class NewMachines {
@@ -90,7 +87,8 @@ final class NewMachines {
         Map<String, VmId> used = usedAddresses(view);
         for (int draw = 0; addresses.size() < vm.networks().size(); draw++) {
             int number = (vm.id() + " " + view.now() + " " + draw).hashCode();
-            String address = "52:54" + String.format(Locale.ROOT, "%08x", number).replaceAll("..", ":$0");
+            String address =
+                    "52:54" + String.format(Locale.ROOT, "%08x", number).replaceAll("..", ":$0");
             if (!used.containsKey(address)) {
                 addresses.add(address);
             }
