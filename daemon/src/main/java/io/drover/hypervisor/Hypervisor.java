@@ -104,11 +104,6 @@ public interface Hypervisor extends AutoCloseable {
         return List.of();
     }
 
-    /** Returns what moves of disks have left on this host, unless the hypervisor clears up by itself. Cheap. */
-    default List<Leftover> leftovers() {
-        return List.of();
-    }
-
     LiveMigration migration();
 
     /** Closes connections. Guests keep running. */

@@ -33,7 +33,7 @@ public record DiskSpec(String path, String format, long size, String stamp) {
 
     /** Returns the disk as the record names it after a move. */
     public DiskSpec movedTo(StoragePlan plan) {
-        if (!plan.place(path).equals(path)) {
+        if (plan.changesPath(path)) {
             return at(plan.place(path));
         }
         return plan.covers(path) && !plan.stamp().isEmpty() ? new DiskSpec(path, format, size, plan.stamp()) : this;

@@ -1,10 +1,10 @@
 package io.drover.model;
 
+import io.drover.model.text.Words;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -81,13 +81,7 @@ public record MachineSpec(
         return Stream.of(known)
                 .filter(each -> each.name().equalsIgnoreCase(text))
                 .findFirst()
-                .orElseThrow(() -> malformed(
-                        what, text, Stream.of(known).map(MachineSpec::word).collect(Collectors.joining(" or "))));
-    }
-
-    /** Returns a firmware or disk bus as people write it. */
-    public static String word(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT);
+                .orElseThrow(() -> malformed(what, text, String.join(" or ", Words.of(known))));
     }
 
     /** Accepts the notations of Linux, Windows and Hyper-V. */

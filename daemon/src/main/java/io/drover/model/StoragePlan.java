@@ -86,6 +86,11 @@ public record StoragePlan(String folder, SortedMap<String, String> disks, String
         return !folder.isEmpty() || named(path).isPresent();
     }
 
+    /** Whether a disk gets another path. */
+    public boolean changesPath(String path) {
+        return !place(path).equals(path);
+    }
+
     /** Where a disk is after the move. A disk that is in its place already stays there. */
     public String place(String path) {
         boolean stays = folder.isEmpty() || disks.containsValue(path);

@@ -191,10 +191,9 @@ final class Agent implements AutoCloseable {
         coordination.start();
         closing.add("node", node);
         node.start();
-        if (hypervisor instanceof QemuHypervisor) {
+        if (hypervisor instanceof QemuHypervisor qemu) {
             LongSupplier membership = () -> node.node().isMember() ? node.node().incarnation() : 0;
-            closing.add(
-                    "disk sweeper", new DiskSweeper(hypervisor::leftovers, coordination.records(), membership).start());
+            closing.add("disk sweeper", new DiskSweeper(qemu::leftovers, coordination.records(), membership).start());
         }
         if (notifies) {
             new Notifications(config, service, channels, metrics, reasons, clock).start(coordination, closing);

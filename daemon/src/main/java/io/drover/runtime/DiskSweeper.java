@@ -3,7 +3,7 @@ package io.drover.runtime;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordStore;
 import io.drover.coordination.Versioned;
-import io.drover.hypervisor.Leftover;
+import io.drover.hypervisor.qemu.Leftover;
 import io.drover.model.Phase;
 import io.drover.model.VmRecord;
 import java.time.Duration;

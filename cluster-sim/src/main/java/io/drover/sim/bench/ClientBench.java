@@ -1,6 +1,7 @@
 package io.drover.sim.bench;
 
 import io.drover.cli.shell.Durations;
+import io.drover.coordination.codec.Times;
 import io.drover.sim.client.DatabaseClient;
 import io.drover.sim.lab.DatabaseLab;
 import io.drover.sim.lab.LabSetup;
@@ -67,9 +68,8 @@ final class ClientBench extends Bench {
         Path builder = program().resolveSibling("../guest/build");
         try (DatabaseLab lab = DatabaseLab.start(folder, builder, false, Map.of("lease.duration", "20s"));
                 BareDatabase bare = BareDatabase.start(lab, folder.resolve("bare"))) {
-            com.google.protobuf.Duration limit =
-                    lab.cluster().tryStatus().orElseThrow().getSettings().getDowntimeLimit();
-            Duration downtimeLimit = Duration.ofSeconds(limit.getSeconds(), limit.getNanos());
+            Duration downtimeLimit = Times.fromProto(
+                    lab.cluster().tryStatus().orElseThrow().getSettings().getDowntimeLimit());
             Mover drover = new Mover("drover", lab.guest(DatabaseClient.PORT), () -> moveByDrover(lab));
             Mover byHand = new Mover(
                     "bare", lab.guest(BareDatabase.NUMBER, DatabaseClient.PORT), () -> bare.move(downtimeLimit));
@@ -86,11 +86,9 @@ final class ClientBench extends Bench {
     }
 
     private static double moveByDrover(DatabaseLab lab) {
-        com.google.protobuf.Duration blackout = lab.move(
-                        lab.after(lab.awaitRunning().getNode()), Optional.empty())
-                .getSteps(0)
-                .getBlackout();
-        return blackout.getSeconds() * 1e3 + blackout.getNanos() / 1e6;
+        String target = lab.after(lab.awaitRunning().getNode());
+        return MigrationBench.millis(
+                lab.move(target, Optional.empty()).getSteps(0).getBlackout());
     }
 
     /** Only one guest has a client at a time, so that the other takes no processor time. */

@@ -1,5 +1,6 @@
 package io.drover.sim.bench;
 
+import io.drover.coordination.codec.Times;
 import io.drover.proto.v1.Disk;
 import io.drover.proto.v1.FailbackMode;
 import io.drover.proto.v1.GetStatusResponse;
@@ -63,8 +64,7 @@ final class ClusteredGuest implements AutoCloseable {
     }
 
     Duration downtimeLimit() {
-        com.google.protobuf.Duration limit = client.status().getSettings().getDowntimeLimit();
-        return Duration.ofSeconds(limit.getSeconds(), limit.getNanos());
+        return Times.fromProto(client.status().getSettings().getDowntimeLimit());
     }
 
     /** Returns the folder of a node's keys in QEMU's layout, which the first move with TLS writes. */

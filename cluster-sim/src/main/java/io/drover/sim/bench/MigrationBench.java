@@ -135,7 +135,7 @@ final class MigrationBench extends Bench {
                 .put("attempts", step.getAttempts()));
     }
 
-    private static double millis(com.google.protobuf.Duration duration) {
+    static double millis(com.google.protobuf.Duration duration) {
         return duration.getSeconds() * 1e3 + duration.getNanos() / 1e6;
     }
 

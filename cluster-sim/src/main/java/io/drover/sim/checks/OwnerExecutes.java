@@ -11,8 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** A VM runs only on its recorded owner, or on the source or target of its migration. It never runs on
- * disks that the record does not name yet. */
+/**
+ * A VM runs only on its recorded owner, or on the source or target of its migration. It never runs on disks that the
+ * record does not name yet.
+ */
 final class OwnerExecutes extends Invariant {
     private final Executions executions;
 

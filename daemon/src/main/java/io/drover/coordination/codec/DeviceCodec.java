@@ -2,6 +2,7 @@ package io.drover.coordination.codec;
 
 import io.drover.model.DiskSpec;
 import io.drover.model.MachineSpec;
+import io.drover.model.text.Words;
 import io.drover.proto.v1.Disk;
 
 /** Converts a VM's disks and machine to and from protobuf. */
@@ -27,8 +28,8 @@ final class DeviceCodec {
         return io.drover.proto.v1.MachineSpec.newBuilder()
                 .setType(machine.type())
                 .setProcessor(machine.processor())
-                .setFirmware(MachineSpec.word(machine.firmware()))
-                .setDiskBus(MachineSpec.word(machine.diskBus()))
+                .setFirmware(Words.of(machine.firmware()))
+                .setDiskBus(Words.of(machine.diskBus()))
                 .addAllMacAddresses(machine.macAddresses())
                 .build();
     }

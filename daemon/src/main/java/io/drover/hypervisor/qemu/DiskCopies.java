@@ -223,17 +223,22 @@ final class DiskCopies {
                 && ownNote(move, Side.ORIGINAL).isEmpty()) {
             surplus = Surplus.UNKNOWN;
         }
-        boolean isSettled = switch (surplus) {
-            case ORIGINAL -> remove(move, Side.ORIGINAL) && keep(move, Side.COPY);
-            case COPY -> remove(move, Side.COPY) && keep(move, Side.ORIGINAL);
-            case NONE_YET -> false;
-            case UNKNOWN -> leave(move);
-        };
-        if (isSettled) {
-            Files.deleteIfExists(folder.resolve(move.id()));
+        if (surplus == Surplus.NONE_YET) {
+            return;
         }
+        if (surplus == Surplus.UNKNOWN) {
+            warnOfFilesLeft(move);
+        } else {
+            Side needless = surplus == Surplus.ORIGINAL ? Side.ORIGINAL : Side.COPY;
+            if (!remove(move, needless)) {
+                return;
+            }
+            removeNote(move, needless == Side.ORIGINAL ? Side.COPY : Side.ORIGINAL);
+        }
+        Files.deleteIfExists(folder.resolve(move.id()));
     }
 
+    /** Returns false if the file is still open. */
     private static boolean remove(DiskCopy move, Side side) throws IOException {
         if (ownNote(move, side).isPresent()) {
             Path file = Path.of(move.disk(side).path());
@@ -247,14 +252,13 @@ final class DiskCopies {
         return true;
     }
 
-    private static boolean keep(DiskCopy move, Side side) throws IOException {
+    private static void removeNote(DiskCopy move, Side side) throws IOException {
         if (ownNote(move, side).isPresent()) {
             DiskFiles.delete(noteOf(move.disk(side)));
         }
-        return true;
     }
 
-    private static boolean leave(DiskCopy move) throws IOException {
+    private static void warnOfFilesLeft(DiskCopy move) throws IOException {
         for (Side side : List.of(Side.ORIGINAL, Side.COPY)) {
             if (ownNote(move, side).isPresent()) {
                 LOG.warn(
@@ -263,7 +267,6 @@ final class DiskCopies {
                         move.disk(side).path());
             }
         }
-        return true;
     }
 
     /** A later move may have replaced the note, and with it the file. The other host's file is never touched. */

@@ -50,7 +50,7 @@ final class DiskFiles {
                 FileChannel.open(Path.of(disk.path()), StandardOpenOption.READ, ExtendedOpenOption.DIRECT)) {
             return !driver(disk).equals("raw") || file.size() % BLOCK == 0;
         } catch (IOException | UnsupportedOperationException e) {
-            return false;
+            return false; // Java reports a refused direct access as either. QEMU reports a missing file itself.
         }
     }
 

@@ -63,8 +63,7 @@ final class DiskMirrors {
     }
 
     private Optional<String> nodeOf(DiskSpec disk) {
-        for (JsonNode node :
-                guest.ask("query-named-block-nodes", QmpConnection.arguments().put("flat", true))) {
+        for (JsonNode node : guest.blockNodes()) {
             if (node.path("file").asText().equals(disk.path())
                     && node.path("drv").asText().equals(DiskFiles.driver(disk))) {
                 return Optional.of(node.path("node-name").asText());

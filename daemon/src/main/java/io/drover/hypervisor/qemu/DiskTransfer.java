@@ -24,8 +24,7 @@ final class DiskTransfer {
         return IntStream.range(0, vm.disks().size())
                 .filter(position -> {
                     DiskSpec disk = vm.disks().get(position);
-                    boolean keepsPath = plan.place(disk.path()).equals(disk.path());
-                    return !keepsPath || (plan.covers(disk.path()) && !DiskCopies.isShared(disk));
+                    return plan.changesPath(disk.path()) || (plan.covers(disk.path()) && !DiskCopies.isShared(disk));
                 })
                 .boxed()
                 .toList();

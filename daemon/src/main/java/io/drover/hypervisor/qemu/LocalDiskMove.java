@@ -43,7 +43,7 @@ final class LocalDiskMove implements LiveMigration.Outgoing, Runnable {
         this.copies = copies;
         this.spec = spec;
         this.moves = spec.disks().stream()
-                .filter(disk -> !plan.place(disk.path()).equals(disk.path()))
+                .filter(disk -> plan.changesPath(disk.path()))
                 .map(disk -> DiskCopy.of(spec.id(), disk, disk.movedTo(plan), DiskCopy.Side.BOTH))
                 .toList();
         this.mirrors = new DiskMirrors(guest, moves);

@@ -37,6 +37,7 @@ final class QemuGuest {
     static final Duration ANSWER_DEADLINE = Duration.ofSeconds(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(QemuGuest.class);
+    private static final String BLOCK_NODES = "query-named-block-nodes";
     private static final Duration QUIT_DEADLINE = Duration.ofSeconds(2);
 
     private final VmId vm;
@@ -117,14 +118,19 @@ final class QemuGuest {
     synchronized CompletableFuture<Map<String, Long>> diskSizes() {
         QmpConnection current = connection();
         if (diskSizes == null || diskSizes.isCompletedExceptionally()) {
-            diskSizes = askDiskSizes(current);
+            diskSizes = askForBlockNodes(current).thenApply(QemuGuest::sizesOf);
         }
         return diskSizes;
     }
 
-    private static CompletableFuture<Map<String, Long>> askDiskSizes(QmpConnection asked) {
-        return asked.send("query-named-block-nodes", QmpConnection.arguments().put("flat", true))
-                .thenApply(QemuGuest::sizesOf);
+    /** Returns QEMU's block nodes: for each disk one for its file, and one for its format. */
+    JsonNode blockNodes() {
+        QmpConnection current = connection();
+        return current.await(BLOCK_NODES, askForBlockNodes(current), ANSWER_DEADLINE);
+    }
+
+    private static CompletableFuture<JsonNode> askForBlockNodes(QmpConnection asked) {
+        return asked.send(BLOCK_NODES, QmpConnection.arguments().put("flat", true));
     }
 
     private static Map<String, Long> sizesOf(JsonNode nodes) {
@@ -142,9 +148,7 @@ final class QemuGuest {
     /** Returns what the running guest is made of, with the sizes of its disks. */
     VmSpec specWithSizes() {
         VmSpec spec = folder.spec().orElseThrow(() -> unreachable(new IllegalStateException("it has been forgotten")));
-        return withSizes(
-                spec,
-                sizesOf(ask("query-named-block-nodes", QmpConnection.arguments().put("flat", true))));
+        return withSizes(spec, sizesOf(blockNodes()));
     }
 
     private static VmSpec withSizes(VmSpec spec, Map<String, Long> sizes) {

@@ -8,7 +8,6 @@ import io.drover.hypervisor.HostLoad;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
-import io.drover.hypervisor.Leftover;
 import io.drover.hypervisor.LiveMigration;
 import io.drover.model.DiskSpec;
 import io.drover.model.GuestControl;
@@ -213,7 +212,7 @@ public final class QemuHypervisor implements Hypervisor {
         }
     }
 
-    @Override
+    /** Returns what moves of disks have left on this host. Cheap while there is nothing. */
     public List<Leftover> leftovers() {
         return storage.leftovers();
     }

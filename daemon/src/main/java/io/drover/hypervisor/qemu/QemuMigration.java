@@ -88,8 +88,8 @@ final class QemuMigration implements LiveMigration {
             throw QemuFailure.refused(what, "it is SAVED here", "restore it, or forget its saved memory");
         }
         memoryCheck.accept(vm);
-        QemuFailure.refuseFor(what, objections(vm, plan));
         List<Integer> disks = DiskTransfer.moving(vm, plan);
+        QemuFailure.refuseFor(what, objections(vm, plan, disks));
         storage.createCopies(vm, DiskTransfer.copies(vm, plan, disks, DiskCopy.Side.COPY));
         guest.folder().dropMemory();
         host.launch(guest, vm.movedTo(plan), true);
@@ -102,9 +102,9 @@ final class QemuMigration implements LiveMigration {
         }
     }
 
-    private List<Objection> objections(VmSpec vm, StoragePlan plan) {
+    private List<Objection> objections(VmSpec vm, StoragePlan plan, List<Integer> moving) {
         List<Objection> objections = new ArrayList<>(host.objections(vm, true));
-        objections.addAll(QemuStorage.objections(vm, plan, DiskTransfer.moving(vm, plan)));
+        objections.addAll(QemuStorage.objections(vm, plan, moving));
         return objections;
     }
 
@@ -113,7 +113,7 @@ final class QemuMigration implements LiveMigration {
     public Reception examine(VmSpec vm, StoragePlan plan) {
         Reception basic = foresight.examine(address + ":0", vm, StoragePlan.NONE);
         List<Objection> objections = new ArrayList<>(basic.objections());
-        objections.addAll(objections(vm, plan));
+        objections.addAll(objections(vm, plan, DiskTransfer.moving(vm, plan)));
         return new Reception(basic.endpoint(), host.abilities().accelerator().toString(), basic.networks(), objections);
     }
 

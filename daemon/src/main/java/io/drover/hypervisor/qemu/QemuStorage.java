@@ -1,7 +1,6 @@
 package io.drover.hypervisor.qemu;
 
 import io.drover.hypervisor.HypervisorException;
-import io.drover.hypervisor.Leftover;
 import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.StorageListener;
 import io.drover.model.DiskSpec;
@@ -46,8 +45,7 @@ final class QemuStorage {
     /** Returns what stands in the way of moving the disks of a guest that stays on this host. */
     static List<Objection> objections(VmSpec vm, StoragePlan plan) {
         List<Integer> moving = IntStream.range(0, vm.disks().size())
-                .filter(position -> !plan.place(vm.disks().get(position).path())
-                        .equals(vm.disks().get(position).path()))
+                .filter(position -> plan.changesPath(vm.disks().get(position).path()))
                 .boxed()
                 .toList();
         return objections(vm, plan, moving);
@@ -119,7 +117,7 @@ final class QemuStorage {
         }
     }
 
-    /** See {@link Hypervisor#leftovers}. A frozen disk goes on here, without waiting for the record. */
+    /** See {@link QemuHypervisor#leftovers}. A frozen disk goes on here, without waiting for the record. */
     List<Leftover> leftovers() {
         List<DiskCopy> unsettled = copies.unsettled();
         concluded.retainAll(unsettled.stream().map(DiskCopy::id).toList());

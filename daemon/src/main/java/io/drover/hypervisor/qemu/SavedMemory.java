@@ -25,9 +25,6 @@ final class SavedMemory {
     private static final Duration FLUSH_DEADLINE = Duration.ofMinutes(5);
     private static final long LOOK_AGAIN_NANOS = Duration.ofMillis(5).toNanos();
 
-    /** QEMU has no "unlimited" value, so this is 1 TiB per second. */
-    private static final long NO_LIMIT = 1L << 40;
-
     private static final int FIRST_TO_LOCK_LATE = 10;
 
     private SavedMemory() {}
@@ -53,7 +50,9 @@ final class SavedMemory {
             guest.setCapability(false, "pause-before-switchover");
             guest.ask(
                     "migrate-set-parameters",
-                    QmpConnection.arguments().put("max-bandwidth", NO_LIMIT).put("tls-creds", ""));
+                    QmpConnection.arguments()
+                            .put("max-bandwidth", Shipment.NO_LIMIT)
+                            .put("tls-creds", ""));
             Path partial = folder.partialMemory();
             String command = "cat > " + partial + " && sync " + partial + " && mv " + partial + " " + folder.memory();
             copy(guest, "save", "migrate", command);

@@ -53,7 +53,7 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
     private int percent;
     private boolean cancelled;
     private boolean timedOut;
-    private String failure = "";
+    private boolean hasFailedHere;
 
     Sending(QemuGuest guest, Shipment shipment, Duration timeout, SendListener listener) {
         this.guest = guest;
@@ -118,8 +118,8 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
     }
 
     private void fail(HypervisorException cause) {
-        failure = String.valueOf(cause.getMessage());
-        over(() -> tellWhereItIs(failure));
+        hasFailedHere = true;
+        over(() -> tellWhereItIs(String.valueOf(cause.getMessage())));
     }
 
     private void onEvent(QmpEvent event) {
@@ -308,7 +308,7 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
         if (cancelled) {
             return "cancelled";
         }
-        if (!failure.isEmpty() || !shipment.isSendingMemory()) {
+        if (hasFailedHere || !shipment.isSendingMemory()) {
             return why;
         }
         String said = guest.ask("query-migrate").path("error-desc").asText();

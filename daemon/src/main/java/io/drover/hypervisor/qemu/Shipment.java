@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 final class Shipment {
     /** QEMU has no "unlimited" value, so this is 1 TiB per second. */
-    private static final long NO_LIMIT = 1L << 40;
+    static final long NO_LIMIT = 1L << 40;
 
     /** A guest with clients first aims at this fraction of the allowed blackout. */
     private static final int FIRST_AIM_DIVISOR = 8;

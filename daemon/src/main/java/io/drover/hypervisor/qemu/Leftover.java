@@ -1,4 +1,4 @@
-package io.drover.hypervisor;
+package io.drover.hypervisor.qemu;
 
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
@@ -10,6 +10,6 @@ import java.util.function.Consumer;
  *
  * @param settle deletes the file if the record has made it needless. Takes the specification from a record that was
  *     read after this was listed and shows no move, or nothing if the VM has no record. Blocks, and throws
- *     {@link HypervisorException}
+ *     {@link io.drover.hypervisor.HypervisorException}
  */
 public record Leftover(VmId vm, Consumer<Optional<VmSpec>> settle) {}
