@@ -7,7 +7,7 @@ brief_jvm=-DargLine=-XX:TieredStopAtLevel=1
 
 # Prints what --all runs after the usual tests, one part a line.
 further_parts() {
-    printf '%s\n' search seeds extended page scripts wine quickstart endurance packages reproducible \
+    printf '%s\n' search seeds extended page scripts wine quickstart quickstart-busy endurance packages reproducible \
         "${releases[@]/#/upgrade-}"
     local clusters
     mapfile -t clusters < <(cluster_tests)
@@ -75,6 +75,21 @@ run_scripts() {
     return $status
 }
 
+# The quickstart must hold on a machine that is short of processors.
+run_busy_quickstarts() (
+    loops=()
+    trap 'kill "${loops[@]}"' EXIT
+    for _ in 1 2 3 4; do
+        while :; do :; done &
+        loops+=("$!")
+    done
+    for run in $(seq 10); do
+        begun=$SECONDS
+        deploy/quickstart --check || exit 1
+        echo "deploy/test: quickstart $run of 10 held beside four busy loops, in $((SECONDS - begun)) s"
+    done
+)
+
 run_part() { # PART
     case $1 in
         fast) test_unchecked -Dtest.tags='none()' -Dfuzz.seeds=4 -Dcontract.seeds=3 "$brief_jvm" ;;
@@ -91,6 +106,7 @@ run_part() { # PART
         # The limit is about four times what it needs.
         wine) build && timeout --foreground --verbose 8m deploy/check-wine ;;
         quickstart) deploy/quickstart --check ;;
+        quickstart-busy) run_busy_quickstarts ;;
         endurance) properties+=(-Ddrover.endurance=true) && run_classes LinuxGuestLabTest ;;
         packages) deploy/package && deploy/check-packages ;;
         reproducible) deploy/check-reproducible ;;
