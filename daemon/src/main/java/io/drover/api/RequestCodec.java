@@ -13,6 +13,7 @@ import io.drover.model.DesiredState;
 import io.drover.model.FailbackMode;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
+import io.drover.model.Operation;
 import io.drover.model.OperationId;
 import io.drover.model.Problem;
 import io.drover.model.ProblemException;
@@ -315,10 +316,18 @@ final class RequestCodec {
 
     static Request.Context context(RequestContext message) {
         return new Request.Context(
-                message.getActor().isEmpty() ? "unknown" : Printable.line(message.getActor()),
+                actor(Printable.line(message.getActor())),
                 Printable.line(message.getReason()),
                 message.getDryRun(),
                 message.getRequestId());
+    }
+
+    /** Events, and coordinators before version 0.3, know the cluster's own acts by its name. No caller may have it. */
+    private static String actor(String name) {
+        if (name.isEmpty()) {
+            return "unknown";
+        }
+        return name.equals(Operation.SELF) ? name + " (user)" : name;
     }
 
     private static Optional<NodeId> optionalNode(String name) {

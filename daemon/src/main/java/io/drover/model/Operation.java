@@ -1,6 +1,7 @@
 package io.drover.model;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,7 @@ import java.util.function.UnaryOperator;
 public record Operation(
         OperationId id,
         OperationKind kind,
+        Purpose purpose,
         Optional<NodeId> node,
         Optional<VmId> vm,
         OperationState state,
@@ -48,15 +50,19 @@ public record Operation(
     /** The actor for the cluster's automatic actions. */
     public static final String SELF = "drover";
 
+    /** An operation that has nothing running and can start nothing ends after this long. */
+    public static final Duration IDLE_LIMIT = Duration.ofSeconds(15);
+
     public Operation {
         steps = List.copyOf(steps);
     }
 
     /** Returns a builder for a new operation, with the cluster as its actor and no subject yet. */
-    public static OperationBuilder begun(OperationId id, OperationKind kind, Instant at) {
+    public static OperationBuilder begun(OperationId id, OperationKind kind, Purpose purpose, Instant at) {
         return OperationBuilder.builder()
                 .id(id)
                 .kind(kind)
+                .purpose(purpose)
                 .state(OperationState.RUNNING)
                 .actor(SELF)
                 .reason("")
@@ -65,6 +71,30 @@ public record Operation(
                 .steps(List.of())
                 .message("")
                 .requestId("");
+    }
+
+    /** Whether the cluster began it without being asked. */
+    public boolean isAutomatic() {
+        return purpose != Purpose.REQUEST;
+    }
+
+    /** Whether it drains a node whose host is shutting down. */
+    public boolean isForShutdown() {
+        return purpose == Purpose.HOST_SHUTDOWN;
+    }
+
+    /** Whether the cluster began it to put VMs in better places. */
+    public boolean isForPlacement() {
+        return purpose == Purpose.PLACEMENT;
+    }
+
+    /** Whether it is a drain or an evacuation. */
+    public boolean emptiesNode() {
+        return kind == OperationKind.DRAIN || kind == OperationKind.EVACUATE;
+    }
+
+    public boolean isPastDeadline(Instant now) {
+        return deadline.filter(end -> !now.isBefore(end)).isPresent();
     }
 
     /** Whether it evens out memory use: a migration of no single VM, whose steps each have their own target. */

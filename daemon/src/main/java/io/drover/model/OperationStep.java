@@ -59,6 +59,11 @@ public record OperationStep(
                 .build();
     }
 
+    /** Returns a step that only waits for its first attempt. */
+    public static OperationStep queued(VmId vm, MoveKind kind, Optional<NodeId> source) {
+        return waiting(vm, kind, source, "waiting for its turn");
+    }
+
     /** Returns a copy with the given storage plan. */
     public OperationStep with(StoragePlan storage) {
         return OperationStepBuilder.builder(this).storage(storage).build();

@@ -18,6 +18,7 @@ import io.drover.model.OperationKind;
 import io.drover.model.OperationState;
 import io.drover.model.Priority;
 import io.drover.model.ProblemKind;
+import io.drover.model.Purpose;
 import io.drover.model.RuleScope;
 import io.drover.model.Severity;
 import io.drover.model.ShutdownPolicy;
@@ -53,6 +54,8 @@ public final class Enums {
             new EnumMapping<>(FailbackMode.class, io.drover.proto.v1.FailbackMode.class);
     public static final EnumMapping<OperationKind, io.drover.proto.v1.OperationKind> OPERATION_KIND =
             new EnumMapping<>(OperationKind.class, io.drover.proto.v1.OperationKind.class);
+    public static final EnumMapping<Purpose, io.drover.proto.v1.Purpose> PURPOSE =
+            new EnumMapping<>(Purpose.class, io.drover.proto.v1.Purpose.class);
     public static final EnumMapping<OperationState, io.drover.proto.v1.OperationState> OPERATION_STATE =
             new EnumMapping<>(OperationState.class, io.drover.proto.v1.OperationState.class);
     public static final EnumMapping<StepState, io.drover.proto.v1.StepState> STEP_STATE =

@@ -4,6 +4,7 @@ import io.drover.model.MigrationFigures;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
 import io.drover.model.OperationStep;
+import io.drover.model.Purpose;
 import io.drover.model.StepPage;
 import io.drover.model.VmId;
 import io.drover.proto.v1.OperationRecord;
@@ -28,6 +29,7 @@ public final class OperationCodec {
         OperationRecord.Builder message = OperationRecord.newBuilder()
                 .setId(operation.id().value())
                 .setKind(Enums.OPERATION_KIND.toProto(operation.kind()))
+                .setPurpose(Enums.PURPOSE.toProto(operation.purpose()))
                 .setNode(IdCodec.orEmpty(operation.node()))
                 .setVm(IdCodec.orEmpty(operation.vm()))
                 .setState(Enums.OPERATION_STATE.toProto(operation.state()))
@@ -54,6 +56,7 @@ public final class OperationCodec {
         return new Operation(
                 new OperationId(message.getId()),
                 Enums.OPERATION_KIND.fromProto(message.getKind()),
+                purposeOf(message),
                 IdCodec.node(message.getNode()),
                 IdCodec.vm(message.getVm()),
                 Enums.OPERATION_STATE.fromProto(message.getState()),
@@ -70,6 +73,25 @@ public final class OperationCodec {
                 message.getMessage(),
                 message.getRequestId(),
                 message.getStepPages());
+    }
+
+    /** Infers a purpose that an earlier version did not store, or that only a later version knows. */
+    private static Purpose purposeOf(OperationRecord message) {
+        if (message.getPurpose() != io.drover.proto.v1.Purpose.PURPOSE_UNSPECIFIED
+                && message.getPurpose() != io.drover.proto.v1.Purpose.UNRECOGNIZED) {
+            return Enums.PURPOSE.fromProto(message.getPurpose());
+        }
+        if (!message.getActor().equals(Operation.SELF)) {
+            return Purpose.REQUEST;
+        }
+        return switch (Enums.OPERATION_KIND.fromProto(message.getKind())) {
+            case DRAIN -> message.getForce() ? Purpose.HOST_SHUTDOWN : Purpose.REQUEST;
+            case RESUME -> Purpose.HOST_RETURN;
+            case EVACUATE -> Purpose.FAILING_HOST;
+            case STOP -> Purpose.PREEMPTION;
+            case MIGRATE -> Purpose.PLACEMENT;
+            case START -> Purpose.REQUEST;
+        };
     }
 
     static StepPageRecord pageToProto(StepPage page, Provenance provenance) {

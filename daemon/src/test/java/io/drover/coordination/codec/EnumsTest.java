@@ -17,6 +17,7 @@ import io.drover.model.OperationKind;
 import io.drover.model.OperationState;
 import io.drover.model.Priority;
 import io.drover.model.ProblemKind;
+import io.drover.model.Purpose;
 import io.drover.model.Severity;
 import io.drover.model.StepState;
 import io.drover.model.VmState;
@@ -33,6 +34,7 @@ class EnumsTest {
         check(Priority.values(), Enums.PRIORITY);
         check(FailbackMode.values(), Enums.FAILBACK_MODE);
         check(OperationKind.values(), Enums.OPERATION_KIND);
+        check(Purpose.values(), Enums.PURPOSE);
         check(OperationState.values(), Enums.OPERATION_STATE);
         check(StepState.values(), Enums.STEP_STATE);
         check(MoveKind.values(), Enums.MOVE_KIND);

@@ -15,8 +15,10 @@ import io.drover.model.LeaseTerms;
 import io.drover.model.MigrationResult;
 import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
+import io.drover.model.OperationKind;
 import io.drover.model.OperationState;
 import io.drover.model.Phase;
+import io.drover.model.Purpose;
 import io.drover.model.StopRequest;
 import io.drover.model.VmRecord;
 import io.drover.proto.v1.ClusterSettingsRecord;
@@ -30,6 +32,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class RecordCodecTest {
@@ -264,5 +267,27 @@ class RecordCodecTest {
                 .getLengthDelimitedList()
                 .get(0)
                 .toString(StandardCharsets.UTF_8);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "DRAIN, drover, true, HOST_SHUTDOWN",
+        "DRAIN, drover, false, REQUEST",
+        "DRAIN, ada, true, REQUEST",
+        "RESUME, drover, false, HOST_RETURN",
+        "EVACUATE, drover, false, FAILING_HOST",
+        "STOP, drover, false, PREEMPTION",
+        "MIGRATE, drover, false, PLACEMENT"
+    })
+    void anOperationOfAnEarlierReleaseKeepsItsPurpose(
+            OperationKind kind, String actor, boolean force, Purpose purpose) {
+        OperationRecord stored = OperationCodec.toProto(Samples.operation()).toBuilder()
+                .clearPurpose()
+                .setKind(Enums.OPERATION_KIND.toProto(kind))
+                .setActor(actor)
+                .setForce(force)
+                .build();
+
+        assertThat(OperationCodec.fromProto(stored).purpose()).isEqualTo(purpose);
     }
 }

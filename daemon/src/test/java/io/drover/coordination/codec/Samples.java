@@ -31,6 +31,7 @@ import io.drover.model.OperationStep;
 import io.drover.model.Phase;
 import io.drover.model.PlacementPolicy;
 import io.drover.model.Priority;
+import io.drover.model.Purpose;
 import io.drover.model.Rack;
 import io.drover.model.Racks;
 import io.drover.model.RuleScope;
@@ -245,6 +246,7 @@ final class Samples {
         return new Operation(
                 OPERATION,
                 OperationKind.DRAIN,
+                Purpose.HOST_SHUTDOWN,
                 Optional.of(HV1),
                 Optional.of(new VmId("sql1")),
                 OperationState.FAILED,
@@ -267,6 +269,7 @@ final class Samples {
         return new Operation(
                 OPERATION,
                 OperationKind.START,
+                Purpose.REQUEST,
                 Optional.empty(),
                 Optional.empty(),
                 OperationState.RUNNING,

@@ -3,7 +3,6 @@ package io.drover.engine.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.requests.Verdict;
-import io.drover.engine.coordinator.scheduling.Operations;
 import io.drover.engine.coordinator.scheduling.OverdueMoves;
 import io.drover.engine.coordinator.status.VmStates;
 import io.drover.model.ClusterSettings;
@@ -274,7 +273,7 @@ class FailedMovesTest {
         Operation ended = cluster.end(drain);
 
         assertThat(Duration.between(ended.createdAt(), ended.finishedAt().orElseThrow()))
-                .isEqualTo(Operations.PATIENCE);
+                .isEqualTo(Operation.IDLE_LIMIT);
         assertThat(ended.message())
                 .isEqualTo("0 of 1 moved; left: "
                         + "vm1 (waiting for capacity: hv2: has 24 GiB of memory free, 60 GiB needed)");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.engine.coordinator.round.Proposal;
-import io.drover.engine.coordinator.scheduling.Operations;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DrainStatus;
 import io.drover.model.FailbackMode;
@@ -18,6 +17,7 @@ import io.drover.model.OperationKind;
 import io.drover.model.OperationState;
 import io.drover.model.OperationStep;
 import io.drover.model.Phase;
+import io.drover.model.Purpose;
 import io.drover.model.StepState;
 import io.drover.model.VmId;
 import java.time.Duration;
@@ -33,6 +33,7 @@ class HousekeepingTest {
         return new Operation(
                 new OperationId(id),
                 OperationKind.MIGRATE,
+                Purpose.REQUEST,
                 Optional.empty(),
                 Optional.of(new VmId("vm1")),
                 OperationState.COMPLETED,
@@ -152,7 +153,7 @@ class HousekeepingTest {
         cluster.host("hv1").guest("vm1", GuestState.PAUSED, 4);
         cluster.hear();
         OperationId drain = cluster.begin(Requests.drain("hv1"));
-        cluster.ticks((int) Operations.PATIENCE.toSeconds() - 1);
+        cluster.ticks((int) Operation.IDLE_LIMIT.toSeconds() - 1);
         assertThat(cluster.operation(drain).state()).isEqualTo(OperationState.RUNNING);
         cluster.tick();
 

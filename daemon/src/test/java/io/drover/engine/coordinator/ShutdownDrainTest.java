@@ -10,7 +10,10 @@ import io.drover.model.FailbackMode;
 import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
+import io.drover.model.Operation;
+import io.drover.model.OperationId;
 import io.drover.model.OperationKind;
+import io.drover.model.OperationState;
 import io.drover.model.Phase;
 import io.drover.model.ShutdownPolicy;
 import io.drover.model.VmRecord;
@@ -287,5 +290,15 @@ class ShutdownDrainTest {
         cluster.host("hv1").leaving(true);
         assertThat(cluster.ticks(10).host("hv1").guest("vm1")).contains(GuestState.RUNNING);
         assertThat(cluster.ticks(10).told()).anyMatch(line -> line.startsWith("vm1 is shut down with its host"));
+    }
+
+    @Test
+    void aForcedDrainByAnOperatorNamedLikeTheClusterIsNoShutdown() {
+        ClusterModel cluster = ClusterModel.of(3).running("vm1", "hv1", 4);
+        Request.Context serviceAccount = new Request.Context(Operation.SELF, "", false, "");
+
+        OperationId drain = cluster.begin(Requests.as(serviceAccount, Requests.forcedDrain("hv1")));
+
+        assertThat(cluster.end(drain).state()).isEqualTo(OperationState.COMPLETED);
     }
 }

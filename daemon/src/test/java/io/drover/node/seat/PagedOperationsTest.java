@@ -15,6 +15,7 @@ import io.drover.model.Operation;
 import io.drover.model.OperationId;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationStep;
+import io.drover.model.Purpose;
 import io.drover.model.StepPage;
 import io.drover.model.VmId;
 import io.drover.proto.v1.Provenance;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Test;
 /** How the coordinator writes and reads operations with many steps. */
 class PagedOperationsTest {
     private static final OperationId ID = new OperationId("1-1");
-    private static final Operation DRAIN = Operation.begun(ID, OperationKind.DRAIN, Instant.EPOCH)
+    private static final Operation DRAIN = Operation.begun(ID, OperationKind.DRAIN, Purpose.REQUEST, Instant.EPOCH)
             .steps(IntStream.range(0, 70)
                     .mapToObj(i -> OperationStep.waiting(new VmId("vm" + i), MoveKind.LIVE, Optional.empty(), ""))
                     .toList())

@@ -8,6 +8,7 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.model.BalanceMode;
 import io.drover.model.Operation;
 import io.drover.model.OperationKind;
+import io.drover.model.Purpose;
 import java.util.Optional;
 
 /** Handles requests to even out memory use. */
@@ -38,7 +39,8 @@ final class BalanceRequests {
         if (context.dryRun() || plan.moves().isEmpty()) {
             return new Verdict.Planned(plan);
         }
-        Operation operation = BalancePlanner.begin(round, plan, context.actor(), context.reason(), context.requestId());
+        Operation operation = BalancePlanner.begin(
+                round, plan, Purpose.REQUEST, context.actor(), context.reason(), context.requestId());
         return Verdicts.accepted(round, operation, plan);
     }
 }

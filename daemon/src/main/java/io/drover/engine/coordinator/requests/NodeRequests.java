@@ -2,7 +2,6 @@ package io.drover.engine.coordinator.requests;
 
 import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.engine.coordinator.round.Round;
-import io.drover.engine.coordinator.scheduling.Evacuations;
 import io.drover.engine.coordinator.scheduling.MovePlanner;
 import io.drover.engine.coordinator.scheduling.MovePreview;
 import io.drover.engine.coordinator.scheduling.Plan;
@@ -22,6 +21,7 @@ import io.drover.model.OperationStep;
 import io.drover.model.Phase;
 import io.drover.model.Problem;
 import io.drover.model.ProblemKind;
+import io.drover.model.Purpose;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
@@ -266,13 +266,15 @@ final class NodeRequests {
         }
         Round round = new Round(view);
 
-        Operation operation = Evacuations.operation(
+        Operation operation = operation(
                 view,
-                OperationHistory.nextOperation(view),
+                OperationKind.EVACUATE,
                 request.node(),
-                request.context().actor(),
-                request.context().reason(),
-                request.context().requestId());
+                request.context(),
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                FailbackMode.NONE);
         Plan plan = MovePreview.of(round, operation);
         if (request.context().dryRun()) {
             return new Verdict.Planned(plan);
@@ -292,7 +294,7 @@ final class NodeRequests {
             boolean force,
             Optional<NodeId> target,
             FailbackMode failback) {
-        return Operation.begun(OperationHistory.nextOperation(view), kind, view.now())
+        return Operation.begun(OperationHistory.nextOperation(view), kind, Purpose.REQUEST, view.now())
                 .node(node)
                 .actor(context.actor())
                 .reason(context.reason())

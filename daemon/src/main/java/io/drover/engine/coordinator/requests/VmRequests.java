@@ -24,6 +24,7 @@ import io.drover.model.Operation;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationStep;
 import io.drover.model.Phase;
+import io.drover.model.Purpose;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.StopRequest;
@@ -253,7 +254,7 @@ final class VmRequests {
 
     static Operation operation(
             ClusterView view, OperationKind kind, VmRecord vm, Request.Context context, Optional<NodeId> target) {
-        return Operation.begun(OperationHistory.nextOperation(view), kind, view.now())
+        return Operation.begun(OperationHistory.nextOperation(view), kind, Purpose.REQUEST, view.now())
                 .vm(vm.id())
                 .actor(context.actor())
                 .reason(context.reason())

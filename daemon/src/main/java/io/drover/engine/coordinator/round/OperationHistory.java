@@ -3,11 +3,15 @@ package io.drover.engine.coordinator.round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
+import io.drover.model.OperationStep;
+import io.drover.model.VmId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Numbers new operations and deletes old ones. */
 public final class OperationHistory {
@@ -70,5 +74,16 @@ public final class OperationHistory {
                 .value()
                 .equals(view.epoch() + "-"
                         + lastNumber(view.epoch(), view.operations().keySet()));
+    }
+
+    /** Returns the VMs of the automatic moves that are running, or ended within this time. */
+    public static Set<VmId> movedAutomatically(Round round, Duration time) {
+        Instant since = round.view().now().minus(time);
+        return round.operations().stream()
+                .filter(operation -> operation.isForPlacement()
+                        && operation.finishedAt().map(since::isBefore).orElse(true))
+                .flatMap(operation -> operation.steps().stream())
+                .map(OperationStep::vm)
+                .collect(Collectors.toSet());
     }
 }

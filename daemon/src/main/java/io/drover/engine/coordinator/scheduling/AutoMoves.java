@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator.scheduling;
 
+import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.placement.PlanChecker;
@@ -12,6 +13,7 @@ import io.drover.model.OperationKind;
 import io.drover.model.OperationState;
 import io.drover.model.OperationStep;
 import io.drover.model.Phase;
+import io.drover.model.Purpose;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.StepState;
@@ -60,8 +62,7 @@ public final class AutoMoves {
             return;
         }
         List<OperationStep> steps = moves.stream()
-                .map(move -> OperationStep.waiting(
-                        move.vm().id(), MoveKind.LIVE, Optional.of(move.source()), Operations.ITS_TURN))
+                .map(move -> OperationStep.queued(move.vm().id(), MoveKind.LIVE, Optional.of(move.source())))
                 .toList();
         VmId first = moves.get(0).vm().id();
         Operation operation = operation(round, first, target, steps, why);
@@ -84,7 +85,7 @@ public final class AutoMoves {
 
     private static boolean hasSlot(Round round, NodeId node) {
         long planned = round.running().stream()
-                .filter(AutoMoves::isUnasked)
+                .filter(Operation::isForPlacement)
                 .flatMap(operation -> operation.steps().stream()
                         .filter(step -> step.state() == StepState.WAITING)
                         .filter(step -> step.source().equals(Optional.of(node))
@@ -96,7 +97,7 @@ public final class AutoMoves {
     /** Counts the steps of automatic moves that have not begun. */
     private static long waiting(Round round) {
         return round.running().stream()
-                .filter(AutoMoves::isUnasked)
+                .filter(Operation::isForPlacement)
                 .flatMap(operation -> operation.steps().stream())
                 .filter(step -> step.state() == StepState.WAITING)
                 .count();
@@ -106,6 +107,7 @@ public final class AutoMoves {
         return Operation.begun(
                         round.nextOperation(),
                         OperationKind.MIGRATE,
+                        Purpose.PLACEMENT,
                         round.view().now())
                 .vm(vm)
                 .reason(why)
@@ -114,15 +116,11 @@ public final class AutoMoves {
                 .build();
     }
 
-    static boolean isUnasked(Operation operation) {
-        return operation.kind() == OperationKind.MIGRATE && operation.actor().equals(Operation.SELF);
-    }
-
     /** Returns whether any of the VMs is backing off after a failed automatic move. */
     public static boolean rest(Round round, Collection<VmId> vms) {
         List<Operation> tries = round.operations().stream()
                 .filter(operation ->
-                        isUnasked(operation) && operation.finishedAt().isPresent())
+                        operation.isForPlacement() && operation.finishedAt().isPresent())
                 .filter(operation -> operation.steps().stream().anyMatch(step -> vms.contains(step.vm())))
                 .sorted(Comparator.comparing(
                                 (Operation operation) -> operation.finishedAt().orElseThrow())
@@ -176,17 +174,6 @@ public final class AutoMoves {
 
     /** Returns the VMs that automatic moves have lately taken or failed to take. Leaving them alone rules out loops. */
     static Set<VmId> recentlyHandled(Round round) {
-        return handledWithin(round, BARRED);
-    }
-
-    /** Returns the VMs of the automatic moves that are running, or ended within this time. */
-    static Set<VmId> handledWithin(Round round, Duration time) {
-        Instant since = round.view().now().minus(time);
-        return round.operations().stream()
-                .filter(operation -> isUnasked(operation)
-                        && operation.finishedAt().map(since::isBefore).orElse(true))
-                .flatMap(operation -> operation.steps().stream())
-                .map(OperationStep::vm)
-                .collect(Collectors.toSet());
+        return OperationHistory.movedAutomatically(round, BARRED);
     }
 }

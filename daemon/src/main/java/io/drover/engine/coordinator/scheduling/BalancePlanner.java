@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator.scheduling;
 
+import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.placement.Balancer;
@@ -9,6 +10,7 @@ import io.drover.model.Operation;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationStep;
 import io.drover.model.Phase;
+import io.drover.model.Purpose;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
@@ -55,10 +57,10 @@ public final class BalancePlanner {
         if (!isDue) {
             return;
         }
-        Balancer balancer = balancer(round, AutoMoves.handledWithin(round, REST));
+        Balancer balancer = balancer(round, OperationHistory.movedAutomatically(round, REST));
         Plan plan = balancer.gap() > TRIGGER ? plan(round, balancer) : Plan.EMPTY;
         if (!plan.moves().isEmpty()) {
-            begin(round, plan, Operation.SELF, plan.notes().get(0), "");
+            begin(round, plan, Purpose.PLACEMENT, Operation.SELF, plan.notes().get(0), "");
         }
     }
 
@@ -78,10 +80,12 @@ public final class BalancePlanner {
     }
 
     /** Stores the operation that carries out a plan. A new kind of operation would be unreadable for older agents. */
-    public static Operation begin(Round round, Plan plan, String actor, String reason, String requestId) {
+    public static Operation begin(
+            Round round, Plan plan, Purpose purpose, String actor, String reason, String requestId) {
         Operation operation = Operation.begun(
                         round.nextOperation(),
                         OperationKind.MIGRATE,
+                        purpose,
                         round.view().now())
                 .actor(actor)
                 .reason(reason)
@@ -125,8 +129,7 @@ public final class BalancePlanner {
     /** Returns the steps of a plan, each with its target. */
     private static List<OperationStep> steps(Plan plan) {
         return plan.moves().stream()
-                .map(move -> OperationStep.waiting(
-                                move.vm(), move.kind(), Optional.of(move.source()), Operations.ITS_TURN)
+                .map(move -> OperationStep.queued(move.vm(), move.kind(), Optional.of(move.source()))
                         .to(move.target()))
                 .toList();
     }

@@ -31,6 +31,9 @@ import java.util.function.Function;
 
 /** Chooses nodes for VMs under the affinity rules. A grouped VM goes where its group is or can fit. */
 public final class Destinations {
+    /** The reason for a target that the joint plan of a round has reserved. */
+    static final String RESERVED = "this way the most VMs fit";
+
     private Destinations() {}
 
     /**
@@ -71,7 +74,7 @@ public final class Destinations {
             place.ifPresent(node -> anchors.put(node, member.id()));
             if (place.isPresent()) {
                 companions.add(member.id());
-            } else if (Starts.startsByItself(round, member)) {
+            } else if (StartWishes.startsByItself(round, member)) {
                 absent.add(member.spec());
             }
         }

@@ -10,8 +10,8 @@ import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
 import io.drover.model.NodeState;
 import io.drover.model.Operation;
-import io.drover.model.OperationId;
 import io.drover.model.OperationKind;
+import io.drover.model.Purpose;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.StepState;
@@ -61,7 +61,14 @@ public final class Evacuations {
         if (here.isEmpty() || isBeingEmptied(round, node) || rests(round, node, here)) {
             return;
         }
-        Operation evacuation = operation(round.view(), round.nextOperation(), node, Operation.SELF, why, "");
+        Operation evacuation = Operation.begun(
+                        round.nextOperation(),
+                        OperationKind.EVACUATE,
+                        Purpose.FAILING_HOST,
+                        round.view().now())
+                .node(node)
+                .reason(why)
+                .build();
         round.put(
                 evacuation,
                 Reason.of(Severity.WARNING, Topic.EVACUATION, node, "is evacuating its " + here.size() + " VMs: " + why)
@@ -71,9 +78,8 @@ public final class Evacuations {
     /** Cancels the automatic evacuation of a recovered node, which keeps its remaining VMs. */
     private static void end(Round round, NodeId node) {
         for (Operation operation : round.running()) {
-            boolean isMeant = operation.kind() == OperationKind.EVACUATE
-                    && operation.node().equals(Optional.of(node))
-                    && operation.actor().equals(Operation.SELF);
+            boolean isMeant = operation.purpose() == Purpose.FAILING_HOST
+                    && operation.node().equals(Optional.of(node));
             if (isMeant && !operation.cancelRequested()) {
                 round.put(
                         operation.cancelling(),
@@ -83,20 +89,9 @@ public final class Evacuations {
         }
     }
 
-    public static Operation operation(
-            ClusterView view, OperationId id, NodeId node, String actor, String reason, String requestId) {
-        return Operation.begun(id, OperationKind.EVACUATE, view.now())
-                .node(node)
-                .actor(actor)
-                .reason(reason)
-                .requestId(requestId)
-                .build();
-    }
-
     private static boolean isBeingEmptied(Round round, NodeId node) {
         return round.running().stream()
-                .anyMatch(operation -> operation.node().equals(Optional.of(node))
-                        && (operation.kind() == OperationKind.EVACUATE || operation.kind() == OperationKind.DRAIN));
+                .anyMatch(operation -> operation.node().equals(Optional.of(node)) && operation.emptiesNode());
     }
 
     /**

@@ -5,7 +5,6 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.placement.Demand;
 import io.drover.engine.placement.Host;
-import io.drover.engine.placement.Party;
 import io.drover.engine.placement.Planner;
 import io.drover.engine.placement.Solution;
 import io.drover.model.DesiredState;
@@ -16,21 +15,18 @@ import io.drover.model.OperationKind;
 import io.drover.model.OperationStep;
 import io.drover.model.Phase;
 import io.drover.model.StepState;
-import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -40,12 +36,6 @@ import java.util.stream.Collectors;
  * end.
  */
 public final class JointPlan {
-
-    /** The reason for a target that the plan has reserved. */
-    static final String WHY = "this way the most VMs fit";
-
-    /** About 2 ms, because a full cluster repeats the plan in every round. See {@link Planner}. */
-    private static final long EFFORT = 200_000;
 
     private JointPlan() {}
 
@@ -58,8 +48,8 @@ public final class JointPlan {
                 .filter(vm -> Starts.isDue(round, vm))
                 .toList();
         List<Operation> emptying = round.running().stream()
-                .filter(operation -> Operations.leaves(operation) && !operation.cancelRequested())
-                .filter(operation -> !ShutdownDrain.freezes(round, operation))
+                .filter(operation -> operation.emptiesNode() && !operation.cancelRequested())
+                .filter(operation -> !ShutdownRules.freezes(round, operation))
                 .map(operation -> MovePlanner.withLeavingVms(round, operation))
                 .toList();
         if (starting.isEmpty() && emptying.isEmpty()) {
@@ -75,13 +65,17 @@ public final class JointPlan {
                 .filter(vm -> Starts.isFree(round, vm) && !RuleRepair.movesGroupOf(round, vm.id()))
                 .toList();
         List<Host> settled = settled(round, hosts);
-        Solution plan = plan(round, settled, with(round, hosts, leaving, ready));
+        Solution plan = RoomMaking.plan(round, settled, with(round, hosts, leaving, ready));
         // A VM must not hold the room that one of its dependencies lacks: neither would ever start.
         Set<VmId> left = plan.left().stream().map(demand -> demand.first().id()).collect(Collectors.toSet());
         List<VmRecord> able = ready.stream()
                 .filter(vm -> Collections.disjoint(left, StartOrder.dependencies(round.view(), vm.spec())))
                 .toList();
-        carryOut(round, able.size() == ready.size() ? plan : plan(round, settled, with(round, hosts, leaving, able)));
+        carryOut(
+                round,
+                able.size() == ready.size()
+                        ? plan
+                        : RoomMaking.plan(round, settled, with(round, hosts, leaving, able)));
     }
 
     private static List<Demand> with(Round round, List<Host> hosts, List<Demand> leaving, List<VmRecord> starting) {
@@ -90,25 +84,8 @@ public final class JointPlan {
         return all;
     }
 
-    /** Moves other VMs aside for running VMs that have to leave their nodes. {@link RuleRepair} then moves those. */
-    static void clearWayFor(Round round, List<VmRecord> vms) {
-        List<Demand> demands = vms.stream()
-                .map(vm -> new Demand(Party.of(vm.spec()), vm.phase().nodes(), Set.of()))
-                .toList();
-        // Nothing reserves the room, so the last moves must have ended and be in the reports.
-        if (!demands.isEmpty()
-                && AutoMoves.handledWithin(round, Operations.PATIENCE).isEmpty()) {
-            begin(round, plan(round, round.hosts(), demands));
-        }
-    }
-
-    /** A move that has to wait for an earlier one is vetoed here, and planned again in a later round. */
-    private static void begin(Round round, Solution plan) {
-        plan.shifts().forEach(shift -> AutoMoves.begin(round, List.of(shift.move()), Topic.MIGRATION, shift.why()));
-    }
-
     private static void carryOut(Round round, Solution plan) {
-        begin(round, plan);
+        RoomMaking.begin(round, plan);
         for (Solution.Placed placed : plan.placed()) {
             placed.demand().party().movers().forEach(vm -> round.reserve(vm.id(), placed.target()));
         }
@@ -120,13 +97,13 @@ public final class JointPlan {
     /** Returns the plan for emptying one node, or empty if placing one VM after the other will do. */
     static Optional<Solution> of(Round round, List<Host> hosts, Operation operation) {
         List<Demand> demands = leaving(round, hosts, operation);
-        return spreads(round, hosts, demands) ? Optional.empty() : Optional.of(plan(round, hosts, demands));
+        return spreads(round, hosts, demands) ? Optional.empty() : Optional.of(RoomMaking.plan(round, hosts, demands));
     }
 
     /** Returns whether other VMs would move or shut down for a VM that is to start and fits nowhere now. */
     public static boolean makesRoom(Round round, VmSpec vm) {
         List<Host> hosts = round.hosts();
-        Solution plan = plan(round, hosts, Demand.of(List.of(vm), hosts, round.affinity()));
+        Solution plan = RoomMaking.plan(round, hosts, Demand.of(List.of(vm), hosts, round.affinity()));
         boolean preempts = plan.left().stream()
                 .anyMatch(demand -> Preemptions.find(round, demand, hosts).isPresent());
         return !NodeStates.isSettling(round.view())
@@ -138,16 +115,6 @@ public final class JointPlan {
                 .spread(demands)
                 .left()
                 .isEmpty();
-    }
-
-    private static Solution plan(Round round, List<Host> hosts, List<Demand> demands) {
-        Set<VmId> resting = new HashSet<>(AutoMoves.recentlyHandled(round));
-        demands.forEach(demand -> resting.add(demand.first().id()));
-        Function<NodeId, List<VmSpec>> movable = node -> round.vms().placedOn(node).stream()
-                .filter(vm -> round.isArmed() && !resting.contains(vm.id()) && AutoMoves.isSteady(round, vm))
-                .map(VmRecord::spec)
-                .toList();
-        return new Planner(hosts, round.affinity(), movable, EFFORT).plan(demands);
     }
 
     /** Returns the demands of the VMs that still wait to leave an operation's node. */
@@ -221,7 +188,7 @@ public final class JointPlan {
         }
         if (vm.phase() instanceof Phase.Placed placed && placed.owner().equals(node)) {
             boolean isToMove = round.operationOn(vm.id())
-                    .filter(AutoMoves::isUnasked)
+                    .filter(Operation::isForPlacement)
                     .flatMap(operation -> operation.step(vm.id()))
                     .filter(step -> step.source().equals(Optional.of(node)))
                     .isPresent();

@@ -34,14 +34,14 @@ public final class LostInMigration {
         String text = "it was lost on its way from " + ended.source() + " to " + ended.target()
                 + " and restarts from its disks: " + ended.reason();
         String remedy = ended.remedy().isEmpty() ? REMEDY : ended.remedy();
-        if (ShutdownDrain.isOfShutdown(operation) && !operation.cancelRequested()) {
+        if (operation.isForShutdown() && !operation.cancelRequested()) {
             // The host is going down anyway. Restarting the VM elsewhere costs no more than another lost migration
             // would.
             return step.by(MoveKind.RESTART).retry(step.target(), round.view().now(), text, remedy);
         }
-        boolean hasLeft = Operations.leaves(operation) && !owner.equals(operation.node());
+        boolean hasLeft = operation.emptiesNode() && !owner.equals(operation.node());
         return hasLeft
-                ? MoveSteps.again(round, operation, step, text, remedy, true)
+                ? Retries.again(round, operation, step, text, remedy, true)
                 : step.ended(StepState.FAILED, round.view().now(), text, remedy, Optional.empty());
     }
 
@@ -62,7 +62,7 @@ public final class LostInMigration {
     /** Refuses an automatic live migration of a recently lost VM. */
     static OperationStep refuse(
             Round round, Operation operation, OperationStep step, VmRecord vm, Phase.Placed placed) {
-        if (ShutdownDrain.isOfShutdown(operation)) {
+        if (operation.isForShutdown()) {
             return RestartSteps.start(round, operation, step.by(MoveKind.RESTART), vm, placed);
         }
         String text = "it is not moved automatically: it was lost in a move to "

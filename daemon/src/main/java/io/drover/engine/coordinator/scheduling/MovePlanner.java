@@ -1,7 +1,9 @@
 package io.drover.engine.coordinator.scheduling;
 
+import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.placement.Choice;
 import io.drover.engine.placement.Host;
 import io.drover.engine.placement.Placement;
@@ -11,6 +13,7 @@ import io.drover.model.HealthLevel;
 import io.drover.model.Limits;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
+import io.drover.model.NodeMode;
 import io.drover.model.Operation;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationStep;
@@ -32,12 +35,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Decides which VMs an operation moves, in what order, and where each one goes. A {@link MovePreview} and the operation
+ * Decides which VMs an operation moves, in what order, and where each one goes. A dry run and the operation
  * itself use the same steps and the same choice of target. Only the operation waits for migration slots and {@link
  * Links}.
  *
  * <p>The order is priority, then largest memory, then name. Members of a group stay adjacent, and late arrivals come
- * last. Each round, {@link MoveSteps} begins the steps in that order and skips those that are blocked or wait for a
+ * last. Each round, the operation begins the steps in that order and skips those that are blocked or wait for a
  * retry.
  */
 public final class MovePlanner {
@@ -83,16 +86,17 @@ public final class MovePlanner {
     }
 
     static Optional<Decision> heldByGroup(Round round, Operation operation, VmRecord vm, NodeId source) {
-        return Operations.leaves(operation)
+        return operation.emptiesNode()
                 ? Destinations.tied(round, vm, source, operation.force())
                         .map(why -> new Blocked(Obstacle.GROUP, why, "drain with --force, or stop that VM"))
                 : Optional.empty();
     }
 
-    /** Returns whether a VM has a place in the {@link JointPlan}, and other VMs are moving to make room. */
+    /** Returns whether a VM has a place in the joint plan, and other VMs are moving to make room. */
     static boolean isRoomComing(Round round, VmId vm) {
         return round.reserved(vm).isPresent()
-                && !AutoMoves.handledWithin(round, Operations.PATIENCE).isEmpty();
+                && !OperationHistory.movedAutomatically(round, Operation.IDLE_LIMIT)
+                        .isEmpty();
     }
 
     /** Chooses a target. It is the reserved one, unless that has no room and none is being made. */
@@ -106,7 +110,7 @@ public final class MovePlanner {
         VmRecord vm = round.vm(step.vm()).orElseThrow();
         if (reserved.isPresent()
                 && Destinations.toMove(round, hosts, vm, source, List.of(), reserved) instanceof Choice.Chosen there) {
-            return new Target(there.target(), operation.target().isPresent() ? there.why() : JointPlan.WHY);
+            return new Target(there.target(), operation.target().isPresent() ? there.why() : Destinations.RESERVED);
         }
         if (reserved.isPresent() && isRoomComing(round, vm.id())) {
             return new Blocked(
@@ -210,7 +214,7 @@ public final class MovePlanner {
     /** Counts the nodes that are being emptied, have VMs left, and take part in no migration. */
     private static long unserved(Round round) {
         return round.running().stream()
-                .filter(Operations::leaves)
+                .filter(Operation::emptiesNode)
                 .flatMap(operation -> operation.node().stream())
                 .filter(node ->
                         round.migrationsOf(node) == 0 && !round.vms().on(node).isEmpty())
@@ -263,7 +267,7 @@ public final class MovePlanner {
                 .distinct()
                 .toList();
         // A VM that arrived later gets the same waiting time as those already there.
-        boolean isLate = now.isAfter(operation.createdAt().plus(MoveSteps.NEXT_REPORT));
+        boolean isLate = now.isAfter(operation.createdAt().plus(Reports.NEXT_REPORT));
         for (VmRecord vm : inOrder(round, newcomers)) {
             OperationStep first = firstStep(round.view(), vm, operation);
             steps.put(vm.id(), isLate && !first.state().isFinal() ? first.from(now) : first);
@@ -282,14 +286,14 @@ public final class MovePlanner {
     /** Returns the first step for a VM that must leave the node. */
     private static OperationStep firstStep(ClusterView view, VmRecord vm, Operation operation) {
         Optional<NodeId> source = operation.node();
-        if (ShutdownDrain.isOfShutdown(operation)) {
-            return OperationStep.waiting(vm.id(), ShutdownDrain.kind(view, vm), source, Operations.ITS_TURN);
+        if (operation.isForShutdown()) {
+            return OperationStep.queued(vm.id(), ShutdownRules.kind(view, vm), source);
         }
         if (vm.spec().liveMigratable()) {
-            return OperationStep.waiting(vm.id(), MoveKind.LIVE, source, Operations.ITS_TURN);
+            return OperationStep.queued(vm.id(), MoveKind.LIVE, source);
         }
         if (operation.force()) {
-            return OperationStep.waiting(vm.id(), MoveKind.RESTART, source, Operations.ITS_TURN);
+            return OperationStep.queued(vm.id(), MoveKind.RESTART, source);
         }
         return OperationStep.waiting(vm.id(), MoveKind.RESTART, source, "")
                 .ended(
@@ -310,7 +314,7 @@ public final class MovePlanner {
                 .toList();
         return inOrder(round, back).stream()
                 .limit(Limits.VMS_PER_NODE)
-                .map(vm -> OperationStep.waiting(vm.id(), MoveKind.LIVE, destination(vm.phase()), Operations.ITS_TURN))
+                .map(vm -> OperationStep.queued(vm.id(), MoveKind.LIVE, destination(vm.phase())))
                 .toList();
     }
 
@@ -333,5 +337,17 @@ public final class MovePlanner {
                         && Placement.preferenceRank(vm.spec(), node)
                                 < Placement.preferenceRank(vm.spec(), there.orElseThrow());
         };
+    }
+
+    /** Returns the VM's failback node: the first it was drained from that is not back in service. */
+    static Optional<NodeId> home(Round round, Operation operation, VmRecord vm, NodeId owner) {
+        if (operation.kind() != OperationKind.DRAIN) {
+            return Optional.empty();
+        }
+        Optional<NodeId> first = vm.drainedFrom()
+                .filter(node -> round.node(node)
+                        .filter(record -> record.mode() != NodeMode.ACTIVE)
+                        .isPresent());
+        return Optional.of(first.orElse(owner));
     }
 }

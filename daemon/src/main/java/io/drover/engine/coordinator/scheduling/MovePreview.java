@@ -36,8 +36,7 @@ public final class MovePreview {
 
     /** Returns the moves that make room, if any, and then those of the operation, each placed after those before it. */
     public static Plan of(Round round, Operation asked) {
-        return new MovePreview(round, Operations.leaves(asked) ? MovePlanner.withLeavingVms(round, asked) : asked)
-                .plan();
+        return new MovePreview(round, asked.emptiesNode() ? MovePlanner.withLeavingVms(round, asked) : asked).plan();
     }
 
     private Plan plan() {
@@ -48,7 +47,7 @@ public final class MovePreview {
                 return new Plan(List.of(new Plan.Move(step.vm(), step.kind(), source, source, 0, why)), List.of());
             }
         }
-        if (Operations.leaves(operation)) {
+        if (operation.emptiesNode()) {
             change(operation.node().orElseThrow(), host -> host.closedFor("is being emptied"));
             JointPlan.of(round, hosts, operation).ifPresent(this::follow);
         }

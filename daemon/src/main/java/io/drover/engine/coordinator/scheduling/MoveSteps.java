@@ -2,16 +2,13 @@ package io.drover.engine.coordinator.scheduling;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.Reports;
-import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
 import io.drover.model.GuestState;
 import io.drover.model.MigrationFigures;
 import io.drover.model.MigrationResult;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
-import io.drover.model.NodeMode;
 import io.drover.model.Operation;
-import io.drover.model.OperationKind;
 import io.drover.model.OperationStep;
 import io.drover.model.Phase;
 import io.drover.model.Reason;
@@ -19,7 +16,6 @@ import io.drover.model.Severity;
 import io.drover.model.StepState;
 import io.drover.model.Topic;
 import io.drover.model.VmRecord;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -28,9 +24,6 @@ import java.util.Optional;
  * steps from the VM records. All state is in the records, so the next coordinator continues where this one stopped.
  */
 public final class MoveSteps {
-
-    /** Longer than the interval between a node's reports. */
-    static final Duration NEXT_REPORT = Duration.ofSeconds(1);
 
     private MoveSteps() {}
 
@@ -88,7 +81,7 @@ public final class MoveSteps {
         Optional<MigrationResult> result = vm.lastMigration()
                 .filter(last -> last.operation().equals(operation.id()) && last.attempt() == step.attempts());
         if (result.isEmpty()) {
-            return again(
+            return Retries.again(
                     round,
                     operation,
                     step,
@@ -100,7 +93,7 @@ public final class MoveSteps {
         return switch (ended.outcome()) {
             case SUCCEEDED -> step.ended(StepState.DONE, now, "", "", Optional.of(MigrationFigures.of(ended)));
             case CANCELLED -> cancelled(round, operation, step, ended);
-            case FAILED -> again(round, operation, step, ended.reason(), ended.remedy(), ended.retryable());
+            case FAILED -> Retries.again(round, operation, step, ended.reason(), ended.remedy(), ended.retryable());
             case LOST -> LostInMigration.settle(round, operation, step, vm, ended);
         };
     }
@@ -109,42 +102,21 @@ public final class MoveSteps {
     private static OperationStep cancelled(
             Round round, Operation operation, OperationStep step, MigrationResult result) {
         if (!operation.cancelRequested() && !step.cancelRequested()) {
-            return again(round, operation, step, result.reason(), result.remedy(), result.retryable());
+            return Retries.again(round, operation, step, result.reason(), result.remedy(), result.retryable());
         }
-        boolean leaves = operation.kind() == OperationKind.DRAIN || operation.kind() == OperationKind.EVACUATE;
-        if (leaves && Operations.isPastDeadline(operation, round.view().now())) {
+
+        if (operation.emptiesNode() && operation.isPastDeadline(round.view().now())) {
             return step.ended(
                     StepState.FAILED,
                     round.view().now(),
                     "the deadline passed: the move was cancelled",
-                    Operations.LATE,
+                    OperationResults.LONGER_DEADLINE,
                     Optional.empty());
         }
-        if (leaves && !operation.cancelRequested()) {
-            return again(round, operation, step, "cancelled by an operator", "drain the node again", true);
+        if (operation.emptiesNode() && !operation.cancelRequested()) {
+            return Retries.again(round, operation, step, "cancelled by an operator", "drain the node again", true);
         }
         return step.ended(StepState.CANCELLED, round.view().now(), "cancelled; it runs on", "", Optional.empty());
-    }
-
-    /** Retries or fails the step after an attempt that did not move the VM. */
-    static OperationStep again(
-            Round round, Operation operation, OperationStep step, String why, String remedy, boolean retryable) {
-        ClusterSettings settings = round.view().settings();
-        Instant now = round.view().now();
-        boolean exhausted = step.attempts() >= settings.attemptsPerStep()
-                && operation.deadline().isEmpty();
-        if (ShutdownDrain.isOfShutdown(operation) && !operation.cancelRequested()) {
-            // The host will not wait, so a VM that fails to migrate live is restarted elsewhere.
-            OperationStep next = exhausted ? step.by(MoveKind.RESTART) : step;
-            return next.retry(step.target(), now.plus(settings.delayAfter(step.attempts())), why, remedy);
-        }
-        // A balance is not worth a second attempt.
-        boolean onlyTarget = operation.isBalance() || (operation.target().isPresent() && !retryable);
-        if (exhausted || onlyTarget || operation.cancelRequested()) {
-            StepState end = operation.cancelRequested() ? StepState.CANCELLED : StepState.FAILED;
-            return step.ended(end, now, why, remedy, Optional.empty());
-        }
-        return step.retry(step.target(), now.plus(settings.delayAfter(step.attempts())), why, remedy);
     }
 
     /** Starts the waiting steps that can start, and records what the others are waiting for. */
@@ -171,7 +143,7 @@ public final class MoveSteps {
         }
         VmRecord vm = found.get();
         if (vm.phase() instanceof Phase.Stopped) {
-            StepState end = Operations.leaves(operation) ? StepState.DONE : StepState.CANCELLED;
+            StepState end = operation.emptiesNode() ? StepState.DONE : StepState.CANCELLED;
             return step.ended(end, now, "it is off", "", Optional.empty());
         }
         if (!(vm.phase() instanceof Phase.Placed placed)) {
@@ -199,7 +171,7 @@ public final class MoveSteps {
         if (isStorageOnly) {
             return StorageSteps.start(round, operation, step, vm, placed);
         }
-        if (ShutdownDrain.freezes(round, operation)) {
+        if (ShutdownRules.freezes(round, operation)) {
             return RestartSteps.shutDown(
                     round, operation, step, vm, placed.owner(), StepState.DONE, "it stays with its host");
         }
@@ -215,8 +187,8 @@ public final class MoveSteps {
         if (wanted.equals(Optional.of(placed.owner()))) {
             return Optional.of("it is there already");
         }
-        Optional<NodeId> left = Operations.leaves(operation) ? operation.node() : step.source();
-        boolean away = (Operations.leaves(operation) || wanted.isEmpty()) && !left.equals(Optional.of(placed.owner()));
+        Optional<NodeId> left = operation.emptiesNode() ? operation.node() : step.source();
+        boolean away = (operation.emptiesNode() || wanted.isEmpty()) && !left.equals(Optional.of(placed.owner()));
         return away ? Optional.of("it is on " + placed.owner() + " already") : Optional.empty();
     }
 
@@ -224,16 +196,13 @@ public final class MoveSteps {
             Round round, Operation operation, OperationStep step, VmRecord vm, Phase.Placed placed) {
         NodeId owner = placed.owner();
         boolean runs = Reports.isRunningOn(round.view(), vm.id(), owner);
-        if (!runs
-                && isAdopted(round, placed)
-                && ShutdownDrain.isOfShutdown(operation)
-                && !isArriving(round, step, owner)) {
+        if (!runs && isAdopted(round, placed) && operation.isForShutdown() && !isArriving(round, step, owner)) {
             return RestartSteps.start(round, operation, step.by(MoveKind.RESTART), vm, placed);
         }
         if (!runs || !isAdopted(round, placed)) {
             return step.waitingFor("waiting for " + owner + " to report it running", remedy(vm));
         }
-        if (operation.actor().equals(Operation.SELF) && LostInMigration.isRecent(round.view(), vm)) {
+        if (operation.isAutomatic() && LostInMigration.isRecent(round.view(), vm)) {
             return LostInMigration.refuse(round, operation, step, vm, placed);
         }
         MovePlanner.Decision decision = MovePlanner.next(round, operation, step, vm, owner);
@@ -247,7 +216,7 @@ public final class MoveSteps {
         String text = "moves live from " + owner + " to " + chosen.node() + files + " (" + chosen.why()
                 + (begun.attempts() > 1 ? ", try " + begun.attempts() : "") + ")";
         round.put(
-                vm.migrating(phase).withDrainedFrom(home(round, operation, vm, owner)),
+                vm.migrating(phase).withDrainedFrom(MovePlanner.home(round, operation, vm, owner)),
                 Reason.of(Severity.INFO, Topic.MIGRATION, vm.id(), text).in(operation.id()));
         return begun;
     }
@@ -266,7 +235,7 @@ public final class MoveSteps {
         Instant since = step.notBefore().orElse(Instant.MIN);
         return Reports.guest(round.view(), step.vm(), owner)
                 .map(guest -> guest.state() == GuestState.INCOMING || guest.state() == GuestState.ARRIVED)
-                .orElse(round.view().now().isBefore(since.plus(NEXT_REPORT)));
+                .orElse(round.view().now().isBefore(since.plus(Reports.NEXT_REPORT)));
     }
 
     /** Returns whether the owner's current incarnation has claimed the VM. If not, it would refuse to send it. */
@@ -274,18 +243,6 @@ public final class MoveSteps {
         return round.node(placed.owner())
                 .filter(node -> node.incarnation() == placed.incarnation())
                 .isPresent();
-    }
-
-    /** Returns the VM's failback node: the first it was drained from that is not back in service. */
-    static Optional<NodeId> home(Round round, Operation operation, VmRecord vm, NodeId owner) {
-        if (operation.kind() != OperationKind.DRAIN) {
-            return Optional.empty();
-        }
-        Optional<NodeId> first = vm.drainedFrom()
-                .filter(node -> round.node(node)
-                        .filter(record -> record.mode() != NodeMode.ACTIVE)
-                        .isPresent());
-        return Optional.of(first.orElse(owner));
     }
 
     /** Returns whether a waiting step will proceed once the current moves between reachable nodes end. */

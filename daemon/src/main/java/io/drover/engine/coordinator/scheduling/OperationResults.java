@@ -20,6 +20,9 @@ final class OperationResults {
     /** Maximum characters of reasons in the summary. The steps keep the full reasons. */
     private static final int LONGEST = 2_000;
 
+    /** The remedy for a missed deadline. */
+    static final String LONGER_DEADLINE = "ask again, with a longer deadline";
+
     private OperationResults() {}
 
     /**

@@ -15,6 +15,7 @@ import io.drover.model.OperationState;
 import io.drover.model.OperationStep;
 import io.drover.model.Phase;
 import io.drover.model.Priority;
+import io.drover.model.Purpose;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.StepState;
@@ -29,34 +30,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Drives operations from acceptance to completion. */
 public final class Operations {
-    /** An operation with nothing running and nothing it can start ends after this long. */
-    public static final Duration PATIENCE = Duration.ofSeconds(15);
-
-    /** A step's message before its first attempt. */
-    static final String ITS_TURN = "waiting for its turn";
-
-    /** The remedy for a missed deadline. */
-    static final String LATE = "ask again, with a longer deadline";
-
-    private static final Set<OperationKind> LEAVING = Set.of(OperationKind.DRAIN, OperationKind.EVACUATE);
 
     private Operations() {}
-
-    /** Returns whether an operation empties a node. */
-    static boolean leaves(Operation operation) {
-        return LEAVING.contains(operation.kind());
-    }
 
     /** Advances the operations that do not empty a node, in request order. */
     public static void advanceOthers(Round round) {
         round.running().stream()
-                .filter(operation -> !leaves(operation))
+                .filter(operation -> !operation.emptiesNode())
                 .forEach(operation -> advance(round, operation));
     }
 
@@ -66,7 +51,7 @@ public final class Operations {
      */
     public static void advanceLeaving(Round round) {
         round.running().stream()
-                .filter(Operations::leaves)
+                .filter(Operation::emptiesNode)
                 .map(operation -> Map.entry(operation, left(round, operation)))
                 .sorted(Map.Entry.comparingByValue(
                         Comparator.comparing(Left::priority).thenComparingLong(left -> -left.memory)))
@@ -90,11 +75,11 @@ public final class Operations {
 
     private static void advance(Round round, Operation operation) {
         Operation current = operation;
-        if (leaves(current) && !current.cancelRequested()) {
+        if (current.emptiesNode() && !current.cancelRequested()) {
             current = MovePlanner.withLeavingVms(round, current);
         }
         current = current.mapSteps(step -> settle(round, operation, step));
-        if (isPastDeadline(current, round.view().now())) {
+        if (current.isPastDeadline(round.view().now())) {
             current = giveUp(round, current, "the deadline passed");
         } else if (current.cancelRequested()) {
             current = cancelWaiting(round, current);
@@ -117,8 +102,8 @@ public final class Operations {
             case DRAIN, EVACUATE, RESUME, MIGRATE -> MoveSteps.settle(round, operation, step);
             case START -> PowerSteps.settleStart(round, step);
             case STOP ->
-                operation.actor().equals(Operation.SELF) && isToRun(round, step)
-                        ? Preemptions.settle(round, operation, step)
+                operation.purpose() == Purpose.PREEMPTION && isToRun(round, step)
+                        ? PowerSteps.settlePreemption(round, operation, step)
                         : PowerSteps.settleStop(round, step);
         };
     }
@@ -134,10 +119,6 @@ public final class Operations {
             case DRAIN, EVACUATE, RESUME, MIGRATE -> MoveSteps.start(round, operation);
             case START, STOP -> operation;
         };
-    }
-
-    static boolean isPastDeadline(Operation operation, Instant now) {
-        return operation.deadline().filter(deadline -> !now.isBefore(deadline)).isPresent();
     }
 
     /** Returns whether nothing has been running or able to start for long enough to give up. */
@@ -158,8 +139,8 @@ public final class Operations {
                 .reduce(operation.createdAt(), TimeOrder::later);
         Instant since = TimeOrder.later(moved, round.view().since());
         Duration limit = operation.kind() == OperationKind.STOP
-                ? round.view().settings().shutdownTimeout().plus(PATIENCE)
-                : PATIENCE;
+                ? round.view().settings().shutdownTimeout().plus(Operation.IDLE_LIMIT)
+                : Operation.IDLE_LIMIT;
         return Duration.between(since, round.view().now()).compareTo(limit) >= 0
                 && waiting.stream().noneMatch(step -> goesOn(round, operation, step));
     }
@@ -177,7 +158,7 @@ public final class Operations {
 
     /** Fails waiting steps with their wait reason. Cancels running steps and waits for them. */
     private static Operation giveUp(Round round, Operation operation, String why) {
-        String remedy = why.isEmpty() ? "drover op show " + operation.id() : LATE;
+        String remedy = why.isEmpty() ? "drover op show " + operation.id() : OperationResults.LONGER_DEADLINE;
         return operation.mapSteps(step -> {
             if (step.state() == StepState.WAITING) {
                 return step.ended(
@@ -244,14 +225,14 @@ public final class Operations {
 
     private static void finish(Round round, Operation operation) {
         boolean open = operation.steps().stream().anyMatch(step -> !step.state().isFinal());
-        List<VmId> onTheirWay = LEAVING.contains(operation.kind()) ? onTheirWay(round, operation) : List.of();
+        List<VmId> onTheirWay = operation.emptiesNode() ? onTheirWay(round, operation) : List.of();
         boolean waits = !operation.cancelRequested()
-                && !isPastDeadline(operation, round.view().now());
+                && !operation.isPastDeadline(round.view().now());
         if (open || (waits && !onTheirWay.isEmpty())) {
             round.put(operation);
             return;
         }
-        List<VmId> unreadable = LEAVING.contains(operation.kind())
+        List<VmId> unreadable = operation.emptiesNode()
                 ? operation.node().map(node -> unreadable(round.view(), node)).orElse(List.of())
                 : List.of();
         Operation ended = OperationResults.of(

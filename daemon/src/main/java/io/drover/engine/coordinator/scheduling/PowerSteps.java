@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.FailureHistory;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.DesiredState;
+import io.drover.model.Operation;
 import io.drover.model.OperationStep;
 import io.drover.model.Phase;
 import io.drover.model.StepState;
@@ -62,5 +63,24 @@ final class PowerSteps {
         return step.waitingFor(
                 "waiting for the guest to shut down",
                 "drover vm stop " + step.vm().argument() + " --off");
+    }
+
+    /** Completes the step of a preemption once the VM is off. */
+    static OperationStep settlePreemption(Round round, Operation operation, OperationStep step) {
+        Optional<VmRecord> vm = round.vm(step.vm());
+        boolean isAsked = vm.flatMap(VmRecord::stopRequest)
+                .filter(request -> request.operation().equals(operation.id()))
+                .isPresent();
+        if (step.state().isFinal() || isAsked) {
+            return step;
+        }
+        boolean isOff =
+                vm.filter(record -> record.phase() instanceof Phase.Stopped).isPresent();
+        return step.ended(
+                isOff ? StepState.DONE : StepState.CANCELLED,
+                round.view().now(),
+                isOff ? "it is off" : "it no longer has to be stopped",
+                "",
+                Optional.empty());
     }
 }

@@ -13,9 +13,9 @@ import io.drover.model.OperationKind;
 import io.drover.model.OperationStep;
 import io.drover.model.Phase;
 import io.drover.model.Priority;
+import io.drover.model.Purpose;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.StepState;
 import io.drover.model.StopRequest;
 import io.drover.model.Topic;
 import io.drover.model.VmId;
@@ -87,7 +87,10 @@ final class Preemptions {
         VmRecord vm = round.vm(name).orElseThrow();
         String why = beneficiary + " has a higher priority and needs its room";
         Operation operation = Operation.begun(
-                        round.nextOperation(), OperationKind.STOP, round.view().now())
+                        round.nextOperation(),
+                        OperationKind.STOP,
+                        Purpose.PREEMPTION,
+                        round.view().now())
                 .vm(name)
                 .reason(why)
                 .steps(List.of(
@@ -98,24 +101,5 @@ final class Preemptions {
                 vm.withStopRequest(StopRequest.of(operation.id(), false)),
                 Reason.of(Severity.WARNING, Topic.VM, name, "is shut down until there is room again: " + why)
                         .in(operation.id()));
-    }
-
-    /** Completes the step of a preemption once the VM is off. */
-    static OperationStep settle(Round round, Operation operation, OperationStep step) {
-        Optional<VmRecord> vm = round.vm(step.vm());
-        boolean isAsked = vm.flatMap(VmRecord::stopRequest)
-                .filter(request -> request.operation().equals(operation.id()))
-                .isPresent();
-        if (step.state().isFinal() || isAsked) {
-            return step;
-        }
-        boolean isOff =
-                vm.filter(record -> record.phase() instanceof Phase.Stopped).isPresent();
-        return step.ended(
-                isOff ? StepState.DONE : StepState.CANCELLED,
-                round.view().now(),
-                isOff ? "it is off" : "it no longer has to be stopped",
-                "",
-                Optional.empty());
     }
 }

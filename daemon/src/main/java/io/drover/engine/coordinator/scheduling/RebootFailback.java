@@ -5,7 +5,6 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.DrainStatus;
 import io.drover.model.FailbackMode;
-import io.drover.model.FencingState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
@@ -13,12 +12,10 @@ import io.drover.model.NodeState;
 import io.drover.model.Operation;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationStep;
-import io.drover.model.Phase;
+import io.drover.model.Purpose;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.ShutdownPolicy;
 import io.drover.model.Topic;
-import io.drover.model.VmRecord;
 import java.util.List;
 import java.util.Optional;
 
@@ -77,37 +74,12 @@ public final class RebootFailback {
         return Operation.begun(
                         round.nextOperation(),
                         OperationKind.RESUME,
+                        Purpose.HOST_RETURN,
                         round.view().now())
                 .node(node)
                 .reason("its host is back")
                 .failback(FailbackMode.IMMEDIATE)
                 .steps(steps)
                 .build();
-    }
-
-    /** Returns the node that a VM was shut down with, if the VM should try it first. */
-    static Optional<NodeId> first(Round round, VmRecord vm) {
-        return wasShutDownWith(vm)
-                .filter(node -> Optional.ofNullable(round.view().nodes().get(node))
-                        .filter(known -> NodeStates.closed(known, round.view()).isEmpty())
-                        .isPresent());
-    }
-
-    /** Returns why a VM must wait for the node it was shut down with, or empty if it may start. */
-    static Optional<String> awaited(Round round, VmRecord vm) {
-        if (ShutdownDrain.policy(round.view()) != ShutdownPolicy.FREEZE) {
-            return Optional.empty();
-        }
-        return wasShutDownWith(vm)
-                .flatMap(round::node)
-                .filter(node -> node.mode() == NodeMode.LEAVING
-                        && (node.fencing() == FencingState.CLEAR || node.fencing() == FencingState.LEFT))
-                .map(node -> "waiting for " + node.id() + ", with which it was shut down and will start again");
-    }
-
-    private static Optional<NodeId> wasShutDownWith(VmRecord vm) {
-        return vm.phase() instanceof Phase.Stopped stopped
-                ? stopped.lastOwner().filter(node -> vm.drainedFrom().equals(Optional.of(node)))
-                : Optional.empty();
     }
 }

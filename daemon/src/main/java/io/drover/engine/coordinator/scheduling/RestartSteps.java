@@ -41,16 +41,14 @@ final class RestartSteps {
         StopRequest.Way way = step.kind() == MoveKind.QUICK ? StopRequest.Way.SAVE : StopRequest.Way.SHUT_DOWN;
         round.put(
                 vm.withStopRequest(new StopRequest(operation.id(), way))
-                        .withDrainedFrom(MoveSteps.home(round, operation, vm, owner)),
+                        .withDrainedFrom(MovePlanner.home(round, operation, vm, owner)),
                 Reason.of(
                                 Severity.WARNING,
                                 Topic.VM,
                                 vm.id(),
                                 (isSaved ? "is saved on " : "is stopped on ") + owner + " to be "
                                         + (isSaved ? "restored" : "started") + " on another node"
-                                        + (ShutdownDrain.isOfShutdown(operation)
-                                                ? ", because its host is shutting down"
-                                                : how))
+                                        + (operation.isForShutdown() ? ", because its host is shutting down" : how))
                         .in(operation.id()));
         round.keepMemory(vm.id(), chosen.node());
         return step.begun(chosen.node(), round.view().now());
@@ -76,8 +74,8 @@ final class RestartSteps {
             MovePlanner.Blocked blocked) {
         Duration waited = Duration.between(operation.createdAt(), round.view().now());
         if (blocked.obstacle() == MovePlanner.Obstacle.CAPACITY
-                && ShutdownDrain.isOfShutdown(operation)
-                && waited.compareTo(Operations.PATIENCE) >= 0) {
+                && operation.isForShutdown()
+                && waited.compareTo(Operation.IDLE_LIMIT) >= 0) {
             return shutDown(
                     round,
                     operation,
@@ -152,7 +150,7 @@ final class RestartSteps {
         }
         // The request was not stored, the save failed, or an operator restarted the VM here.
         String what = step.kind() == MoveKind.QUICK ? "it was not saved" : "it was not stopped";
-        return MoveSteps.again(
+        return Retries.again(
                 round, operation, step, what, "drover vm show " + vm.id().argument(), true);
     }
 
@@ -166,7 +164,7 @@ final class RestartSteps {
         }
         Duration stopping =
                 step.kind() == MoveKind.QUICK ? SAVING : round.view().settings().shutdownTimeout();
-        Duration limit = stopping.plus(Operations.PATIENCE.multipliedBy(2));
+        Duration limit = stopping.plus(Operation.IDLE_LIMIT.multipliedBy(2));
         Instant begun = TimeOrder.later(
                 step.startedAt().orElse(round.view().now()), round.view().since());
         return Duration.between(begun, round.view().now()).compareTo(limit) >= 0;

@@ -9,6 +9,7 @@ import io.drover.engine.placement.Repair;
 import io.drover.model.AffinityRule;
 import io.drover.model.DesiredState;
 import io.drover.model.NodeId;
+import io.drover.model.Operation;
 import io.drover.model.Phase;
 import io.drover.model.Priority;
 import io.drover.model.Racks;
@@ -57,7 +58,7 @@ public final class RuleRepair {
                         .ifPresent(stuck::add);
             }
         }
-        JointPlan.clearWayFor(round, stuck);
+        RoomMaking.clearWayFor(round, stuck);
     }
 
     /** Returns the VMs that need repair. Avoids building the host list, because there are usually none. */
@@ -130,8 +131,8 @@ public final class RuleRepair {
 
     private static boolean waits(Round round, VmRecord vm) {
         return vm.phase() instanceof Phase.Stopped
-                && Starts.startsByItself(round, vm)
-                && RebootFailback.awaited(round, vm).isEmpty();
+                && StartWishes.startsByItself(round, vm)
+                && ShutdownRules.awaited(round, vm).isEmpty();
     }
 
     /** Returns the running or waiting VMs among those given and those named in rules. */
@@ -189,7 +190,7 @@ public final class RuleRepair {
         return round.affinity().isGrouped(vm)
                 && (round.affinity().group(vm).stream()
                                 .flatMap(member -> round.operationOn(member).stream())
-                                .anyMatch(AutoMoves::isUnasked)
+                                .anyMatch(Operation::isForPlacement)
                         || hasAnswer(round, round.hosts(), Set.of(vm)));
     }
 

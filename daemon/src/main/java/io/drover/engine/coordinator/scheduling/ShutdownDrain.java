@@ -5,16 +5,15 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.DrainStatus;
-import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
 import io.drover.model.NodeReport;
 import io.drover.model.Operation;
 import io.drover.model.OperationKind;
+import io.drover.model.Purpose;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.ShutdownPolicy;
 import io.drover.model.Topic;
 import io.drover.model.VmRecord;
 import java.time.Duration;
@@ -98,14 +97,18 @@ public final class ShutdownDrain {
     private static boolean rests(Round round, NodeId node) {
         Instant now = round.view().now();
         return round.operations().stream()
-                .filter(operation -> isOfShutdown(operation) && operation.node().equals(Optional.of(node)))
+                .filter(operation ->
+                        operation.isForShutdown() && operation.node().equals(Optional.of(node)))
                 .flatMap(operation -> operation.finishedAt().stream())
                 .anyMatch(end -> Duration.between(end, now).compareTo(PAUSE) < 0);
     }
 
     private static Operation drain(Round round, NodeId node) {
         return Operation.begun(
-                        round.nextOperation(), OperationKind.DRAIN, round.view().now())
+                        round.nextOperation(),
+                        OperationKind.DRAIN,
+                        Purpose.HOST_SHUTDOWN,
+                        round.view().now())
                 .node(node)
                 .reason(WHY)
                 .force(true)
@@ -115,7 +118,7 @@ public final class ShutdownDrain {
     /** Cancels the shutdown drain of a node that is staying up or has returned. */
     private static void callOff(Round round, NodeId node) {
         round.running().stream()
-                .filter(operation -> isOfShutdown(operation)
+                .filter(operation -> operation.isForShutdown()
                         && operation.node().equals(Optional.of(node))
                         && !operation.cancelRequested())
                 .forEach(operation -> round.put(operation.cancelling()));
@@ -126,26 +129,5 @@ public final class ShutdownDrain {
         round.put(
                 node.withMode(NodeMode.ACTIVE, node.drainStatus(), node.drainOperation(), "", ""),
                 Reason.of(Severity.INFO, Topic.NODE, node.id(), "does not shut down after all"));
-    }
-
-    /** Returns whether an operation drains a node whose host is shutting down. */
-    static boolean isOfShutdown(Operation operation) {
-        return operation.kind() == OperationKind.DRAIN
-                && operation.force()
-                && operation.actor().equals(Operation.SELF);
-    }
-
-    /** Returns whether the VMs must shut down with the host and stay on it. */
-    static boolean freezes(Round round, Operation operation) {
-        return isOfShutdown(operation) && policy(round.view()) == ShutdownPolicy.FREEZE;
-    }
-
-    static ShutdownPolicy policy(ClusterView view) {
-        return view.settings().failover().shutdownPolicy();
-    }
-
-    /** Returns how a VM leaves a node whose host is shutting down. */
-    static MoveKind kind(ClusterView view, VmRecord vm) {
-        return vm.spec().liveMigratable() && policy(view) == ShutdownPolicy.DRAIN ? MoveKind.LIVE : MoveKind.RESTART;
     }
 }

@@ -36,7 +36,7 @@ public final class StartOrder {
 
     private static Optional<String> unready(Round round, VmRecord vm) {
         boolean isComing = vm.phase() instanceof Phase.Stopped
-                ? Starts.startsByItself(round, vm)
+                ? StartWishes.startsByItself(round, vm)
                 : StartSlots.isStarting(vm, round.view());
         if (isComing) {
             return Optional.of(" does not run yet");

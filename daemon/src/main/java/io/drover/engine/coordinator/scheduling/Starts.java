@@ -13,7 +13,6 @@ import io.drover.model.FailoverPolicy;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
-import io.drover.model.OperationKind;
 import io.drover.model.Phase;
 import io.drover.model.Priority;
 import io.drover.model.Reason;
@@ -120,7 +119,7 @@ public final class Starts {
             // The owner recorded the VM as off. Either its last report is older, or someone started the VM manually.
             return new Answer.Waits("waiting for " + behind.get() + ", which wrote that it is off, to report that too");
         }
-        boolean asked = isAskedFor(round, vm.id());
+        boolean asked = StartWishes.isAskedFor(round, vm.id());
         if (!asked && !round.isArmed()) {
             return new Answer.Waits("waiting for an operator: the cluster is disarmed"
                     + because(round.view().settings().failover().disarmReason()));
@@ -128,7 +127,7 @@ public final class Starts {
         if (!asked && vm.spec().priority() == Priority.NO_AUTO_START) {
             return new Answer.Waits("waiting for an operator: its priority says that it is not started by itself");
         }
-        return RebootFailback.awaited(round, vm)
+        return ShutdownRules.awaited(round, vm)
                 .or(() -> StartOrder.awaited(round, vm.spec()))
                 .<Answer>map(Answer.Waits::new)
                 .orElseGet(() -> place(round, vm));
@@ -137,8 +136,8 @@ public final class Starts {
     /** Returns whether a VM has no owner, would start if it had room, and has no memory kept for it. */
     static boolean isDue(Round round, VmRecord vm) {
         return vm.phase() instanceof Phase.Stopped
-                && startsByItself(round, vm)
-                && (round.isArmed() || isAskedFor(round, vm.id()))
+                && StartWishes.startsByItself(round, vm)
+                && (round.isArmed() || StartWishes.isAskedFor(round, vm.id()))
                 && round.memoryKept(vm.id()).isEmpty();
     }
 
@@ -146,7 +145,7 @@ public final class Starts {
     static boolean isFree(Round round, VmRecord vm) {
         return !FailureHistory.areTooMany(vm, round.view())
                 && Whereabouts.of(round.view(), vm.id(), vm.phase().node()) instanceof Whereabouts.Off
-                && RebootFailback.awaited(round, vm).isEmpty();
+                && ShutdownRules.awaited(round, vm).isEmpty();
     }
 
     private static boolean isBehind(ClusterView view, VmId vm, NodeId node) {
@@ -161,22 +160,8 @@ public final class Starts {
         return reason.isEmpty() ? "" : " (" + reason + ")";
     }
 
-    /** Returns whether an operator or a move has requested the start, so no automatic decision is needed. */
-    private static boolean isAskedFor(Round round, VmId vm) {
-        return round.operationOn(vm)
-                .filter(operation -> operation.kind() != OperationKind.STOP)
-                .isPresent();
-    }
-
-    /** Returns whether the VM starts automatically as soon as there is room. */
-    static boolean startsByItself(Round round, VmRecord vm) {
-        return vm.desired() == DesiredState.RUNNING
-                && !vm.failed()
-                && (vm.spec().priority() != Priority.NO_AUTO_START || isAskedFor(round, vm.id()));
-    }
-
     private static Answer place(Round round, VmRecord vm) {
-        Optional<NodeId> intended = round.memoryKept(vm.id()).or(() -> RebootFailback.first(round, vm));
+        Optional<NodeId> intended = round.memoryKept(vm.id()).or(() -> ShutdownRules.firstChoice(round, vm));
         return round.unreserved(vm.id(), () -> place(round, vm, intended));
     }
 
@@ -185,7 +170,7 @@ public final class Starts {
         Choice choice = place(round, vm, overloaded, intended);
         if (choice instanceof Choice.Chosen chosen) {
             boolean isPlanned = round.reserved(vm.id()).equals(Optional.of(chosen.target()));
-            return new Answer.Place(isPlanned ? new Choice.Chosen(chosen.target(), JointPlan.WHY) : chosen);
+            return new Answer.Place(isPlanned ? new Choice.Chosen(chosen.target(), Destinations.RESERVED) : chosen);
         }
         if (!overloaded.isEmpty() && place(round, vm, Set.of(), intended) instanceof Choice.Chosen chosen) {
             return new Answer.Waits(forSlot(round.view(), chosen.target()));

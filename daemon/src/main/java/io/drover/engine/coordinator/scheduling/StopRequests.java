@@ -38,7 +38,7 @@ public final class StopRequests {
 
     private static boolean isNeeded(Round round, VmRecord vm, StopRequest request, NodeId owner) {
         Optional<Operation> operation = round.operation(request.operation());
-        if (operation.filter(ShutdownDrain::isOfShutdown).isPresent()) {
+        if (operation.filter(Operation::isForShutdown).isPresent()) {
             return !isStaying(round, owner);
         }
         return operation

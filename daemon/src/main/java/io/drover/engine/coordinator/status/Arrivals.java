@@ -117,14 +117,13 @@ public final class Arrivals {
     private static String cause(Operation operation) {
         String node = operation.node().map(NodeId::value).orElse("");
         String reason = operation.reason().isEmpty() ? "" : ": " + operation.reason();
-        boolean isAutomatic = operation.actor().equals(Operation.SELF);
-        String who = isAutomatic ? "the cluster" : operation.actor();
+        String who = operation.isAutomatic() ? "the cluster" : operation.actor();
         return switch (operation.kind()) {
             case DRAIN -> who + " drained " + node + reason;
             case EVACUATE -> who + " evacuated " + node + reason;
             case RESUME -> who + " resumed " + node + " with failback" + reason;
             case MIGRATE, START, STOP ->
-                isAutomatic
+                operation.isAutomatic()
                         ? operation.reason()
                         : who + (operation.isBalance() ? " balanced the cluster" : " asked for it") + reason;
         };

@@ -5,11 +5,15 @@ import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
 /** Queries over the nodes' reports. */
 public final class Reports {
+    /** Longer than the interval between a node's reports. */
+    public static final Duration NEXT_REPORT = Duration.ofSeconds(1);
+
     private Reports() {}
 
     /** Returns a node's report on a guest. */

@@ -1,0 +1,17 @@
+package io.drover.model;
+
+/** What an operation is for. Every purpose but the first is one for which the cluster acts by itself. */
+public enum Purpose {
+    /** A person or a script asked for it. */
+    REQUEST,
+    /** Empties a node whose host is shutting down. */
+    HOST_SHUTDOWN,
+    /** Brings VMs back to a host that has started again. */
+    HOST_RETURN,
+    /** Empties a node that is unhealthy, isolated or quarantined. */
+    FAILING_HOST,
+    /** Shuts a VM down to make room for one of a higher priority. */
+    PREEMPTION,
+    /** Moves VMs to obey a rule, to fail back, to make room, or to even out memory use. */
+    PLACEMENT
+}
