@@ -18,6 +18,8 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -33,11 +35,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Holds the walls of the house: which room may know which, and what the deciding rooms may not touch. The rooms and
- * the reasons are in docs/develop.md; a change of a line here is a change of the architecture.
- */
+/** Checks which package may import which, and what deciding code may not touch. docs/develop.md has the map. */
 @Tag("structure")
 class ArchitectureTest {
     private static final ImportOption HAND_WRITTEN = location -> !location.contains("/proto/");
@@ -46,13 +46,13 @@ class ArchitectureTest {
             .withImportOption(HAND_WRITTEN)
             .importPackages("io.drover");
 
-    /** Rooms that decide or only describe: the same input gives the same output, on every machine, at any time. */
-    private static final String[] PURE = {"io.drover.model..", "io.drover.engine..", "io.drover.hostsetup.."};
+    /** Packages that decide or only describe: the same input gives the same output, on every machine, at any time. */
+    private static final String[] PURE = {"io.drover.model..", "io.drover.engine.."};
 
     /** Runs on every host and in every simulated world: all that it does to its surroundings goes through its ports. */
     private static final String NODE = "io.drover.node..";
 
-    /** What the JDK offers to a pure room. No files, no network, no threads. */
+    /** What the JDK offers to a pure package. No files, no network, no threads. */
     private static final String[] PURE_LIBRARY = {
         "java.lang..",
         "java.math..",
@@ -66,15 +66,15 @@ class ArchitectureTest {
         "com.google.errorprone.annotations.."
     };
 
-    /** Each room, and the other rooms of Drover that it may know. A name ending in two dots is a room with its annexes. */
-    static Stream<Arguments> rooms() {
+    /** Each package, and the other packages that it may import. A name that ends in two dots includes subpackages. */
+    static Stream<Arguments> packages() {
         return Stream.of(
-                room("model.."),
-                room("engine..", "model.."),
-                room("config..", "files", "tls", "hostsetup..", "model.."),
-                room("coordination", "model.."),
-                room("coordination.codec..", "coordination", "model..", "proto.."),
-                room(
+                imports("model.."),
+                imports("engine..", "model.."),
+                imports("config..", "platform.files", "tls", "model.."),
+                imports("coordination", "model.."),
+                imports("coordination.codec..", "coordination", "model..", "proto.."),
+                imports(
                         "coordination.zookeeper..",
                         "tls",
                         "coordination",
@@ -82,9 +82,9 @@ class ArchitectureTest {
                         "model..",
                         "config",
                         "proto.."),
-                room(
+                imports(
                         "coordination.ensemble..",
-                        "files",
+                        "platform.files",
                         "engine.ensemble",
                         "coordination.codec..",
                         "proto..",
@@ -93,32 +93,30 @@ class ArchitectureTest {
                         "coordination",
                         "model..",
                         "config"),
-                room("files.."),
-                room("backup..", "files", "proto.."),
-                room("tls..", "files"),
-                room("supervision..", "files", "model.."),
-                room("answer.."),
-                room("wsman..", "answer"),
-                room("hostsetup.."),
-                room("fencing", "model..", "config"),
-                room("fencing.redfish..", "fencing", "model..", "config", "answer"),
-                room("fencing.fenceagent..", "fencing", "model..", "config"),
-                room("hypervisor", "model.."),
-                room("hypervisor.absent..", "hypervisor", "model.."),
-                room("hypervisor.hyperv..", "hypervisor", "hostsetup..", "model..", "config", "wsman"),
-                room("hypervisor.qemu..", "tls", "files", "hypervisor", "model..", "config"),
-                room("hypervisor.simulated..", "hypervisor", "model..", "config"),
-                room("node..", "coordination", "hypervisor", "engine..", "model.."),
-                room(
+                imports("platform..", "model.."),
+                imports("tls..", "platform.files"),
+                imports("fencing", "model..", "config"),
+                imports("fencing.redfish..", "fencing", "model..", "config", "platform.remote"),
+                imports("fencing.fenceagent..", "fencing", "model..", "config"),
+                imports("hypervisor", "model.."),
+                imports("hypervisor.absent..", "hypervisor", "model.."),
+                imports("hypervisor.qemu..", "tls", "platform.files", "hypervisor", "model..", "config"),
+                imports("hypervisor.simulated..", "hypervisor", "model..", "config"),
+                imports("hyperv", "hyperv..", "hypervisor", "model..", "config"),
+                imports("hyperv.wsman", "platform.remote"),
+                imports("hyperv.setup", "config"),
+                imports("node..", "coordination", "hypervisor", "engine..", "model.."),
+                imports(
                         "disk..",
-                        "files",
+                        "platform.files",
+                        "config",
                         "node..",
                         "coordination.codec..",
                         "engine.guard..",
                         "engine.lease..",
                         "model..",
                         "proto.."),
-                room(
+                imports(
                         "transport..",
                         "tls",
                         "node..",
@@ -129,13 +127,20 @@ class ArchitectureTest {
                         "engine.lease..",
                         "model..",
                         "proto.."),
-                room("guard..", "node.guard..", "disk..", "hypervisor", "model.."),
-                room("health..", "hypervisor", "engine.agent..", "model..", "config"),
-                room("metrics..", "coordination", "hypervisor", "model..", "proto.."),
-                room(
+                imports("health..", "hypervisor", "engine.agent..", "model..", "config"),
+                imports(
+                        "metrics..",
+                        "coordination",
+                        "hypervisor",
+                        "fencing",
+                        "node.port",
+                        "engine..",
+                        "model..",
+                        "proto.."),
+                imports(
                         "api..",
                         "tls",
-                        "files",
+                        "platform.files",
                         "node.port..",
                         "coordination",
                         "coordination.codec..",
@@ -144,19 +149,20 @@ class ArchitectureTest {
                         "model..",
                         "config",
                         "proto.."),
-                room("api.json..", "proto.."),
-                room("cli..", "backup", "tls", "files", "api.json..", "model.text", "proto.."));
+                imports("api.json..", "proto.."),
+                imports("api.backup..", "platform.files", "proto.."),
+                imports("cli..", "api.backup", "tls", "platform.files", "api.json..", "model.text", "proto.."));
     }
 
-    @ParameterizedTest(name = "{0} knows only {1}")
-    @MethodSource("rooms")
-    void roomKnowsOnlyItsNeighbours(String room, List<String> neighbours) {
-        String[] known = Stream.concat(Stream.of(room), neighbours.stream())
+    @ParameterizedTest(name = "{0} imports only {1}")
+    @MethodSource("packages")
+    void aPackageImportsOnlyWhatItMay(String name, List<String> allowed) {
+        String[] known = Stream.concat(Stream.of(name), allowed.stream())
                 .map(ArchitectureTest::inDrover)
                 .toArray(String[]::new);
         classes()
                 .that()
-                .resideInAPackage(inDrover(room))
+                .resideInAPackage(inDrover(name))
                 .should()
                 .onlyDependOnClassesThat(resideOutsideOfPackages("io.drover..").or(resideInAnyPackage(known)))
                 .allowEmptyShould(true)
@@ -164,13 +170,14 @@ class ArchitectureTest {
     }
 
     @Test
-    void everyRoomIsOnThePlan() {
-        DescribedPredicate<JavaClass> onThePlan = resideInAnyPackage(rooms().map(each -> (String) each.get()[0])
+    void everyPackageHasItsRule() {
+        DescribedPredicate<JavaClass> listed = resideInAnyPackage(packages()
+                        .map(each -> (String) each.get()[0])
                         .map(ArchitectureTest::inDrover)
                         .toArray(String[]::new))
                 .or(resideInAPackage("io.drover.runtime.."));
-        assertThat(PRODUCTION.stream().filter(not(onThePlan)).map(JavaClass::getName))
-                .as("classes in rooms that this test does not know: say there what they may depend on")
+        assertThat(PRODUCTION.stream().filter(not(listed)).map(JavaClass::getName))
+                .as("classes in packages that this test does not know: say there what they may depend on")
                 .isEmpty();
     }
 
@@ -186,21 +193,39 @@ class ArchitectureTest {
     }
 
     @Test
-    void roomsHaveNoCycles() {
+    void packagesHaveNoCycles() {
         slices().matching("io.drover.(*)..").should().beFreeOfCycles().check(PRODUCTION);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"engine", "cli", "runtime", "platform"})
+    void subpackagesHaveNoCycles(String parent) {
+        slices().matching(inDrover(parent) + ".(*)..").should().beFreeOfCycles().check(PRODUCTION);
+    }
+
+    /** A drain passes through most of these classes, and can be read from top to bottom only while this holds. */
     @Test
-    void roomsOfTheEngineHaveNoCycles() {
-        slices().matching("io.drover.engine.(*)..")
+    void theClassesOfSchedulingHaveNoCycles() {
+        slices().assignedFrom(new SliceAssignment() {
+                    @Override
+                    public SliceIdentifier getIdentifierOf(JavaClass type) {
+                        return type.getPackageName().startsWith(inDrover("engine.coordinator.scheduling"))
+                                ? SliceIdentifier.of(type.getName().replaceFirst("\\$.*", ""))
+                                : SliceIdentifier.ignore();
+                    }
+
+                    @Override
+                    public String getDescription() {
+                        return "the classes of scheduling";
+                    }
+                })
                 .should()
                 .beFreeOfCycles()
-                .allowEmptyShould(true)
                 .check(PRODUCTION);
     }
 
     @Test
-    void pureRoomsUseNeitherInputNorOutputNorThreadsNorLibraries() {
+    void purePackagesUseNeitherInputNorOutputNorThreadsNorLibraries() {
         classes()
                 .that()
                 .resideInAnyPackage(PURE)
@@ -210,7 +235,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void pureRoomsHaveNoClockNoChanceAndNoSurroundings() {
+    void purePackagesHaveNoClockNoChanceAndNoSurroundings() {
         noClasses()
                 .that()
                 .resideInAnyPackage(PURE)
@@ -290,7 +315,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyTheEntranceEndsTheProcess() {
+    void onlyMainClassesEndTheProcess() {
         noClasses()
                 .that()
                 .resideOutsideOfPackages(
@@ -361,11 +386,11 @@ class ArchitectureTest {
         return access.getTargetOwner().isEquivalentTo(owner);
     }
 
-    private static Arguments room(String name, String... neighbours) {
-        return Arguments.of(name, List.of(neighbours));
+    private static Arguments imports(String name, String... allowed) {
+        return Arguments.of(name, List.of(allowed));
     }
 
-    private static String inDrover(String room) {
-        return "io.drover." + room;
+    private static String inDrover(String name) {
+        return "io.drover." + name;
     }
 }

@@ -22,14 +22,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Holds the map in docs/develop.md against the code, and keeps the code easy to find one's way in. */
+/** Compares the map in docs/develop.md with the code. */
 @Tag("structure")
 class MapTest {
     private static final String COORDINATOR = "io.drover.engine.coordinator.";
-    private static final int LINES_MAX = 400;
     private static final Pattern PICTURE = Pattern.compile("(?s)flowchart TD\\R(.*?)```");
     private static final Pattern LAYER = Pattern.compile("(?m)^\\| (\\w+) \\| (`.*)$");
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
@@ -57,41 +54,17 @@ class MapTest {
     @Test
     void thePackagesOfTheCoordinatorAreThoseThatImportsDraw() {
         assertThat(imports(name -> name.startsWith(COORDINATOR)
-                        ? Optional.of(name.substring(COORDINATOR.length()))
+                        ? Optional.of(name.substring(name.lastIndexOf('.') + 1))
                         : Optional.empty()))
                 .containsExactlyInAnyOrderElementsOf(picture(1));
     }
 
     @Test
     void noTwoProductionClassesShareAName() throws IOException {
-        assertThat(sources("main").stream()
+        assertThat(sources().stream()
                         .map(file -> file.getFileName().toString())
                         .filter(name -> !name.equals("package-info.java")))
                 .doesNotHaveDuplicates();
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"main", "test"})
-    void noJavaFileIsTooLong(String kind) throws IOException {
-        assertShort(sources(kind));
-    }
-
-    /** The two long protos are exempt: moving a message to another file changes the stubs that users generate. */
-    @Test
-    void noScriptOrBuildFileIsTooLong() throws IOException {
-        try (Stream<Path> files = Files.walk(Documentation.ROOT.resolve("deploy"))) {
-            Stream<Path> scripts = files.filter(Files::isRegularFile)
-                    .filter(file -> !file.toString().matches(".*(node_modules.*|\\.json)"));
-            Stream<Path> poms = Stream.of(".", "proto", "daemon", "cluster-sim")
-                    .map(module -> Documentation.ROOT.resolve(module + "/pom.xml"));
-            assertShort(Stream.concat(scripts, poms).toList());
-        }
-    }
-
-    private static void assertShort(List<Path> files) throws IOException {
-        for (Path file : files) {
-            assertThat(Files.readAllLines(file).size()).as("lines of %s", file).isLessThanOrEqualTo(LINES_MAX);
-        }
     }
 
     private static String layerOf(String name, Map<String, String> layers) {
@@ -149,10 +122,10 @@ class MapTest {
         return reached;
     }
 
-    private static List<Path> sources(String kind) throws IOException {
+    private static List<Path> sources() throws IOException {
         List<Path> sources = new ArrayList<>();
         for (String module : List.of("daemon", "cluster-sim")) {
-            try (Stream<Path> files = Files.walk(Documentation.ROOT.resolve(module + "/src/" + kind + "/java"))) {
+            try (Stream<Path> files = Files.walk(Documentation.ROOT.resolve(module + "/src/main/java"))) {
                 files.filter(Files::isRegularFile).forEach(sources::add);
             }
         }

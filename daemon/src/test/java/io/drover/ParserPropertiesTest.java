@@ -4,7 +4,7 @@ import static io.drover.DamagedText.passesOrIsRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import io.drover.backup.BackupFile;
+import io.drover.api.backup.BackupFile;
 import io.drover.cli.client.AgentAddress;
 import io.drover.cli.client.YamlFile;
 import io.drover.cli.shell.CommandException;

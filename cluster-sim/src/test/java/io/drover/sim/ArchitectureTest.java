@@ -29,10 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Holds the walls of the laboratory, as docs/develop.md draws them. Rooms that are not built yet are on the plan
- * already: their rules hold from their first class.
- */
+/** Checks which package may import which, and what deciding code may not touch. docs/develop.md has the map. */
 @Tag("structure")
 class ArchitectureTest {
     private static final JavaClasses PRODUCTION = new ClassFileImporter()
@@ -59,21 +56,21 @@ class ArchitectureTest {
         CompletableFuture.class, CompletionException.class, CompletionStage.class, TimeoutException.class
     };
 
-    /** Each room, and the other rooms of the laboratory that it may know. */
-    static Stream<Arguments> rooms() {
+    /** Each package, and the other packages of this module that it may import. */
+    static Stream<Arguments> packages() {
         return Stream.of(
-                room("kernel.."),
-                room("world..", "kernel.."),
-                room("shell..", "world..", "kernel.."),
-                room("checks..", "shell..", "world..", "kernel.."),
-                room("scenario..", "checks..", "shell..", "world..", "kernel.."),
-                room("fuzz..", "scenario..", "checks..", "shell..", "world..", "kernel.."),
-                room("model.."),
-                room("client.."),
-                room("lab..", "client..", "scenario..", "checks..", "shell..", "world..", "kernel.."),
-                room("hyperv.."),
-                room("plan.."),
-                room(
+                imports("kernel.."),
+                imports("world..", "kernel.."),
+                imports("shell..", "world..", "kernel.."),
+                imports("checks..", "shell..", "world..", "kernel.."),
+                imports("scenario..", "checks..", "shell..", "world..", "kernel.."),
+                imports("fuzz..", "scenario..", "checks..", "shell..", "world..", "kernel.."),
+                imports("model.."),
+                imports("client.."),
+                imports("lab..", "client..", "scenario..", "checks..", "shell..", "world..", "kernel.."),
+                imports("hyperv.."),
+                imports("plan.."),
+                imports(
                         "bench..",
                         "lab..",
                         "client..",
@@ -87,15 +84,15 @@ class ArchitectureTest {
                         "kernel.."));
     }
 
-    @ParameterizedTest(name = "{0} knows only {1}")
-    @MethodSource("rooms")
-    void roomKnowsOnlyItsNeighbours(String room, List<String> neighbours) {
-        String[] known = Stream.concat(Stream.of(room), neighbours.stream())
+    @ParameterizedTest(name = "{0} imports only {1}")
+    @MethodSource("packages")
+    void aPackageImportsOnlyWhatItMay(String name, List<String> allowed) {
+        String[] known = Stream.concat(Stream.of(name), allowed.stream())
                 .map(ArchitectureTest::inSim)
                 .toArray(String[]::new);
         classes()
                 .that()
-                .resideInAPackage(inSim(room))
+                .resideInAPackage(inSim(name))
                 .should()
                 .onlyDependOnClassesThat(
                         resideOutsideOfPackages("io.drover.sim..").or(resideInAnyPackage(known)))
@@ -104,19 +101,19 @@ class ArchitectureTest {
     }
 
     @Test
-    void everyRoomIsOnThePlan() {
-        String[] known = rooms().map(each -> inSim((String) each.get()[0])).toArray(String[]::new);
+    void everyPackageHasItsRule() {
+        String[] known = packages().map(each -> inSim((String) each.get()[0])).toArray(String[]::new);
         assertThat(PRODUCTION.stream()
                         .filter(not(resideInAnyPackage(known)))
-                        // The entrance itself.
+                        // The commands.
                         .filter(each -> !each.getPackageName().equals("io.drover.sim"))
                         .map(JavaClass::getName))
-                .as("classes in rooms that this test does not know: say there what they may depend on")
+                .as("classes in packages that this test does not know: say there what they may depend on")
                 .isEmpty();
     }
 
     @Test
-    void roomsHaveNoCycles() {
+    void packagesHaveNoCycles() {
         slices().matching("io.drover.sim.(*)..")
                 .should()
                 .beFreeOfCycles()
@@ -169,7 +166,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyTheEntranceEndsTheProcess() {
+    void onlyMainClassesEndTheProcess() {
         noClasses()
                 .that()
                 .resideOutsideOfPackage("io.drover.sim")
@@ -201,11 +198,11 @@ class ArchitectureTest {
                 .isEmpty();
     }
 
-    private static Arguments room(String name, String... neighbours) {
-        return Arguments.of(name, List.of(neighbours));
+    private static Arguments imports(String name, String... allowed) {
+        return Arguments.of(name, List.of(allowed));
     }
 
-    private static String inSim(String room) {
-        return "io.drover.sim." + room;
+    private static String inSim(String name) {
+        return "io.drover.sim." + name;
     }
 }

@@ -1,6 +1,6 @@
 package io.drover.api;
 
-import io.drover.engine.coordinator.scheduling.SpareRoom;
+import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
 import io.drover.engine.coordinator.status.QuorumView;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.FailureImpact;

@@ -1,7 +1,7 @@
 package io.drover.api;
 
 import io.drover.engine.coordinator.requests.Request;
-import io.drover.engine.coordinator.scheduling.Plan;
+import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.proto.v1.ExplainVmResponse;

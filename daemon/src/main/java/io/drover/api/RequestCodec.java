@@ -7,7 +7,7 @@ import io.drover.coordination.codec.StorageCodec;
 import io.drover.coordination.codec.Times;
 import io.drover.coordination.codec.VmCodec;
 import io.drover.engine.coordinator.requests.Request;
-import io.drover.engine.coordinator.scheduling.Plan;
+import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.model.AffinityRule;
 import io.drover.model.DesiredState;
 import io.drover.model.FailbackMode;

@@ -1,7 +1,7 @@
 package io.drover.cli;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.drover.backup.BackupFile;
+import io.drover.api.backup.BackupFile;
 import io.drover.cli.client.ClusterClient;
 import io.drover.cli.output.Quantities;
 import io.drover.cli.shell.CommandException;

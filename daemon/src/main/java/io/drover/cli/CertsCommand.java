@@ -8,7 +8,7 @@ import io.drover.cli.output.Table;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.Durations;
 import io.drover.cli.shell.ExitCode;
-import io.drover.files.PrivateFiles;
+import io.drover.platform.files.PrivateFiles;
 import io.drover.proto.v1.CertificateStatus;
 import io.drover.proto.v1.IssueCertificateRequest;
 import io.drover.proto.v1.IssueCertificateResponse;

@@ -6,7 +6,7 @@ import io.drover.cli.client.ClusterClient;
 import io.drover.cli.setup.LeaveMarks;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
-import io.drover.files.PrivateFiles;
+import io.drover.platform.files.PrivateFiles;
 import io.drover.proto.v1.NodeStatus;
 import io.drover.tls.AccessRole;
 import io.drover.tls.CertificateLedger;

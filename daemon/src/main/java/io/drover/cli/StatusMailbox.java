@@ -6,7 +6,7 @@ import io.drover.cli.output.Format;
 import io.drover.cli.output.Printer;
 import io.drover.cli.shell.ExitCode;
 import io.drover.cli.shell.Surroundings;
-import io.drover.files.PrivateFiles;
+import io.drover.platform.files.PrivateFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.drover.config;
 
-import io.drover.files.YamlText;
 import io.drover.model.text.SizeText;
+import io.drover.platform.files.YamlText;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

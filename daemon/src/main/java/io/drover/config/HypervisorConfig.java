@@ -1,6 +1,5 @@
 package io.drover.config;
 
-import io.drover.hostsetup.WantedSettings;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

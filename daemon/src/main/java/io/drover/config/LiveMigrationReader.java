@@ -1,9 +1,7 @@
 package io.drover.config;
 
-import io.drover.hostsetup.MigrationNetwork;
-import io.drover.hostsetup.MigrationSettings.Authentication;
-import io.drover.hostsetup.MigrationSettings.Performance;
-import io.drover.hostsetup.WantedSettings;
+import io.drover.config.MigrationSettings.Authentication;
+import io.drover.config.MigrationSettings.Performance;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

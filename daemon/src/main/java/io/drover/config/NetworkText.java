@@ -1,7 +1,5 @@
 package io.drover.config;
 
-import io.drover.hostsetup.MigrationNetwork;
-
 /** A migration network as text: {@code SUBNET} or {@code SUBNET=PRIORITY}. */
 public final class NetworkText {
     /** Describes the syntax, for error messages. */

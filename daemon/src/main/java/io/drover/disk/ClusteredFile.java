@@ -1,7 +1,7 @@
 package io.drover.disk;
 
-import io.drover.files.SharedFiles;
 import io.drover.model.VmId;
+import io.drover.platform.files.SharedFiles;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;

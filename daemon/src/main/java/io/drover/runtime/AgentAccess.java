@@ -40,6 +40,7 @@ import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.VmStatus;
 import io.drover.proto.v1.WatchOperationResponse;
+import io.drover.runtime.process.EventLoop;
 import io.grpc.Channel;
 import java.time.Duration;
 import java.time.Instant;

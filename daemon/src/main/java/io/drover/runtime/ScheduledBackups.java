@@ -1,8 +1,8 @@
 package io.drover.runtime;
 
 import io.drover.api.ClusterServiceServer;
-import io.drover.backup.BackupFile;
-import io.drover.backup.BackupFolder;
+import io.drover.api.backup.BackupFile;
+import io.drover.api.backup.BackupFolder;
 import io.drover.model.ProblemException;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
@@ -11,6 +11,8 @@ import io.drover.proto.v1.Backup;
 import io.drover.proto.v1.GetConfigRequest;
 import io.drover.proto.v1.GetStatusRequest;
 import io.drover.proto.v1.GetStatusResponse;
+import io.drover.runtime.process.EventLoop;
+import io.drover.runtime.process.Reasons;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -12,6 +12,7 @@ import io.drover.model.Severity;
 import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
+import io.drover.runtime.process.Reasons;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

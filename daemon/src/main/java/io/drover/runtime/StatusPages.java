@@ -17,6 +17,7 @@ import io.drover.proto.v1.GetStatusRequest;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.ListEventsRequest;
 import io.drover.proto.v1.ListOperationsRequest;
+import io.drover.runtime.process.EventLoop;
 import io.drover.tls.NodeTls;
 import io.drover.transport.Channels;
 import io.grpc.Channel;

@@ -1,6 +1,6 @@
 package io.drover.tls;
 
-import io.drover.files.SharedFiles;
+import io.drover.platform.files.SharedFiles;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.drover.tls;
 
-import io.drover.files.PrivateFiles;
+import io.drover.platform.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.security.cert.X509Certificate;

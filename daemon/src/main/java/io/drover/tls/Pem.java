@@ -1,6 +1,6 @@
 package io.drover.tls;
 
-import io.drover.files.SharedFiles;
+import io.drover.platform.files.SharedFiles;
 import io.grpc.util.CertificateUtils;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.drover.api.ClusterAccess.Submitted;
 import io.drover.engine.coordinator.requests.Request;
-import io.drover.engine.coordinator.scheduling.Plan;
+import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.Problem;

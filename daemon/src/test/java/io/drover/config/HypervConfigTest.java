@@ -3,11 +3,9 @@ package io.drover.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.drover.config.MigrationSettings.Authentication;
+import io.drover.config.MigrationSettings.Performance;
 import io.drover.config.ProbeConfig.Check;
-import io.drover.hostsetup.MigrationNetwork;
-import io.drover.hostsetup.MigrationSettings.Authentication;
-import io.drover.hostsetup.MigrationSettings.Performance;
-import io.drover.hostsetup.WantedSettings;
 import io.drover.model.HealthLevel;
 import io.drover.model.HostAspect;
 import java.io.IOException;

@@ -8,6 +8,7 @@ import io.drover.disk.BootMark;
 import io.drover.disk.NodeDisk;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.runtime.guard.GuardProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

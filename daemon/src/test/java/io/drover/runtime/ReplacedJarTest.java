@@ -14,6 +14,8 @@ import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import io.drover.node.guard.GuardPage;
 import io.drover.node.port.VoterCalls;
+import io.drover.runtime.guard.CodeInMemory;
+import io.drover.runtime.guard.GuardProcess;
 import io.drover.transport.Channels;
 import io.drover.transport.lease.LeaseClient;
 import java.io.File;

@@ -3,6 +3,8 @@ package io.drover.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.drover.runtime.process.EventLoop;
+import io.drover.runtime.process.Workers;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.CompletionStage;

@@ -1,9 +1,9 @@
 package io.drover.sim.plan;
 
-import io.drover.files.YamlText;
 import io.drover.model.NodeId;
 import io.drover.model.Rack;
 import io.drover.model.text.Words;
+import io.drover.platform.files.YamlText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Prints scenario results. */
 public final class ResultPrinter {
@@ -96,7 +97,7 @@ public final class ResultPrinter {
         tree.put(
                 "refused",
                 result.refused().stream()
-                        .map(refused -> Map.of("command", refused.command(), "why", refused.refusal()))
+                        .map(refused -> new TreeMap<>(Map.of("command", refused.command(), "why", refused.refusal())))
                         .toList());
         tree.put("broken", result.broken());
         if (result.fingerprint() != Result.UNREPEATABLE) {

@@ -2,11 +2,11 @@ package io.drover.sim.hypervadapter;
 
 import io.drover.config.HypervisorConfig;
 import io.drover.config.HypervisorConfig.Hyperv.Login;
+import io.drover.hyperv.HypervHypervisor;
+import io.drover.hyperv.wsman.CimException;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.hypervisor.hyperv.HypervHypervisor;
 import io.drover.sim.hyperv.EmulatedHosts;
-import io.drover.wsman.CimException;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.net.URI;

@@ -7,10 +7,10 @@ import static io.drover.sim.hypervadapter.TwoHosts.to;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.drover.hyperv.HypervHypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.StorageRecord;
-import io.drover.hypervisor.hyperv.HypervHypervisor;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.sim.hyperv.EmulatedHosts;

@@ -7,12 +7,12 @@ import static io.drover.sim.hypervadapter.TwoHosts.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.drover.hyperv.HypervHypervisor;
 import io.drover.hypervisor.GuestSpecs;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.LiveMigration;
 import io.drover.hypervisor.SendOptions;
 import io.drover.hypervisor.SendRecord;
-import io.drover.hypervisor.hyperv.HypervHypervisor;
 import io.drover.model.DiskSpec;
 import io.drover.model.GuestState;
 import io.drover.model.VmSpec;

@@ -1,13 +1,13 @@
 package io.drover.sim.hypervadapter;
 
 import io.drover.config.HypervisorConfig;
-import io.drover.hostsetup.WantedSettings;
+import io.drover.config.WantedSettings;
+import io.drover.hyperv.wsman.WsmanAuthentication;
+import io.drover.hyperv.wsman.WsmanLimits;
+import io.drover.hyperv.wsman.WsmanSettings;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import io.drover.sim.hyperv.EmulatedHosts;
-import io.drover.wsman.WsmanAuthentication;
-import io.drover.wsman.WsmanLimits;
-import io.drover.wsman.WsmanSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.drover.config.HypervisorConfig;
 import io.drover.config.HypervisorConfig.Hyperv.Login;
-import io.drover.hostsetup.WantedSettings;
+import io.drover.config.WantedSettings;
+import io.drover.hyperv.HypervHypervisor;
+import io.drover.hyperv.wsman.CimException;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.hypervisor.hyperv.HypervHypervisor;
 import io.drover.sim.hyperv.EmulatedHosts;
-import io.drover.wsman.CimException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

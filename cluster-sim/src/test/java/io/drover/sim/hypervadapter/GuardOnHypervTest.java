@@ -3,11 +3,11 @@ package io.drover.sim.hypervadapter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.disk.ClusteredFile;
-import io.drover.guard.PortRestraint;
+import io.drover.hyperv.wsman.WsmanSession;
 import io.drover.model.VmId;
+import io.drover.runtime.guard.PortRestraint;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.EmulatedHostsSettings;
-import io.drover.wsman.WsmanSession;
 import java.nio.file.Path;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;

@@ -6,12 +6,12 @@ import static io.drover.sim.hypervadapter.TwoHosts.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.drover.hostsetup.MigrationSettings.Authentication;
-import io.drover.hostsetup.MigrationSettings.Performance;
-import io.drover.hostsetup.WantedSettings;
+import io.drover.config.MigrationSettings.Authentication;
+import io.drover.config.MigrationSettings.Performance;
+import io.drover.config.WantedSettings;
+import io.drover.hyperv.HypervHypervisor;
 import io.drover.hypervisor.HostFinding;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.hypervisor.hyperv.HypervHypervisor;
 import io.drover.model.HealthLevel;
 import io.drover.model.HostAspect;
 import io.drover.model.VmId;

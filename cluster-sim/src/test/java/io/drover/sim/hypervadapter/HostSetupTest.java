@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.drover.cli.FakeCluster;
+import io.drover.hyperv.wsman.CimSession;
+import io.drover.hyperv.wsman.WsmanSession;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.VmStatus;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hypervadapter.DroverCommand.Ended;
-import io.drover.wsman.CimSession;
-import io.drover.wsman.WsmanSession;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

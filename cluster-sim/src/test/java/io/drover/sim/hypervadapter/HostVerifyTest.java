@@ -3,7 +3,12 @@ package io.drover.sim.hypervadapter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.drover.hypervisor.hyperv.HypervProblem;
+import io.drover.hyperv.HypervProblem;
+import io.drover.hyperv.wsman.CimInvocation;
+import io.drover.hyperv.wsman.CimNamespace;
+import io.drover.hyperv.wsman.CimSession;
+import io.drover.hyperv.wsman.InstanceText;
+import io.drover.hyperv.wsman.WsmanSession;
 import io.drover.model.VmId;
 import io.drover.proto.v1.HostAccess;
 import io.drover.proto.v1.HostFinding;
@@ -15,11 +20,6 @@ import io.drover.sim.hyperv.EmulatedHostsSettings;
 import io.drover.sim.hyperv.host.NextFailures.Work;
 import io.drover.sim.hyperv.host.VmTemplate;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
-import io.drover.wsman.CimInvocation;
-import io.drover.wsman.CimNamespace;
-import io.drover.wsman.CimSession;
-import io.drover.wsman.InstanceText;
-import io.drover.wsman.WsmanSession;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -229,7 +229,7 @@ class HostVerifyTest {
     private void disconnect() {
         try (CimSession session = WsmanSession.of(Emulated.settings(hosts, "HV1"))) {
             String id = session.enumerate(
-                            io.drover.wsman.CimQuery.of(
+                            io.drover.hyperv.wsman.CimQuery.of(
                                     CimNamespace.VIRTUALIZATION,
                                     "SELECT * FROM Msvm_EthernetPortAllocationSettingData WHERE InstanceID LIKE 'Microsoft:"
                                             + GUID + "%'"),

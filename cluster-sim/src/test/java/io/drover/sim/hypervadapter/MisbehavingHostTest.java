@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
+import io.drover.hyperv.HypervHypervisor;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.LiveMigration;
 import io.drover.hypervisor.SendOptions;
 import io.drover.hypervisor.SendRecord;
-import io.drover.hypervisor.hyperv.HypervHypervisor;
 import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;

@@ -7,11 +7,11 @@ import static io.drover.sim.hypervadapter.TwoHosts.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.drover.hyperv.HypervProblem;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.LiveMigration;
 import io.drover.hypervisor.SendRecord;
-import io.drover.hypervisor.hyperv.HypervProblem;
 import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
 import io.drover.model.VmId;

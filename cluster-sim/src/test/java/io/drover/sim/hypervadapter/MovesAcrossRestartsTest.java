@@ -7,10 +7,10 @@ import static io.drover.sim.hypervadapter.TwoHosts.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.drover.hyperv.HypervHypervisor;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.LiveMigration;
 import io.drover.hypervisor.SendRecord;
-import io.drover.hypervisor.hyperv.HypervHypervisor;
 import io.drover.model.GuestState;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import org.junit.jupiter.api.Tag;

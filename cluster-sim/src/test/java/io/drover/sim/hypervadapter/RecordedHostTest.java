@@ -3,10 +3,10 @@ package io.drover.sim.hypervadapter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.config.HypervisorConfig;
-import io.drover.hostsetup.MigrationSettings;
+import io.drover.config.MigrationSettings;
+import io.drover.hyperv.HostAdministration;
+import io.drover.hyperv.HypervHypervisor;
 import io.drover.hypervisor.HostFacts;
-import io.drover.hypervisor.hyperv.HostAdministration;
-import io.drover.hypervisor.hyperv.HypervHypervisor;
 import io.drover.model.GuestStatus;
 import io.drover.proto.v1.HostAccess;
 import io.drover.proto.v1.SmokeTestRequest;

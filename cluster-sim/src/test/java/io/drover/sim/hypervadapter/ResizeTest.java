@@ -5,7 +5,7 @@ import static io.drover.sim.hypervadapter.TwoHosts.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.drover.hypervisor.hyperv.HypervHypervisor;
+import io.drover.hyperv.HypervHypervisor;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.VmSpec;

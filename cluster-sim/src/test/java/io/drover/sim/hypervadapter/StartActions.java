@@ -2,11 +2,11 @@ package io.drover.sim.hypervadapter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.wsman.CimInvocation;
-import io.drover.wsman.CimNamespace;
-import io.drover.wsman.CimReference;
-import io.drover.wsman.CimSession;
-import io.drover.wsman.InstanceText;
+import io.drover.hyperv.wsman.CimInvocation;
+import io.drover.hyperv.wsman.CimNamespace;
+import io.drover.hyperv.wsman.CimReference;
+import io.drover.hyperv.wsman.CimSession;
+import io.drover.hyperv.wsman.InstanceText;
 import java.time.Duration;
 
 /** Automatic start actions of VMs, set and read as somebody else than Drover would. */

@@ -1,8 +1,10 @@
 package io.drover.sim.hypervadapter;
 
+import io.drover.hyperv.HypervHypervisor;
+import io.drover.hyperv.wsman.CimSession;
+import io.drover.hyperv.wsman.WsmanSession;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.SendOptions;
-import io.drover.hypervisor.hyperv.HypervHypervisor;
 import io.drover.model.GuestState;
 import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
@@ -11,8 +13,6 @@ import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.EmulatedHostsSettings;
 import io.drover.sim.hyperv.host.Vm;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
-import io.drover.wsman.CimSession;
-import io.drover.wsman.WsmanSession;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package io.drover.sim.hypervadapter;
 
-import io.drover.wsman.CimIdentity;
-import io.drover.wsman.CimInstance;
-import io.drover.wsman.CimInvocation;
-import io.drover.wsman.CimQuery;
-import io.drover.wsman.CimReference;
-import io.drover.wsman.CimResult;
-import io.drover.wsman.CimSession;
+import io.drover.hyperv.wsman.CimIdentity;
+import io.drover.hyperv.wsman.CimInstance;
+import io.drover.hyperv.wsman.CimInvocation;
+import io.drover.hyperv.wsman.CimQuery;
+import io.drover.hyperv.wsman.CimReference;
+import io.drover.hyperv.wsman.CimResult;
+import io.drover.hyperv.wsman.CimSession;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

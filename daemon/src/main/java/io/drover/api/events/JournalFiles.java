@@ -1,7 +1,7 @@
 package io.drover.api.events;
 
-import io.drover.files.SharedFiles;
 import io.drover.model.Event;
+import io.drover.platform.files.SharedFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -2,8 +2,8 @@ package io.drover.api.notify;
 
 import io.drover.api.notify.FaultTracker.News;
 import io.drover.coordination.NoticeBoard;
-import io.drover.files.PrivateFiles;
 import io.drover.model.Fault;
+import io.drover.platform.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

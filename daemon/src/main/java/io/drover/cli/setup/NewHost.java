@@ -3,7 +3,7 @@ package io.drover.cli.setup;
 import io.drover.cli.client.AgentAddress;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
-import io.drover.files.PrivateFiles;
+import io.drover.platform.files.PrivateFiles;
 import io.drover.proto.v1.JoinResponse;
 import io.drover.proto.v1.ZooKeeperServer;
 import io.drover.tls.TlsFolder;

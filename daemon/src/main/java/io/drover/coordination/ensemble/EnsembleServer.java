@@ -1,7 +1,7 @@
 package io.drover.coordination.ensemble;
 
 import io.drover.config.ZooKeeperConfig.EmbeddedServer;
-import io.drover.files.PrivateFiles;
+import io.drover.platform.files.PrivateFiles;
 import io.drover.tls.NodeTls;
 import io.drover.tls.TlsMode;
 import java.io.IOException;

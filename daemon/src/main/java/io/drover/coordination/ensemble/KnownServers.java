@@ -1,7 +1,7 @@
 package io.drover.coordination.ensemble;
 
 import io.drover.coordination.zookeeper.ServerList;
-import io.drover.files.PrivateFiles;
+import io.drover.platform.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import io.drover.config.OwnName;
 import io.drover.config.ZooKeeperConfig.EmbeddedServer;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
 import io.drover.coordination.zookeeper.ServerList;
-import io.drover.files.PrivateFiles;
+import io.drover.platform.files.PrivateFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,8 +2,8 @@ package io.drover.hypervisor.qemu;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.drover.files.PrivateFiles;
 import io.drover.hypervisor.HypervisorException;
+import io.drover.platform.files.PrivateFiles;
 import io.drover.tls.CertifiedKey;
 import io.drover.tls.NodeTls;
 import io.drover.tls.Pem;

@@ -1,7 +1,6 @@
 package io.drover.hypervisor.qemu;
 
 import io.drover.config.HypervisorConfig;
-import io.drover.files.LogFile;
 import io.drover.hypervisor.Foresight;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
@@ -15,6 +14,7 @@ import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
+import io.drover.platform.files.LogFile;
 import io.drover.tls.NodeTls;
 import java.nio.file.Files;
 import java.nio.file.Path;

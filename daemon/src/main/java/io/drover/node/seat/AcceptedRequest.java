@@ -1,6 +1,6 @@
 package io.drover.node.seat;
 
-import io.drover.engine.coordinator.scheduling.Plan;
+import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.model.OperationId;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.drover.runtime.hostsetup;
 
-import io.drover.hostsetup.Finding;
-import io.drover.hostsetup.MigrationNetwork;
-import io.drover.hostsetup.MigrationSettings;
-import io.drover.hostsetup.SettingDifference;
-import io.drover.hostsetup.WantedSettings;
+import io.drover.config.MigrationNetwork;
+import io.drover.config.MigrationSettings;
+import io.drover.config.SettingDifference;
+import io.drover.config.WantedSettings;
+import io.drover.hyperv.setup.Finding;
 import io.drover.proto.v1.HostChange;
 import io.drover.proto.v1.HostChangeState;
 import io.drover.proto.v1.HostFinding;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.config.ZooKeeperConfig.ServerAddress;
-import io.drover.supervision.JavaCommand;
-import io.drover.supervision.Supervisor;
+import io.drover.platform.supervision.JavaCommand;
+import io.drover.platform.supervision.Supervisor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -36,7 +36,7 @@ import java.util.function.Predicate;
  * Applies proposals as the store would (all of one or nothing of it, only if the records are as the view had them), and
  * checks {@link Invariants} after each of them.
  */
-final class ClusterModel extends ClusterModelState {
+public final class ClusterModel extends ClusterModelState {
     final GuestFaultScript guestFaults = new GuestFaultScript();
     private final FakeCoordinatorShell shell = new FakeCoordinatorShell(this);
     private final Invariants invariants = new Invariants(this);
@@ -47,7 +47,7 @@ final class ClusterModel extends ClusterModelState {
     private int roundsOfMove = 2;
 
     /** Hosts of 64 GiB named hv1, hv2 and so on, all in contact, and a coordinator that has settled. */
-    static ClusterModel of(int hosts) {
+    public static ClusterModel of(int hosts) {
         ClusterModel cluster = new ClusterModel();
         for (int i = 1; i <= hosts; i++) {
             cluster.host("hv" + i, 64);
@@ -56,7 +56,7 @@ final class ClusterModel extends ClusterModelState {
     }
 
     /** The same, just created: nobody votes yet. */
-    static ClusterModel unfounded(int hosts) {
+    public static ClusterModel unfounded(int hosts) {
         ClusterModel cluster = new ClusterModel();
         cluster.isFounded = false;
         for (int i = 1; i <= hosts; i++) {
@@ -66,7 +66,7 @@ final class ClusterModel extends ClusterModelState {
     }
 
     /** Adds a host, or changes the memory of one that has no guests yet. */
-    ClusterModel host(String name, long gib) {
+    public ClusterModel host(String name, long gib) {
         NodeId id = new NodeId(name);
         hosts.put(id, new FakeHost(this, id, gib << 30));
         boolean isFounder = records.voters().version() == 0;
@@ -84,12 +84,12 @@ final class ClusterModel extends ClusterModelState {
     }
 
     /** A VM that runs on a host. */
-    ClusterModel running(String vm, String host, long gib) {
+    public ClusterModel running(String vm, String host, long gib) {
         return running(Specs.of(vm, gib), host);
     }
 
     /** A VM that runs on a host. */
-    ClusterModel running(VmSpec spec, String name) {
+    public ClusterModel running(VmSpec spec, String name) {
         FakeHost host = host(name);
         host.guest(spec.id().value(), GuestState.RUNNING, spec.memory() >> 30);
         records.vms()
@@ -103,83 +103,83 @@ final class ClusterModel extends ClusterModelState {
     }
 
     /** A VM that is off. */
-    ClusterModel off(VmSpec spec) {
+    public ClusterModel off(VmSpec spec) {
         records.vms().put(spec.id(), VmRecord.added(spec, DesiredState.OFF));
         return this;
     }
 
     /** Puts a record as it is. */
-    ClusterModel put(VmRecord vm) {
+    public ClusterModel put(VmRecord vm) {
         records.vms().put(vm.id(), vm);
         return this;
     }
 
     /** Puts a record as it is. */
-    ClusterModel put(NodeRecord node) {
+    public ClusterModel put(NodeRecord node) {
         records.nodes().put(node.id(), node);
         return this;
     }
 
     /** Puts a record as it is. */
-    ClusterModel put(Operation operation) {
+    public ClusterModel put(Operation operation) {
         records.operations().put(operation.id(), operation);
         return this;
     }
 
-    ClusterModel settings(ClusterSettings settings) {
+    public ClusterModel settings(ClusterSettings settings) {
         records.settings(settings);
         return this;
     }
 
-    ClusterModel moves(MoveScript script) {
+    public ClusterModel moves(MoveScript script) {
         this.moves = script;
         return this;
     }
 
     /** Moves take this many seconds. */
-    ClusterModel roundsOfMove(int rounds) {
+    public ClusterModel roundsOfMove(int rounds) {
         this.roundsOfMove = rounds;
         return this;
     }
 
     /** Proposals that are silently not stored. */
-    ClusterModel lose(Predicate<Proposal> lost) {
+    public ClusterModel lose(Predicate<Proposal> lost) {
         this.lost = lost;
         return this;
     }
 
     /** Happens between a coordinator's decision and its being stored. */
-    ClusterModel meanwhile(Runnable meanwhile) {
+    public ClusterModel meanwhile(Runnable meanwhile) {
         this.meanwhile = meanwhile;
         return this;
     }
 
     /** The guest does not listen when it is asked to shut down. */
-    ClusterModel deaf(String vm) {
+    public ClusterModel deaf(String vm) {
         guestFaults.deaf(vm);
         return this;
     }
 
     /** The guest's starts fail, or succeed again. */
-    ClusterModel unstartable(String vm, boolean fails) {
+    public ClusterModel unstartable(String vm, boolean fails) {
         guestFaults.unstartable(vm, fails);
         return this;
     }
 
     /** With another policy of what the cluster does by itself. */
-    ClusterModel failback(FailbackMode mode) {
+    public ClusterModel failback(FailbackMode mode) {
         FailoverPolicyBuilder next = FailoverPolicyBuilder.builder(settings().failover());
         return settings(settings().withFailover(next.failback(mode).build()));
     }
 
     /** With another policy of what becomes of VMs whose hosts shut down. */
-    ClusterModel shutdown(ShutdownPolicy policy) {
+    public ClusterModel shutdown(ShutdownPolicy policy) {
         FailoverPolicyBuilder next = FailoverPolicyBuilder.builder(settings().failover());
         return settings(settings().withFailover(next.shutdownPolicy(policy).build()));
     }
 
     /** Time passes until nothing is under way and nothing is decided for a while. */
-    ClusterModel quiet() {
+    public ClusterModel quiet() {
         int quiet = 0;
         for (int i = 0; i < 600 && quiet < 5; i++) {
             boolean open = operations().values().stream()
@@ -191,27 +191,27 @@ final class ClusterModel extends ClusterModelState {
     }
 
     /** The next so many starts of a guest on one host fail. */
-    ClusterModel startFails(String vm, String host, int times) {
+    public ClusterModel startFails(String vm, String host, int times) {
         guestFaults.startFails(vm, host, times);
         return this;
     }
 
     /** The guest cannot be stopped, or can be again. */
-    ClusterModel unstoppable(String vm, boolean fails) {
+    public ClusterModel unstoppable(String vm, boolean fails) {
         guestFaults.unstoppable(vm, fails);
         return this;
     }
 
-    MoveScript moves() {
+    public MoveScript moves() {
         return moves;
     }
 
-    int roundsOfMove() {
+    public int roundsOfMove() {
         return roundsOfMove;
     }
 
     /** An agent's write. */
-    void store(VmRecord next) {
+    public void store(VmRecord next) {
         invariants.change(records.vms().get(next.id()), next);
         records.vms().put(next.id(), next);
     }
@@ -230,43 +230,43 @@ final class ClusterModel extends ClusterModelState {
     }
 
     /** What this coordinator has found out so far, laid over what is stored and reported. */
-    ClusterView view() {
+    public ClusterView view() {
         found();
         return shell.view();
     }
 
     /** A record that a later version of Drover has written. */
-    ClusterModel unreadable(String path) {
+    public ClusterModel unreadable(String path) {
         shell.unreadable(path);
         return this;
     }
 
     /** Another coordinator takes over: it has the records, and has heard nobody yet. */
-    ClusterModel newCoordinator() {
+    public ClusterModel newCoordinator() {
         found();
         shell.takeOver();
         return this;
     }
 
     /** A host that has a fencing device, for the coordinators that follow. */
-    ClusterModel device(String name) {
+    public ClusterModel device(String name) {
         host(name).withDevice();
         shell.resetEvidence();
         return this;
     }
 
     /** Nodes that their fencing devices have switched off. */
-    List<NodeId> shot() {
+    public List<NodeId> shot() {
         return shell.shot();
     }
 
     /** The agents report. */
-    void hear() {
+    public void hear() {
         hosts.values().forEach(shell::hear);
     }
 
     /** One decision of the coordinator, and what is stored of it. */
-    List<Proposal> round() {
+    public List<Proposal> round() {
         ClusterView view = view();
         List<Proposal> proposals = Coordinator.decide(view);
         meanwhile.run();
@@ -277,7 +277,7 @@ final class ClusterModel extends ClusterModelState {
     }
 
     /** A second passes: the agents act and report, the coordinator decides. */
-    List<Proposal> tick() {
+    public List<Proposal> tick() {
         now = now.plusSeconds(1);
         found();
         shell.cutPower();
@@ -286,7 +286,7 @@ final class ClusterModel extends ClusterModelState {
         return round();
     }
 
-    ClusterModel ticks(int count) {
+    public ClusterModel ticks(int count) {
         for (int i = 0; i < count; i++) {
             tick();
         }
@@ -294,7 +294,7 @@ final class ClusterModel extends ClusterModelState {
     }
 
     /** Time passes until something is so; fails if it is not so in time. */
-    ClusterModel until(BooleanSupplier condition, Duration limit) {
+    public ClusterModel until(BooleanSupplier condition, Duration limit) {
         Instant end = now.plus(limit);
         while (!condition.getAsBoolean()) {
             if (!now.isBefore(end)) {
@@ -307,13 +307,13 @@ final class ClusterModel extends ClusterModelState {
     }
 
     /** Time passes until an operation has ended. */
-    Operation end(OperationId id) {
+    public Operation end(OperationId id) {
         until(() -> operation(id).state().isFinal(), Duration.ofMinutes(5));
         return operation(id);
     }
 
     /** Asks, and stores what is accepted. */
-    Verdict ask(Request request) {
+    public Verdict ask(Request request) {
         ClusterView view = view();
         Verdict verdict = Intake.answer(view, References.resolve(view, request));
         if (verdict instanceof Verdict.Accepted accepted) {
@@ -324,14 +324,14 @@ final class ClusterModel extends ClusterModelState {
     }
 
     /** Asks for something that becomes an operation. */
-    OperationId begin(Request request) {
+    public OperationId begin(Request request) {
         Verdict verdict = ask(request);
         assertThat(verdict).isInstanceOf(Verdict.Accepted.class);
         return ((Verdict.Accepted) verdict).operation().orElseThrow();
     }
 
     /** Asks for something that is refused and changes nothing. */
-    Problem refused(Request request) {
+    public Problem refused(Request request) {
         Verdict verdict = ask(request);
         assertThat(verdict).isInstanceOf(Verdict.Refused.class);
         return ((Verdict.Refused) verdict).problem();

@@ -22,91 +22,91 @@ import java.util.TreeMap;
 
 /** The hosts, records and clock of a {@link ClusterModel}, and the queries on them. */
 abstract class ClusterModelState {
-    static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
+    public static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
 
     final TreeMap<NodeId, FakeHost> hosts = new TreeMap<>();
     final Records records = new Records();
     final List<Reason> told = new ArrayList<>();
     private final List<VmId> copiesTurnedOff = new ArrayList<>();
-    Instant now = START;
+    public Instant now = START;
 
-    FakeHost host(String name) {
+    public FakeHost host(String name) {
         return host(new NodeId(name));
     }
 
-    FakeHost host(NodeId id) {
+    public FakeHost host(NodeId id) {
         return hosts.get(id);
     }
 
-    SortedMap<NodeId, FakeHost> hosts() {
+    public SortedMap<NodeId, FakeHost> hosts() {
         return Collections.unmodifiableSortedMap(hosts);
     }
 
-    NodeRecord node(String name) {
+    public NodeRecord node(String name) {
         return records.nodes().get(new NodeId(name));
     }
 
-    SortedMap<NodeId, NodeRecord> nodes() {
+    public SortedMap<NodeId, NodeRecord> nodes() {
         return Collections.unmodifiableSortedMap(records.nodes());
     }
 
-    SortedMap<VmId, VmRecord> vms() {
+    public SortedMap<VmId, VmRecord> vms() {
         return Collections.unmodifiableSortedMap(records.vms());
     }
 
-    SortedMap<OperationId, Operation> operations() {
+    public SortedMap<OperationId, Operation> operations() {
         return Collections.unmodifiableSortedMap(records.operations());
     }
 
-    Optional<VmRecord> vm(VmId vm) {
+    public Optional<VmRecord> vm(VmId vm) {
         return Optional.ofNullable(records.vms().get(vm));
     }
 
-    VmRecord vm(String vm) {
+    public VmRecord vm(String vm) {
         return records.vms().get(new VmId(vm));
     }
 
     /** The node that a VM's record names as its own. */
-    String nodeOf(String vm) {
+    public String nodeOf(String vm) {
         return vm(vm).phase().node().map(NodeId::value).orElse("nowhere");
     }
 
-    Operation operation(OperationId id) {
+    public Operation operation(OperationId id) {
         return records.operations().get(id);
     }
 
-    OperationStep step(OperationId id, String vm) {
+    public OperationStep step(OperationId id, String vm) {
         return records.operations().get(id).step(new VmId(vm)).orElseThrow();
     }
 
-    ClusterSettings settings() {
+    public ClusterSettings settings() {
         return records.settings();
     }
 
-    Instant now() {
+    public Instant now() {
         return now;
     }
 
     /** Reasons of everything that was stored, in order. */
-    List<String> told() {
+    public List<String> told() {
         return told.stream()
                 .map(reason -> reason.subject() + " " + reason.text())
                 .toList();
     }
 
-    List<Reason> reasons() {
+    public List<Reason> reasons() {
         return List.copyOf(told);
     }
 
     /** How many live moves have begun. */
-    long movesBegun() {
+    public long movesBegun() {
         return told().stream()
                 .filter(text -> text.contains(" moves live from "))
                 .count();
     }
 
     /** Guests that an agent found executing against the records. */
-    List<VmId> copiesTurnedOff() {
+    public List<VmId> copiesTurnedOff() {
         return List.copyOf(copiesTurnedOff);
     }
 
@@ -114,7 +114,7 @@ abstract class ClusterModelState {
         copiesTurnedOff.add(vm);
     }
 
-    void joinAgain(NodeId id) {
+    public void joinAgain(NodeId id) {
         records.nodes().compute(id, (key, record) -> record.joined());
     }
 
@@ -128,7 +128,7 @@ abstract class ClusterModelState {
                 .isPresent();
     }
 
-    VoterSet voters() {
+    public VoterSet voters() {
         return records.voters();
     }
 

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** A host with an agent that follows its records by {@link Duties}, and with a script instead of a hypervisor. */
-final class FakeHost {
+public final class FakeHost {
 
     private final ClusterModel cluster;
     private final NodeId id;
@@ -62,7 +62,7 @@ final class FakeHost {
         this.lease = new FakeLease(cluster, this);
     }
 
-    NodeId id() {
+    public NodeId id() {
         return id;
     }
 
@@ -71,7 +71,7 @@ final class FakeHost {
     }
 
     /** Whether it can reach the store, and the coordinator. */
-    boolean inContact() {
+    public boolean inContact() {
         return inContact && isUp() && !isCut;
     }
 
@@ -81,7 +81,7 @@ final class FakeHost {
     }
 
     /** In or out of contact with everybody, its voters included. */
-    FakeHost cut(boolean isCut) {
+    public FakeHost cut(boolean isCut) {
         this.isCut = isCut;
         return this;
     }
@@ -91,13 +91,13 @@ final class FakeHost {
     }
 
     /** Its processes stand still, but its guests do not, until the guard acts in the agent's place. */
-    FakeHost frozen(boolean isFrozen) {
+    public FakeHost frozen(boolean isFrozen) {
         this.isFrozen = isFrozen;
         return this;
     }
 
     /** Power fails: everything is gone but the disk. */
-    FakeHost powerOff() {
+    public FakeHost powerOff() {
         isPowered = false;
         guests.values().removeIf(state -> state == GuestState.INCOMING);
         guests.replaceAll((vm, state) -> GuestState.OFF);
@@ -106,7 +106,7 @@ final class FakeHost {
     }
 
     /** Power is back, and the agent joins anew. */
-    FakeHost powerOn() {
+    public FakeHost powerOn() {
         isPowered = true;
         isFrozen = false;
         restartAgent();
@@ -127,29 +127,29 @@ final class FakeHost {
         return hasDevice;
     }
 
-    FakeLease lease() {
+    public FakeLease lease() {
         return lease;
     }
 
     /** In or out of contact with the store and the coordinator; its guests go on. */
-    FakeHost inContact(boolean inContact) {
+    public FakeHost inContact(boolean inContact) {
         this.inContact = inContact;
         return this;
     }
 
-    FakeHost networks(String... networks) {
+    public FakeHost networks(String... networks) {
         this.networks = List.of(networks);
         return this;
     }
 
     /** Its agent asks for no VMs, for these reasons. */
-    FakeHost closedFor(String... why) {
+    public FakeHost closedFor(String... why) {
         this.closedFor = List.of(why);
         return this;
     }
 
     /** Its host shuts down, or does not after all. */
-    FakeHost leaving(boolean leaving) {
+    public FakeHost leaving(boolean leaving) {
         this.leaving = leaving;
         return this;
     }
@@ -159,42 +159,42 @@ final class FakeHost {
     }
 
     /** It has left: its record says so, and nothing executes there. */
-    void gone() {
+    public void gone() {
         powerOff();
         cluster.put(cluster.nodes().get(id).withFencing(FencingState.LEFT, "it left by itself"));
     }
 
     /** Its host is up again. */
-    void back() {
+    public void back() {
         leaving = false;
         powerOn();
     }
 
     /** Has one probe say this from its next report on. */
-    FakeHost health(HealthLevel level) {
+    public FakeHost health(HealthLevel level) {
         probes = List.of(new ProbeStatus("disk", level, "disk is at 99 %", ClusterModel.START));
         return this;
     }
 
-    Optional<GuestState> guest(String vm) {
+    public Optional<GuestState> guest(String vm) {
         return Optional.ofNullable(guests.get(new VmId(vm)));
     }
 
     /** What is wrong with a guest here. */
-    FakeHost complains(String vm, String text) {
+    public FakeHost complains(String vm, String text) {
         complaints.put(new VmId(vm), text);
         return this;
     }
 
     /** Puts a guest there as if somebody had done so by hand. */
-    FakeHost guest(String vm, GuestState state, long gib) {
+    public FakeHost guest(String vm, GuestState state, long gib) {
         guests.put(new VmId(vm), state);
         memoryOf.put(new VmId(vm), gib << 30);
         return this;
     }
 
     /** A guest that the lease does not hold, or does from now on. */
-    FakeHost listed(String vm, boolean isListed) {
+    public FakeHost listed(String vm, boolean isListed) {
         if (isListed) {
             unlisted.remove(new VmId(vm));
         } else {
@@ -204,31 +204,31 @@ final class FakeHost {
     }
 
     /** Takes a guest away. */
-    void forget(String vm) {
+    public void forget(String vm) {
         guests.remove(new VmId(vm));
     }
 
-    boolean isExecuting(VmId vm) {
+    public boolean isExecuting(VmId vm) {
         return guests.get(vm) == GuestState.RUNNING;
     }
 
-    boolean isExecutingAnything() {
+    public boolean isExecutingAnything() {
         return guests.containsValue(GuestState.RUNNING);
     }
 
-    long memoryHeld() {
+    public long memoryHeld() {
         return guests.entrySet().stream()
                 .filter(guest -> guest.getValue() != GuestState.OFF && guest.getValue() != GuestState.SAVED)
                 .mapToLong(guest -> memoryOf.get(guest.getKey()))
                 .sum();
     }
 
-    long memory() {
+    public long memory() {
         return memory;
     }
 
     /** The agent's process ends and another begins; the guests go on. */
-    void restartAgent() {
+    public void restartAgent() {
         incarnation++;
         agent.restarted();
         lease.restart(incarnation);
@@ -251,7 +251,7 @@ final class FakeHost {
     }
 
     /** Its agent has not read that the VM is not its own any more, and may start it. */
-    FakeHost mayStart(String vm, boolean may) {
+    public FakeHost mayStart(String vm, boolean may) {
         if (may) {
             toStart.add(new VmId(vm));
         } else {
@@ -261,39 +261,39 @@ final class FakeHost {
     }
 
     /** It remembers records of an epoch. */
-    void hasSeenEpoch(long epoch) {
+    public void hasSeenEpoch(long epoch) {
         highestEpoch = epoch;
     }
 
     /** The records that it went by first were lost. */
-    void remembersOtherRecords() {
+    public void remembersOtherRecords() {
         remembersOtherRecords = true;
     }
 
     /** It starts only so many VMs at a time, whatever it is given. */
-    FakeHost queuesStarts() {
+    public FakeHost queuesStarts() {
         queuesStarts = true;
         return this;
     }
 
     /** Its slots for starting are all taken, for ever: it claims nothing. */
-    void keepsSavedGuests() {
+    public void keepsSavedGuests() {
         keepsSavedGuests = true;
     }
 
-    void runsQemu() {
+    public void runsQemu() {
         transport = "qemu/tcp";
     }
 
-    void slow() {
+    public void slow() {
         agent.slow();
     }
 
-    void knowsLevel(int level) {
+    public void knowsLevel(int level) {
         featureLevel = level;
     }
 
-    NodeReport report() {
+    public NodeReport report() {
         List<GuestReport> said = guests.entrySet().stream()
                 .map(guest -> new GuestReport(
                         guest.getKey(),
@@ -337,7 +337,7 @@ final class FakeHost {
     }
 
     /** Runs the agent for one round. */
-    void act() {
+    public void act() {
         agent.act();
     }
 }

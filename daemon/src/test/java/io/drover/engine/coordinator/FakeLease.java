@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** A host's own lease and its voice in those of others. Requests take no time; its disk survives everything but a loss. */
-final class FakeLease {
+public final class FakeLease {
     private final ClusterModel cluster;
     private final FakeHost host;
     private VoterMemory disk = VoterMemory.EMPTY;
@@ -32,7 +32,7 @@ final class FakeLease {
     }
 
     /** Knows a set of voters since always. */
-    void learn(VoterSet voters) {
+    public void learn(VoterSet voters) {
         disk = disk.knowing(voters);
         voter = new LeaseVoter(
                 host.id(), terms(), disk, cluster.nanos() - Duration.ofHours(1).toNanos());
@@ -40,7 +40,7 @@ final class FakeLease {
     }
 
     /** Its process begins anew. */
-    void restart(long incarnation) {
+    public void restart(long incarnation) {
         voter = new LeaseVoter(host.id(), terms(), disk, cluster.nanos());
         joined(incarnation);
     }
@@ -50,20 +50,20 @@ final class FakeLease {
         holder = new LeaseHolder(incarnation, terms(), holder.voters());
     }
 
-    void loseDisk() {
+    public void loseDisk() {
         disk = VoterMemory.EMPTY;
     }
 
-    boolean isRevoked() {
+    public boolean isRevoked() {
         return holder.isRevoked();
     }
 
-    LeaseState state() {
+    public LeaseState state() {
         return holder.state(cluster.nanos());
     }
 
     /** Asks every voter that it can reach. */
-    void renew() {
+    public void renew() {
         if (host.inContact()) {
             holder.learned(cluster.voters());
         }
@@ -96,7 +96,7 @@ final class FakeLease {
         return voter.promiseEndsIn(node, cluster.nanos());
     }
 
-    boolean isRevoked(NodeId node, long incarnation) {
+    public boolean isRevoked(NodeId node, long incarnation) {
         return disk.isRevoked(node, incarnation);
     }
 
@@ -106,7 +106,7 @@ final class FakeLease {
         return isRefused ? 0 : disk.voters().version();
     }
 
-    VoterSet voters() {
+    public VoterSet voters() {
         return holder.voters();
     }
 
@@ -114,7 +114,7 @@ final class FakeLease {
         return holder.votersVersion();
     }
 
-    long votersVersion() {
+    public long votersVersion() {
         return voter.memory().voters().version();
     }
 

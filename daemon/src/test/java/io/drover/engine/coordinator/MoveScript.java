@@ -5,7 +5,7 @@ import io.drover.model.VmId;
 
 /** What becomes of a try to move a VM live. */
 @FunctionalInterface
-interface MoveScript {
+public interface MoveScript {
     /** How a try ends. */
     enum End {
         /** The guest arrives. */

@@ -9,34 +9,34 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** VMs for tests. */
-final class Specs {
+public final class Specs {
     private Specs() {}
 
-    static VmSpec of(String name, long gib) {
+    public static VmSpec of(String name, long gib) {
         return VmSpec.of(new VmId(name), gib << 30);
     }
 
-    static VmSpec priority(VmSpec spec, Priority priority) {
+    public static VmSpec priority(VmSpec spec, Priority priority) {
         return spec(spec, spec.networks(), priority, spec.preferredOwners(), spec.possibleOwners(), true, 3);
     }
 
-    static VmSpec networks(VmSpec spec, String... networks) {
+    public static VmSpec networks(VmSpec spec, String... networks) {
         return spec(spec, List.of(networks), spec.priority(), spec.preferredOwners(), spec.possibleOwners(), true, 3);
     }
 
-    static VmSpec prefers(VmSpec spec, String... owners) {
+    public static VmSpec prefers(VmSpec spec, String... owners) {
         return spec(spec, spec.networks(), spec.priority(), nodes(owners), spec.possibleOwners(), true, 3);
     }
 
-    static VmSpec onlyOn(VmSpec spec, String... owners) {
+    public static VmSpec onlyOn(VmSpec spec, String... owners) {
         return spec(spec, spec.networks(), spec.priority(), spec.preferredOwners(), nodes(owners), true, 3);
     }
 
-    static VmSpec fixed(VmSpec spec) {
+    public static VmSpec fixed(VmSpec spec) {
         return spec(spec, spec.networks(), spec.priority(), spec.preferredOwners(), spec.possibleOwners(), false, 3);
     }
 
-    static VmSpec maxRestarts(VmSpec spec, int restarts) {
+    public static VmSpec maxRestarts(VmSpec spec, int restarts) {
         return spec(
                 spec,
                 spec.networks(),
@@ -47,7 +47,7 @@ final class Specs {
                 restarts);
     }
 
-    static VmSpec limits(VmSpec spec, int restarts, int relocates) {
+    public static VmSpec limits(VmSpec spec, int restarts, int relocates) {
         return spec.withLimits(restarts, relocates);
     }
 

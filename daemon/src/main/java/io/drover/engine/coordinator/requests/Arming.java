@@ -3,7 +3,7 @@ package io.drover.engine.coordinator.requests;
 import io.drover.engine.coordinator.failover.SafeMode;
 import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.round.Round;
-import io.drover.engine.coordinator.scheduling.Plan;
+import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.ClusterSettings;
 import io.drover.model.FailoverPolicy;

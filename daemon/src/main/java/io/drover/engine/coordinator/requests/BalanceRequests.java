@@ -1,8 +1,8 @@
 package io.drover.engine.coordinator.requests;
 
 import io.drover.engine.coordinator.round.Round;
-import io.drover.engine.coordinator.scheduling.BalancePlanner;
-import io.drover.engine.coordinator.scheduling.Plan;
+import io.drover.engine.coordinator.scheduling.automatic.BalancePlanner;
+import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.model.BalanceMode;

@@ -3,7 +3,7 @@ package io.drover.engine.coordinator.requests;
 import io.drover.engine.coordinator.failover.VoterChoice;
 import io.drover.engine.coordinator.failover.Voters;
 import io.drover.engine.coordinator.round.Proposal;
-import io.drover.engine.coordinator.scheduling.Plan;
+import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;

@@ -1,11 +1,11 @@
 package io.drover.engine.coordinator.requests;
 
 import io.drover.engine.coordinator.round.Round;
-import io.drover.engine.coordinator.scheduling.Destinations;
-import io.drover.engine.coordinator.scheduling.MovePlanner;
-import io.drover.engine.coordinator.scheduling.MovePreview;
-import io.drover.engine.coordinator.scheduling.MoveSteps;
-import io.drover.engine.coordinator.scheduling.Plan;
+import io.drover.engine.coordinator.scheduling.automatic.MovePreview;
+import io.drover.engine.coordinator.scheduling.operations.MoveSteps;
+import io.drover.engine.coordinator.scheduling.targets.Destinations;
+import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
+import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;

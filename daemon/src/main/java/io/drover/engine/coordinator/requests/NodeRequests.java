@@ -2,10 +2,10 @@ package io.drover.engine.coordinator.requests;
 
 import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.engine.coordinator.round.Round;
-import io.drover.engine.coordinator.scheduling.MovePlanner;
-import io.drover.engine.coordinator.scheduling.MovePreview;
-import io.drover.engine.coordinator.scheduling.Plan;
-import io.drover.engine.coordinator.scheduling.Remedies;
+import io.drover.engine.coordinator.scheduling.automatic.MovePreview;
+import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
+import io.drover.engine.coordinator.scheduling.targets.Plan;
+import io.drover.engine.coordinator.scheduling.targets.Remedies;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;

@@ -4,7 +4,7 @@ import io.drover.engine.coordinator.failover.Fencing;
 import io.drover.engine.coordinator.failover.VoterChoice;
 import io.drover.engine.coordinator.failover.Voters;
 import io.drover.engine.coordinator.round.Round;
-import io.drover.engine.coordinator.scheduling.Plan;
+import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;

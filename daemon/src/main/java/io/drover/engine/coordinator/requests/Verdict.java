@@ -1,7 +1,7 @@
 package io.drover.engine.coordinator.requests;
 
 import io.drover.engine.coordinator.round.Proposal;
-import io.drover.engine.coordinator.scheduling.Plan;
+import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.model.OperationId;
 import io.drover.model.Problem;
 import java.util.Optional;

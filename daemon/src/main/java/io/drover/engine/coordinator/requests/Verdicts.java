@@ -1,10 +1,10 @@
 package io.drover.engine.coordinator.requests;
 
 import io.drover.engine.coordinator.round.Round;
-import io.drover.engine.coordinator.scheduling.JointPlan;
-import io.drover.engine.coordinator.scheduling.Plan;
-import io.drover.engine.coordinator.scheduling.SpareRoom;
-import io.drover.engine.coordinator.scheduling.StartOrder;
+import io.drover.engine.coordinator.scheduling.automatic.JointPlan;
+import io.drover.engine.coordinator.scheduling.targets.Plan;
+import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
+import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.FeatureLevel;
 import io.drover.model.NodeId;

@@ -1,11 +1,11 @@
 package io.drover.engine.coordinator.requests;
 
 import io.drover.engine.coordinator.round.Round;
-import io.drover.engine.coordinator.scheduling.Destinations;
-import io.drover.engine.coordinator.scheduling.Plan;
-import io.drover.engine.coordinator.scheduling.Remedies;
-import io.drover.engine.coordinator.scheduling.StartOrder;
-import io.drover.engine.coordinator.scheduling.Starts;
+import io.drover.engine.coordinator.scheduling.targets.Destinations;
+import io.drover.engine.coordinator.scheduling.targets.Plan;
+import io.drover.engine.coordinator.scheduling.targets.Remedies;
+import io.drover.engine.coordinator.scheduling.targets.StartOrder;
+import io.drover.engine.coordinator.scheduling.targets.Starts;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;

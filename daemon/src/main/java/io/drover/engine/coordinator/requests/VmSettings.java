@@ -2,7 +2,7 @@ package io.drover.engine.coordinator.requests;
 
 import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.round.Round;
-import io.drover.engine.coordinator.scheduling.Plan;
+import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.FailbackMode;
 import io.drover.model.NodeId;

@@ -1,8 +1,8 @@
 package io.drover.engine.coordinator.status;
 
 import io.drover.engine.coordinator.round.Round;
-import io.drover.engine.coordinator.scheduling.AutoMoves;
-import io.drover.engine.coordinator.scheduling.RuleRepair;
+import io.drover.engine.coordinator.scheduling.automatic.AutoMoves;
+import io.drover.engine.coordinator.scheduling.automatic.RuleRepair;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.placement.Affinity;
 import io.drover.engine.placement.Host;

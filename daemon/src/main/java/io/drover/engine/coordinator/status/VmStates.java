@@ -1,9 +1,9 @@
 package io.drover.engine.coordinator.status;
 
 import io.drover.engine.coordinator.round.Round;
-import io.drover.engine.coordinator.scheduling.OverdueMoves;
-import io.drover.engine.coordinator.scheduling.Starts;
-import io.drover.engine.coordinator.scheduling.WaitReasons;
+import io.drover.engine.coordinator.scheduling.operations.OverdueMoves;
+import io.drover.engine.coordinator.scheduling.targets.Starts;
+import io.drover.engine.coordinator.scheduling.targets.WaitReasons;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.FailureHistory;
 import io.drover.engine.coordinator.view.NodeStates;

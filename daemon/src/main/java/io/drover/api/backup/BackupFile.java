@@ -1,0 +1,109 @@
+package io.drover.api.backup;
+
+import com.google.protobuf.TextFormat;
+import io.drover.platform.files.PrivateFiles;
+import io.drover.platform.files.SharedFiles;
+import io.drover.proto.v1.Backup;
+import io.drover.proto.v1.DesiredState;
+import io.drover.proto.v1.DrainStatus;
+import io.drover.proto.v1.GetConfigResponse;
+import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.NodeState;
+import io.drover.proto.v1.NodeStatus;
+import io.drover.proto.v1.VmStatus;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.zip.CRC32C;
+
+/** A backup as text: a line with the format's version and a checksum, then Protocol Buffers' text format in ASCII. */
+public final class BackupFile {
+    private static final int VERSION = 1;
+    private static final Pattern HEADER =
+            Pattern.compile("[^#]{0,3}# Drover backup, format (\\d{1,9}), checksum (\\w+)\n");
+
+    /** Twice the size of 40,000 VMs with a few disks each. */
+    private static final long BYTES_MAX = 48L << 20;
+
+    private BackupFile() {}
+
+    /** Takes a backup from a coordinator's answers. */
+    public static Backup of(GetStatusResponse status, GetConfigResponse config) {
+        Backup.Builder backup = Backup.newBuilder().setCluster(status.getCluster());
+        for (NodeStatus node : status.getNodesList()) {
+            if (!node.getWitness()) {
+                backup.addNodes(node.getName());
+            }
+            if (isDrained(node)) {
+                backup.addPausedNodes(node.getName());
+            }
+        }
+        config.getSettingsList().stream()
+                .filter(setting -> !setting.getValue().equals(setting.getDefaultValue()))
+                .forEach(setting -> backup.putSettings(setting.getName(), setting.getValue()));
+        config.getRulesList().forEach(rule -> backup.addRules(rule.getRule()));
+        backup.addAllRacks(config.getRacksList());
+        for (VmStatus vm : status.getVmsList()) {
+            backup.addVms(vm.getSpec());
+            if (vm.getDesired() == DesiredState.DESIRED_STATE_OFF) {
+                backup.addStoppedVms(vm.getName());
+            }
+        }
+        return backup.build();
+    }
+
+    /** Returns whether the node was drained and not resumed. Its state alone does not say so while its host is off. */
+    public static boolean isDrained(NodeStatus node) {
+        return node.getState() == NodeState.NODE_STATE_PAUSED
+                || node.getDrainStatus() != DrainStatus.DRAIN_STATUS_NOT_INITIATED;
+    }
+
+    /** Replaces a file atomically, once the new one has been read back. */
+    public static void write(Path file, Backup backup) throws IOException {
+        String body = TextFormat.printer().printToString(backup);
+        Path next = file.resolveSibling(file.getFileName() + ".unchecked");
+        try {
+            PrivateFiles.write(
+                    next, "# Drover backup, format " + VERSION + ", checksum " + checksum(body) + "\n" + body);
+            if (!read(next).equals(backup)) {
+                throw new IOException("it does not read back as it was written");
+            }
+            SharedFiles.replace(next, file);
+        } finally {
+            Files.deleteIfExists(next);
+        }
+    }
+
+    /** Reads a file, whatever line ends or encoding a copy has given it. The message of a failure names the cause. */
+    public static Backup read(Path file) throws IOException {
+        if (!Files.isRegularFile(file) || Files.size(file) > BYTES_MAX) {
+            throw new IOException("it is not a file of at most 48 MiB");
+        }
+        String text = Files.readString(file, StandardCharsets.ISO_8859_1)
+                .replace("\0", "")
+                .lines()
+                .map(String::stripTrailing)
+                .collect(Collectors.joining("\n"));
+        Matcher header = HEADER.matcher(text);
+        if (!header.lookingAt()) {
+            throw new IOException("it does not begin with '# Drover backup'");
+        } else if (Integer.parseInt(header.group(1)) != VERSION) {
+            throw new IOException("it has format " + header.group(1) + ", which needs a newer Drover");
+        }
+        String body = text.substring(header.end());
+        if (!header.group(2).equals(checksum(body))) {
+            throw new IOException("it was cut off, damaged or edited: its checksum is now " + checksum(body));
+        }
+        return TextFormat.parse(body, Backup.class);
+    }
+
+    private static String checksum(String body) {
+        CRC32C sum = new CRC32C();
+        sum.update(body.strip().getBytes(StandardCharsets.US_ASCII));
+        return Long.toHexString(sum.getValue());
+    }
+}

@@ -1,0 +1,128 @@
+package io.drover.engine.coordinator.scheduling.automatic;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.targets.Destinations;
+import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.placement.Choice;
+import io.drover.engine.placement.Host;
+import io.drover.engine.placement.Party;
+import io.drover.engine.placement.Placement;
+import io.drover.engine.placement.PlanChecker;
+import io.drover.model.FailbackMode;
+import io.drover.model.HealthLevel;
+import io.drover.model.NodeId;
+import io.drover.model.NodeState;
+import io.drover.model.OperationKind;
+import io.drover.model.Phase;
+import io.drover.model.Topic;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Moves VMs to a more preferred owner as soon as one can take them, if their policy says so. A group moves together, to
+ * a node that suits it better overall. Each move lowers the sum of the ranks, so failback terminates.
+ */
+public final class Failback {
+    /** Delay before VMs return to an evacuated node. */
+    private static final Duration PAUSE = Evacuations.PAUSE;
+
+    private Failback() {}
+
+    /** Returns the VM's own failback mode, or the cluster's if the VM defers to it. */
+    static FailbackMode effective(ClusterView view, VmRecord vm) {
+        return vm.spec().failback() == FailbackMode.POLICY
+                ? view.settings().failover().failback()
+                : vm.spec().failback();
+    }
+
+    /** Starts as many moves as the free slots allow. */
+    public static void advance(Round round) {
+        if (NodeStates.isSettling(round.view()) || !round.isArmed()) {
+            return;
+        }
+        Set<VmId> seen = new HashSet<>();
+        for (VmRecord vm : round.vms().misplaced()) {
+            boolean wants = vm.phase() instanceof Phase.Placed placed
+                    && effective(round.view(), vm) == FailbackMode.IMMEDIATE
+                    && Placement.preferenceRank(vm.spec(), placed.owner()) > 0
+                    && !seen.contains(vm.id());
+            if (wants) {
+                seen.addAll(round.affinity().group(vm.id()));
+                consider(round, vm, ((Phase.Placed) vm.phase()).owner());
+            }
+        }
+    }
+
+    private static void consider(Round round, VmRecord vm, NodeId owner) {
+        List<VmRecord> members = new ArrayList<>();
+        for (VmId name : round.affinity().group(vm.id())) {
+            round.vm(name)
+                    .filter(member -> !(member.phase() instanceof Phase.Stopped))
+                    .ifPresent(members::add);
+        }
+        Party party = new Party(members.stream().map(VmRecord::spec).toList(), Set.of());
+        int rank = Placement.preferenceRank(party, owner);
+        List<NodeId> better = round.view().nodes().values().stream()
+                .filter(node -> Placement.preferenceRank(party, node.id()) < rank && isInviting(round, node))
+                .map(NodeView::id)
+                .sorted(Comparator.comparing((NodeId node) -> Placement.preferenceRank(party, node))
+                        .thenComparing(Comparator.naturalOrder()))
+                .toList();
+        boolean ready = !better.isEmpty()
+                && members.stream()
+                        .allMatch(member ->
+                                member.phase().node().equals(Optional.of(owner)) && AutoMoves.isSteady(round, member))
+                && !AutoMoves.rest(round, round.affinity().group(vm.id()));
+        if (ready) {
+            toFirst(round, members, owner, better);
+        }
+    }
+
+    private static void toFirst(Round round, List<VmRecord> members, NodeId owner, List<NodeId> better) {
+        List<Host> hosts = round.hosts();
+        VmRecord first = members.get(0);
+        Set<NodeId> barred = new HashSet<>();
+        members.forEach(member -> barred.addAll(AutoMoves.barred(round, member)));
+        List<NodeId> targets = new ArrayList<>(better);
+        // Try nodes that refused a member last.
+        targets.sort(Comparator.comparing(barred::contains));
+        for (NodeId target : targets) {
+            Choice choice = Destinations.toMove(round, hosts, first, owner, List.of(), Optional.of(target));
+            if (choice instanceof Choice.Chosen) {
+                List<PlanChecker.Move> moves = MovePlanner.inOrder(members).stream()
+                        .map(member -> new PlanChecker.Move(member.spec(), owner, target))
+                        .toList();
+                AutoMoves.begin(round, moves, Topic.MIGRATION, "it prefers that node to " + owner);
+                return;
+            }
+        }
+    }
+
+    /** Returns whether a node is healthy, accepts VMs, and was not just evacuated. */
+    private static boolean isInviting(Round round, NodeView node) {
+        return NodeStates.of(node, round.view()) == NodeState.UP
+                && node.health() == HealthLevel.HEALTHY
+                && NodeStates.closed(node, round.view()).isEmpty()
+                && round.operations().stream()
+                        .noneMatch(operation -> operation.kind() == OperationKind.EVACUATE
+                                && operation.node().equals(Optional.of(node.id()))
+                                && operation
+                                        .finishedAt()
+                                        .map(end -> Duration.between(
+                                                                end,
+                                                                round.view().now())
+                                                        .compareTo(PAUSE)
+                                                < 0)
+                                        .orElse(true));
+    }
+}

@@ -1,0 +1,206 @@
+package io.drover.engine.coordinator.scheduling.automatic;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.targets.Destinations;
+import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
+import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
+import io.drover.engine.coordinator.scheduling.targets.StartOrder;
+import io.drover.engine.coordinator.scheduling.targets.Starts;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.Reports;
+import io.drover.engine.placement.Demand;
+import io.drover.engine.placement.Host;
+import io.drover.engine.placement.Planner;
+import io.drover.engine.placement.Solution;
+import io.drover.model.DesiredState;
+import io.drover.model.GuestReport;
+import io.drover.model.NodeId;
+import io.drover.model.Operation;
+import io.drover.model.OperationKind;
+import io.drover.model.OperationStep;
+import io.drover.model.Phase;
+import io.drover.model.StepState;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Plans all VMs that wait to start or to leave a node together. While placing them one after the other finds room for
+ * all, it does nothing. Otherwise it reserves each VM's place for this round, and moves or shuts down other VMs to make
+ * room. Nothing of the plan is stored: every round plans anew, from the hosts as they will be when the current moves
+ * end.
+ */
+public final class JointPlan {
+
+    private JointPlan() {}
+
+    /** Reserves places and begins the moves that make room. */
+    public static void advance(Round round) {
+        if (NodeStates.isSettling(round.view())) {
+            return;
+        }
+        List<VmRecord> starting = round.vms().unsettled().stream()
+                .filter(vm -> Starts.isDue(round, vm))
+                .toList();
+        List<Operation> emptying = round.running().stream()
+                .filter(operation -> operation.emptiesNode() && !operation.cancelRequested())
+                .filter(operation -> !ShutdownRules.freezes(round, operation))
+                .map(operation -> MovePlanner.withLeavingVms(round, operation))
+                .toList();
+        if (starting.isEmpty() && emptying.isEmpty()) {
+            return;
+        }
+        List<Host> hosts = round.hosts();
+        List<Demand> leaving = new ArrayList<>();
+        emptying.forEach(operation -> leaving.addAll(leaving(round, hosts, operation)));
+        if (spreads(round, hosts, with(round, hosts, leaving, starting))) {
+            return;
+        }
+        List<VmRecord> ready = starting.stream()
+                .filter(vm -> Starts.isFree(round, vm) && !RuleRepair.movesGroupOf(round, vm.id()))
+                .toList();
+        List<Host> settled = settled(round, hosts);
+        Solution plan = RoomMaking.plan(round, settled, with(round, hosts, leaving, ready));
+        // A VM must not hold the room that one of its dependencies lacks: neither would ever start.
+        Set<VmId> left = plan.left().stream().map(demand -> demand.first().id()).collect(Collectors.toSet());
+        List<VmRecord> able = ready.stream()
+                .filter(vm -> Collections.disjoint(left, StartOrder.dependencies(round.view(), vm.spec())))
+                .toList();
+        carryOut(
+                round,
+                able.size() == ready.size()
+                        ? plan
+                        : RoomMaking.plan(round, settled, with(round, hosts, leaving, able)));
+    }
+
+    private static List<Demand> with(Round round, List<Host> hosts, List<Demand> leaving, List<VmRecord> starting) {
+        List<Demand> all = new ArrayList<>(leaving);
+        all.addAll(Demand.of(starting.stream().map(VmRecord::spec).toList(), hosts, round.affinity()));
+        return all;
+    }
+
+    private static void carryOut(Round round, Solution plan) {
+        RoomMaking.begin(round, plan);
+        for (Solution.Placed placed : plan.placed()) {
+            placed.demand().party().movers().forEach(vm -> round.reserve(vm.id(), placed.target()));
+        }
+        if (plan.shifts().isEmpty()) {
+            Preemptions.advance(round, plan);
+        }
+    }
+
+    /** Returns the plan for emptying one node, or empty if placing one VM after the other will do. */
+    static Optional<Solution> of(Round round, List<Host> hosts, Operation operation) {
+        List<Demand> demands = leaving(round, hosts, operation);
+        return spreads(round, hosts, demands) ? Optional.empty() : Optional.of(RoomMaking.plan(round, hosts, demands));
+    }
+
+    /** Returns whether other VMs would move or shut down for a VM that is to start and fits nowhere now. */
+    public static boolean makesRoom(Round round, VmSpec vm) {
+        List<Host> hosts = round.hosts();
+        Solution plan = RoomMaking.plan(round, hosts, Demand.of(List.of(vm), hosts, round.affinity()));
+        boolean preempts = plan.left().stream()
+                .anyMatch(demand -> Preemptions.find(round, demand, hosts).isPresent());
+        return !NodeStates.isSettling(round.view())
+                && (preempts || !plan.shifts().isEmpty());
+    }
+
+    private static boolean spreads(Round round, List<Host> hosts, List<Demand> demands) {
+        return new Planner(hosts, round.affinity(), node -> List.of(), 0)
+                .spread(demands)
+                .left()
+                .isEmpty();
+    }
+
+    /** Returns the demands of the VMs that still wait to leave an operation's node. */
+    private static List<Demand> leaving(Round round, List<Host> hosts, Operation operation) {
+        Map<VmId, OperationStep> waiting = new HashMap<>();
+        List<VmSpec> vms = new ArrayList<>();
+        for (OperationStep step : operation.steps()) {
+            round.vm(step.vm())
+                    .filter(vm -> step.state() == StepState.WAITING && vm.desired() == DesiredState.RUNNING)
+                    .filter(vm -> vm.phase() instanceof Phase.Placed placed
+                            && operation.node().equals(Optional.of(placed.owner())))
+                    // Another operation may have planned a place for it already.
+                    .filter(vm -> round.operationOn(vm.id())
+                            .filter(other -> !other.id().equals(operation.id()))
+                            .isEmpty())
+                    .ifPresent(vm -> {
+                        waiting.put(vm.id(), step);
+                        vms.add(vm.spec());
+                    });
+        }
+        List<Demand> demands = new ArrayList<>();
+        for (Demand demand : Demand.of(vms, hosts, round.affinity())) {
+            OperationStep step =
+                    Objects.requireNonNull(waiting.get(demand.first().id()));
+            demands.add(new Demand(
+                    demand.party(),
+                    Destinations.refusedBy(round, operation, step),
+                    operation.target().map(Set::of).orElse(demand.only())));
+        }
+        return demands;
+    }
+
+    /** Returns the hosts without the VMs that are leaving them, or have just left and are still in their reports. */
+    private static List<Host> settled(Round round, List<Host> hosts) {
+        Set<VmId> unsettled = new TreeSet<>();
+        round.vms().unsettled().forEach(vm -> unsettled.add(vm.id()));
+        round.running().stream()
+                .filter(operation -> operation.kind() == OperationKind.MIGRATE)
+                .flatMap(operation -> operation.steps().stream())
+                .forEach(step -> unsettled.add(step.vm()));
+        Map<NodeId, Set<VmId>> candidates = new HashMap<>();
+        for (VmId vm : unsettled) {
+            round.vm(vm)
+                    .flatMap(record -> record.phase().node())
+                    .ifPresent(node -> candidates
+                            .computeIfAbsent(node, unused -> new TreeSet<>())
+                            .add(vm));
+        }
+        List<Host> settled = new ArrayList<>();
+        for (Host host : hosts) {
+            Set<VmId> names = new TreeSet<>(candidates.getOrDefault(host.id(), Set.of()));
+            names.addAll(round.vms().node(host.id()).unplaced());
+            Host next = host;
+            for (VmId name : names) {
+                Optional<VmRecord> vm = round.vm(name).filter(record -> frees(round, record, host.id()));
+                next = vm.isPresent() ? next.without(vm.get().spec()) : next;
+            }
+            settled.add(next);
+        }
+        return settled;
+    }
+
+    private static boolean frees(Round round, VmRecord vm, NodeId node) {
+        if (Reports.guest(round.view(), vm.id(), node)
+                .filter(GuestReport::isInMemory)
+                .isEmpty()) {
+            return false;
+        }
+        if (vm.phase() instanceof Phase.Migrating migrating) {
+            return migrating.source().equals(node);
+        }
+        if (vm.phase() instanceof Phase.Placed placed && placed.owner().equals(node)) {
+            boolean isToMove = round.operationOn(vm.id())
+                    .filter(Operation::isForPlacement)
+                    .flatMap(operation -> operation.step(vm.id()))
+                    .filter(step -> step.source().equals(Optional.of(node)))
+                    .isPresent();
+            return isToMove || (vm.stopRequest().isPresent() && !vm.failed());
+        }
+        return vm.phase() instanceof Phase.Stopped
+                ? vm.desired() == DesiredState.RUNNING
+                : vm.lastMigration().filter(last -> last.source().equals(node)).isPresent();
+    }
+}

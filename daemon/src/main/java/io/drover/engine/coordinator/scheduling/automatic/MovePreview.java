@@ -1,0 +1,123 @@
+package io.drover.engine.coordinator.scheduling.automatic;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.operations.RestartSteps;
+import io.drover.engine.coordinator.scheduling.operations.StorageSteps;
+import io.drover.engine.coordinator.scheduling.targets.CheckedPlan;
+import io.drover.engine.coordinator.scheduling.targets.Links;
+import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
+import io.drover.engine.coordinator.scheduling.targets.Plan;
+import io.drover.engine.placement.Host;
+import io.drover.engine.placement.PlanChecker;
+import io.drover.engine.placement.Solution;
+import io.drover.model.MoveKind;
+import io.drover.model.NodeId;
+import io.drover.model.Operation;
+import io.drover.model.OperationStep;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Shows what a new operation would do, by the same choices that {@link MovePlanner} makes later. Single use. */
+public final class MovePreview {
+
+    private final Round round;
+    private final Operation operation;
+    private final List<Host> hosts;
+    private final Map<VmId, NodeId> reserved = new HashMap<>();
+    private final List<Plan.Move> moves = new ArrayList<>();
+    private final List<Plan.Blocked> blocked = new ArrayList<>();
+
+    private MovePreview(Round round, Operation operation) {
+        this.round = round;
+        this.operation = operation;
+        this.hosts = new ArrayList<>(round.hosts());
+    }
+
+    /** Returns the moves that make room, if any, and then those of the operation, each placed after those before it. */
+    public static Plan of(Round round, Operation asked) {
+        return new MovePreview(round, asked.emptiesNode() ? MovePlanner.withLeavingVms(round, asked) : asked).plan();
+    }
+
+    private Plan plan() {
+        for (OperationStep step : operation.steps()) {
+            NodeId source = step.source().orElseThrow();
+            if (!step.state().isFinal() && StorageSteps.isMeant(step, source, MovePlanner.wanted(operation, step))) {
+                String why = "it stays; " + step.storage().text();
+                return new Plan(List.of(new Plan.Move(step.vm(), step.kind(), source, source, 0, why)), List.of());
+            }
+        }
+        if (operation.emptiesNode()) {
+            change(operation.node().orElseThrow(), host -> host.closedFor("is being emptied"));
+            JointPlan.of(round, hosts, operation).ifPresent(this::follow);
+        }
+        // A VM without a place in a joint plan must not take another's.
+        operation.steps().stream()
+                .sorted(Comparator.comparing(step -> !reserved.containsKey(step.vm())))
+                .forEach(this::add);
+        return CheckedPlan.of(round, moves, blocked);
+    }
+
+    private void follow(Solution plan) {
+        for (Solution.Shift shift : plan.shifts()) {
+            PlanChecker.Move move = shift.move();
+            change(move.source(), host -> host.without(move.vm()));
+            change(move.target(), host -> host.with(move.vm()));
+            moves.add(new Plan.Move(
+                    move.vm().id(),
+                    MoveKind.LIVE,
+                    move.source(),
+                    move.target(),
+                    move.vm().memory(),
+                    shift.why()));
+        }
+        plan.placed()
+                .forEach(placed ->
+                        placed.demand().party().movers().forEach(vm -> reserved.put(vm.id(), placed.target())));
+    }
+
+    private void add(OperationStep step) {
+        if (step.state().isFinal()) {
+            blocked.add(new Plan.Blocked(step.vm(), step.message(), step.remedy()));
+            return;
+        }
+        VmRecord vm = round.vm(step.vm()).orElseThrow();
+        NodeId source = step.source().orElseThrow();
+        MovePlanner.Decision decision = MovePlanner.heldByGroup(round, operation, vm, source)
+                .orElseGet(() -> MovePlanner.choose(
+                        round, hosts, operation, step, source, Optional.ofNullable(reserved.get(vm.id()))));
+        if (decision instanceof MovePlanner.Target target) {
+            change(target.node(), host -> host.with(vm.spec()));
+            change(source, host -> host.leftBy(vm.spec()));
+            moves.add(new Plan.Move(
+                    vm.id(),
+                    step.kind(),
+                    source,
+                    target.node(),
+                    vm.spec().memory(),
+                    target.why() + warning(step, vm, source, target.node())));
+        } else if (decision instanceof MovePlanner.Blocked waits) {
+            blocked.add(new Plan.Blocked(vm.id(), waits.reason(), waits.remedy()));
+        }
+    }
+
+    private String warning(OperationStep step, VmRecord vm, NodeId source, NodeId target) {
+        if (step.kind() == MoveKind.LIVE) {
+            return Links.doubt(round.view(), vm, source, target)
+                    .map(doubt -> "; " + doubt)
+                    .orElse("");
+        }
+        boolean restarts = step.kind() == MoveKind.QUICK && !RestartSteps.isSaved(round, step);
+        return restarts ? "; it restarts, because a saved guest cannot leave " + source : "";
+    }
+
+    private void change(NodeId node, UnaryOperator<Host> change) {
+        hosts.replaceAll(host -> host.id().equals(node) ? change.apply(host) : host);
+    }
+}

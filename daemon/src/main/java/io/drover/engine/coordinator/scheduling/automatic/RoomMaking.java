@@ -1,0 +1,56 @@
+package io.drover.engine.coordinator.scheduling.automatic;
+
+import io.drover.engine.coordinator.round.OperationHistory;
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.placement.Demand;
+import io.drover.engine.placement.Host;
+import io.drover.engine.placement.Party;
+import io.drover.engine.placement.Planner;
+import io.drover.engine.placement.Solution;
+import io.drover.model.NodeId;
+import io.drover.model.Operation;
+import io.drover.model.Topic;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Moves running VMs aside for those that fit nowhere. */
+final class RoomMaking {
+    /** About 2 ms, because a full cluster repeats the plan in every round. See {@link Planner}. */
+    private static final long EFFORT = 200_000;
+
+    private RoomMaking() {}
+
+    /** Plans places for the demands, with the moves of running VMs that this takes. */
+    static Solution plan(Round round, List<Host> hosts, List<Demand> demands) {
+        Set<VmId> resting = new HashSet<>(AutoMoves.recentlyHandled(round));
+        demands.forEach(demand -> resting.add(demand.first().id()));
+        Function<NodeId, List<VmSpec>> movable = node -> round.vms().placedOn(node).stream()
+                .filter(vm -> round.isArmed() && !resting.contains(vm.id()) && AutoMoves.isSteady(round, vm))
+                .map(VmRecord::spec)
+                .toList();
+        return new Planner(hosts, round.affinity(), movable, EFFORT).plan(demands);
+    }
+
+    /** A move that has to wait for an earlier one is vetoed here, and planned again in a later round. */
+    static void begin(Round round, Solution plan) {
+        plan.shifts().forEach(shift -> AutoMoves.begin(round, List.of(shift.move()), Topic.MIGRATION, shift.why()));
+    }
+
+    /** Moves other VMs aside for running VMs that have to leave their nodes. The caller then moves those. */
+    static void clearWayFor(Round round, List<VmRecord> vms) {
+        List<Demand> demands = vms.stream()
+                .map(vm -> new Demand(Party.of(vm.spec()), vm.phase().nodes(), Set.of()))
+                .toList();
+        // Nothing reserves the room, so the last moves must have ended and be in the reports.
+        if (!demands.isEmpty()
+                && OperationHistory.movedAutomatically(round, Operation.IDLE_LIMIT)
+                        .isEmpty()) {
+            begin(round, plan(round, round.hosts(), demands));
+        }
+    }
+}

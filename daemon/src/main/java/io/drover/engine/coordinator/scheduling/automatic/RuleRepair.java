@@ -1,0 +1,205 @@
+package io.drover.engine.coordinator.scheduling.automatic;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
+import io.drover.engine.coordinator.scheduling.targets.StartWishes;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.placement.Affinity;
+import io.drover.engine.placement.Host;
+import io.drover.engine.placement.Repair;
+import io.drover.model.AffinityRule;
+import io.drover.model.DesiredState;
+import io.drover.model.NodeId;
+import io.drover.model.Operation;
+import io.drover.model.Phase;
+import io.drover.model.Priority;
+import io.drover.model.Racks;
+import io.drover.model.RuleScope;
+import io.drover.model.Topic;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Live-migrates VMs that violate an enforced rule or run on a node that may not own them. Each round reevaluates from
+ * scratch. Among VMs linked by rules, only one set moves at a time, so the next evaluation sees the result. No VM is
+ * ever stopped to satisfy a rule.
+ */
+public final class RuleRepair {
+    private RuleRepair() {}
+
+    /** Begins the next moves. */
+    public static void advance(Round round) {
+        if (NodeStates.isSettling(round.view()) || !round.isArmed()) {
+            return;
+        }
+        Set<VmId> concerned = concerned(round);
+        if (concerned.isEmpty()) {
+            return;
+        }
+        List<VmRecord> stuck = new ArrayList<>();
+        for (SortedSet<VmId> component : Repair.components(linked(round, concerned), round.affinity())) {
+            if (component.stream().anyMatch(concerned::contains) && !repair(round, round.hosts(), component)) {
+                component.stream()
+                        .filter(vm ->
+                                concerned.contains(vm) && !round.affinity().isGrouped(vm))
+                        .map(vm -> round.vm(vm).orElseThrow())
+                        .filter(vm -> AutoMoves.isSteady(round, vm))
+                        .min(Comparator.comparingLong(vm -> vm.spec().memory()))
+                        .ifPresent(stuck::add);
+            }
+        }
+        RoomMaking.clearWayFor(round, stuck);
+    }
+
+    /** Returns the VMs that need repair. Avoids building the host list, because there are usually none. */
+    private static Set<VmId> concerned(Round round) {
+        Set<VmId> found = new HashSet<>();
+        for (VmRecord vm : round.vms().misplaced()) {
+            if (vm.phase() instanceof Phase.Placed placed
+                    && !vm.spec().mayRunOn(placed.owner())
+                    && vm.desired() == DesiredState.RUNNING) {
+                found.add(vm.id());
+            }
+        }
+        if (round.affinity().isFree()) {
+            return found;
+        }
+        for (VmRecord vm : round.vms().unsettled()) {
+            boolean isNamed = round.affinity().isGrouped(vm.id())
+                    || round.affinity().paired().contains(vm.id());
+            if (isNamed && waits(round, vm)) {
+                found.add(vm.id());
+            }
+        }
+        for (AffinityRule rule : round.view().settings().rules()) {
+            if (rule.enforced() && rule.kind() == AffinityRule.Kind.SEPARATE) {
+                byPlace(round, rule.scope(), rule.vms()).stream()
+                        .filter(near -> near.size() > 1)
+                        .forEach(found::addAll);
+            } else if (rule.enforced()
+                    && rule.scope() != RuleScope.HOST
+                    && byPlace(round, rule.scope(), rule.vms()).size() > 1) {
+                found.addAll(rule.vms());
+            }
+        }
+        for (Set<VmId> group : round.affinity().groups()) {
+            Collection<List<VmId>> parts = byPlace(round, RuleScope.HOST, group);
+            if (parts.size() > 1) {
+                parts.forEach(found::addAll);
+            }
+        }
+        return found;
+    }
+
+    private static Set<VmId> named(Affinity affinity) {
+        Set<VmId> named = new TreeSet<>(affinity.paired());
+        affinity.groups().forEach(named::addAll);
+        return named;
+    }
+
+    /** Groups VMs by the host, rack or site that they are on or moving to. */
+    private static Collection<List<VmId>> byPlace(Round round, RuleScope scope, Collection<VmId> vms) {
+        Racks racks = round.view().settings().placement().racks();
+        Map<String, List<VmId>> found = new HashMap<>();
+        for (VmId vm : vms) {
+            round.vm(vm)
+                    .flatMap(RuleRepair::destination)
+                    .ifPresent(node -> found.computeIfAbsent(racks.place(scope, node), unused -> new ArrayList<>())
+                            .add(vm));
+        }
+        return found.values();
+    }
+
+    private static Optional<NodeId> destination(VmRecord vm) {
+        if (vm.phase() instanceof Phase.Migrating migrating) {
+            return Optional.of(migrating.target());
+        }
+        return vm.phase() instanceof Phase.Stopped
+                ? Optional.empty()
+                : vm.phase().node();
+    }
+
+    private static boolean waits(Round round, VmRecord vm) {
+        return vm.phase() instanceof Phase.Stopped
+                && StartWishes.startsByItself(round, vm)
+                && ShutdownRules.awaited(round, vm).isEmpty();
+    }
+
+    /** Returns the running or waiting VMs among those given and those named in rules. */
+    private static Collection<VmId> linked(Round round, Set<VmId> given) {
+        Set<VmId> found = named(round.affinity());
+        found.addAll(given);
+        found.removeIf(name -> round.vm(name)
+                .filter(vm -> !(vm.phase() instanceof Phase.Stopped) || waits(round, vm))
+                .isEmpty());
+        return found;
+    }
+
+    /** Returns whether there are moves that would help. */
+    private static boolean repair(Round round, List<Host> hosts, SortedSet<VmId> component) {
+        List<Repair.Step> steps = steps(round, hosts, component);
+        if (!steps.isEmpty() && !AutoMoves.rest(round, component)) {
+            AutoMoves.begin(round, steps.get(0).moves(), Topic.MIGRATION, "the cluster's rules require it");
+        }
+        return !steps.isEmpty();
+    }
+
+    /** Returns the moves that would help. Empty while any of the VMs is in transit or part of an operation. */
+    private static List<Repair.Step> steps(Round round, List<Host> hosts, SortedSet<VmId> component) {
+        List<Repair.Piece> pieces = new ArrayList<>();
+        for (VmId name : component) {
+            VmRecord vm = round.vm(name).orElseThrow();
+            boolean settles = vm.phase() instanceof Phase.Migrating || vm.phase() instanceof Phase.Assigned;
+            if (settles || (!waits(round, vm) && round.operationOn(name).isPresent())) {
+                return List.of();
+            }
+            pieces.add(new Repair.Piece(
+                    vm.spec(), destination(vm), AutoMoves.isSteady(round, vm), AutoMoves.barred(round, vm)));
+        }
+        List<Repair.Step> steps = Repair.find(hosts, pieces, round.affinity()).steps();
+        if (!steps.isEmpty() || pieces.stream().allMatch(piece -> piece.barred().isEmpty())) {
+            return steps;
+        }
+        // As a last resort, retry nodes that refused one of the VMs.
+        List<Repair.Piece> anywhere = pieces.stream()
+                .map(piece -> new Repair.Piece(piece.vm(), piece.at(), piece.movable(), Set.of()))
+                .toList();
+        return Repair.find(hosts, anywhere, round.affinity()).steps();
+    }
+
+    /** Returns whether VMs linked by rules would move to make room for a VM that fits nowhere. */
+    public static boolean makesRoom(ClusterView view, VmRecord vm) {
+        Round round = new Round(view);
+        // This start was explicitly requested, so ignore the VM's priority.
+        round.put(vm.withSpec(vm.spec().withPriority(Priority.MEDIUM)));
+        return round.isArmed() && !NodeStates.isSettling(view) && hasAnswer(round, round.hosts(), Set.of(vm.id()));
+    }
+
+    /** Returns whether a waiting VM's group is moving, or will move to where it fits as a whole. */
+    static boolean movesGroupOf(Round round, VmId vm) {
+        return round.affinity().isGrouped(vm)
+                && (round.affinity().group(vm).stream()
+                                .flatMap(member -> round.operationOn(member).stream())
+                                .anyMatch(Operation::isForPlacement)
+                        || hasAnswer(round, round.hosts(), Set.of(vm)));
+    }
+
+    /** Returns whether any move would help the VMs named in a rule. */
+    public static boolean hasAnswer(Round round, List<Host> hosts, Set<VmId> named) {
+        return Repair.components(linked(round, named), round.affinity()).stream()
+                .filter(component -> component.stream().anyMatch(named::contains))
+                .anyMatch(component -> !steps(round, hosts, component).isEmpty());
+    }
+}

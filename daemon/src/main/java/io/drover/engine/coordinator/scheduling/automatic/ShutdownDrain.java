@@ -1,0 +1,133 @@
+package io.drover.engine.coordinator.scheduling.automatic;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.DrainStatus;
+import io.drover.model.NodeId;
+import io.drover.model.NodeMode;
+import io.drover.model.NodeRecord;
+import io.drover.model.NodeReport;
+import io.drover.model.Operation;
+import io.drover.model.OperationKind;
+import io.drover.model.Purpose;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
+import io.drover.model.VmRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Drains nodes whose hosts are shutting down. The host goes down regardless, so no VM is left behind: one that cannot
+ * migrate live is restarted elsewhere, and one that fits nowhere else is shut down. Shutting down a host counts as an
+ * explicit request, so this also runs in a disarmed cluster.
+ */
+public final class ShutdownDrain {
+    /** Delay before draining a leaving node again if the last drain left VMs behind. */
+    private static final Duration PAUSE = Duration.ofSeconds(15);
+
+    private static final String WHY = "its host shuts down";
+
+    private ShutdownDrain() {}
+
+    /** Starts draining the nodes that report they are leaving. */
+    public static void advance(Round round) {
+        heard(round.view(), true).forEach(node -> begin(round, node.id()));
+    }
+
+    /**
+     * Returns nodes to service that are no longer leaving. Runs after all VM assignments, because this write may fail
+     * and leave the nodes closed.
+     */
+    public static void takeBack(Round round) {
+        heard(round.view(), false).forEach(node -> {
+            callOff(round, node.id());
+            if (node.record().mode() == NodeMode.LEAVING) {
+                stays(round, round.node(node.id()).orElseThrow());
+            }
+        });
+    }
+
+    private static Stream<NodeView> heard(ClusterView view, boolean isLeaving) {
+        return view.nodes().values().stream()
+                .filter(node -> NodeStates.isHeard(node, view.now())
+                        && node.report().filter(NodeReport::isLeaving).isPresent() == isLeaving);
+    }
+
+    private static void begin(Round round, NodeId id) {
+        NodeRecord node = round.node(id).orElseThrow();
+        List<VmRecord> here = round.vms().placedOn(id).stream()
+                .filter(vm -> vm.stopRequest().isEmpty())
+                .toList();
+        NodeMode mode = node.mode() == NodeMode.ACTIVE ? NodeMode.LEAVING : node.mode();
+        if (!here.isEmpty() && !isBeingDrained(round, id) && !rests(round, id)) {
+            Operation drain = drain(round, id);
+            round.putTogether(
+                    node.withMode(
+                            mode,
+                            DrainStatus.IN_PROGRESS,
+                            Optional.of(drain.id()),
+                            mode == NodeMode.LEAVING ? WHY : node.reason(),
+                            mode == NodeMode.LEAVING ? Operation.SELF : node.actor()),
+                    drain,
+                    Reason.of(
+                                    Severity.INFO,
+                                    Topic.DRAIN,
+                                    id,
+                                    "is shutting down and is drained of " + here.size() + " VMs")
+                            .in(drain.id()));
+        } else if (mode != node.mode()) {
+            round.put(
+                    node.withMode(mode, DrainStatus.NOT_INITIATED, Optional.empty(), WHY, Operation.SELF),
+                    Reason.of(Severity.INFO, Topic.NODE, id, "is shutting down and takes no more VMs"));
+        }
+    }
+
+    private static boolean isBeingDrained(Round round, NodeId node) {
+        return round.running().stream()
+                .anyMatch(operation -> operation.kind() == OperationKind.DRAIN
+                        && operation.node().equals(Optional.of(node)));
+    }
+
+    private static boolean rests(Round round, NodeId node) {
+        Instant now = round.view().now();
+        return round.operations().stream()
+                .filter(operation ->
+                        operation.isForShutdown() && operation.node().equals(Optional.of(node)))
+                .flatMap(operation -> operation.finishedAt().stream())
+                .anyMatch(end -> Duration.between(end, now).compareTo(PAUSE) < 0);
+    }
+
+    private static Operation drain(Round round, NodeId node) {
+        return Operation.begun(
+                        round.nextOperation(),
+                        OperationKind.DRAIN,
+                        Purpose.HOST_SHUTDOWN,
+                        round.view().now())
+                .node(node)
+                .reason(WHY)
+                .force(true)
+                .build();
+    }
+
+    /** Cancels the shutdown drain of a node that is staying up or has returned. */
+    private static void callOff(Round round, NodeId node) {
+        round.running().stream()
+                .filter(operation -> operation.isForShutdown()
+                        && operation.node().equals(Optional.of(node))
+                        && !operation.cancelRequested())
+                .forEach(operation -> round.put(operation.cancelling()));
+    }
+
+    /** Returns a node to service after a cancelled shutdown. Its VMs come back as after a reboot. */
+    private static void stays(Round round, NodeRecord node) {
+        round.put(
+                node.withMode(NodeMode.ACTIVE, node.drainStatus(), node.drainOperation(), "", ""),
+                Reason.of(Severity.INFO, Topic.NODE, node.id(), "does not shut down after all"));
+    }
+}

@@ -1,0 +1,277 @@
+package io.drover.engine.coordinator.scheduling.operations;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
+import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
+import io.drover.engine.coordinator.view.Reports;
+import io.drover.model.DesiredState;
+import io.drover.model.GuestState;
+import io.drover.model.MigrationFigures;
+import io.drover.model.MigrationResult;
+import io.drover.model.MoveKind;
+import io.drover.model.NodeId;
+import io.drover.model.Operation;
+import io.drover.model.OperationStep;
+import io.drover.model.Phase;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.StepState;
+import io.drover.model.Topic;
+import io.drover.model.VmRecord;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Carries out an operation's moves. Starts waiting steps as slots and memory allow, and reads the outcome of running
+ * steps from the VM records. All state is in the records, so the next coordinator continues where this one stopped.
+ */
+public final class MoveSteps {
+
+    private MoveSteps() {}
+
+    /** Brings a step up to date with its VM's record. */
+    static OperationStep settle(Round round, Operation operation, OperationStep step) {
+        if (step.state().isFinal()) {
+            return step;
+        }
+        Instant now = round.view().now();
+        Optional<VmRecord> found = round.vm(step.vm());
+        if (found.isEmpty()) {
+            return step.ended(StepState.CANCELLED, now, "the VM was removed from the cluster", "", Optional.empty());
+        }
+        VmRecord vm = found.get();
+        OperationStep current = step.state() == StepState.WAITING ? adopted(operation, step, vm, now) : step;
+        if (current.state() == StepState.WAITING) {
+            return current;
+        }
+        return current.kind() == MoveKind.LIVE
+                ? settleLive(round, operation, current, vm)
+                : RestartSteps.settle(round, operation, current, vm);
+    }
+
+    /**
+     * Marks a waiting step as begun if its next attempt is already in the VM's record. This happens when the VM was
+     * stored but the operation was not, because the write was lost or the coordinator stopped in between.
+     */
+    private static OperationStep adopted(Operation operation, OperationStep step, VmRecord vm, Instant now) {
+        int next = step.attempts() + 1;
+        if (vm.phase() instanceof Phase.Migrating migrating
+                && migrating.operation().equals(operation.id())
+                && migrating.attempt() == next) {
+            return step.begun(migrating.target(), now);
+        }
+        if (vm.storageMove()
+                .filter(move -> move.operation().equals(operation.id()) && move.attempt() == next)
+                .isPresent()) {
+            return step.begun(vm.phase().node().orElseThrow(), now);
+        }
+        return vm.lastMigration()
+                .filter(last -> last.operation().equals(operation.id()) && last.attempt() == next)
+                .map(last -> step.begun(last.target(), now))
+                .orElse(step);
+    }
+
+    private static OperationStep settleLive(Round round, Operation operation, OperationStep step, VmRecord vm) {
+        Instant now = round.view().now();
+        if (vm.phase() instanceof Phase.Migrating migrating
+                && migrating.operation().equals(operation.id())) {
+            return OverdueMoves.told(round.view(), step, vm, migrating);
+        }
+        if (StorageSteps.isAsked(operation, vm)) {
+            return step;
+        }
+        Optional<MigrationResult> result = vm.lastMigration()
+                .filter(last -> last.operation().equals(operation.id()) && last.attempt() == step.attempts());
+        if (result.isEmpty()) {
+            return Retries.again(
+                    round,
+                    operation,
+                    step,
+                    "the move ended without a result",
+                    "drover vm show " + vm.id().argument(),
+                    true);
+        }
+        MigrationResult ended = result.get();
+        return switch (ended.outcome()) {
+            case SUCCEEDED -> step.ended(StepState.DONE, now, "", "", Optional.of(MigrationFigures.of(ended)));
+            case CANCELLED -> cancelled(round, operation, step, ended);
+            case FAILED -> Retries.again(round, operation, step, ended.reason(), ended.remedy(), ended.retryable());
+            case LOST -> LostInMigration.settle(round, operation, step, vm, ended);
+        };
+    }
+
+    /** Handles a cancelled attempt. A VM that must leave its node tries another target; a standalone move ends. */
+    private static OperationStep cancelled(
+            Round round, Operation operation, OperationStep step, MigrationResult result) {
+        if (!operation.cancelRequested() && !step.cancelRequested()) {
+            return Retries.again(round, operation, step, result.reason(), result.remedy(), result.retryable());
+        }
+
+        if (operation.emptiesNode() && operation.isPastDeadline(round.view().now())) {
+            return step.ended(
+                    StepState.FAILED,
+                    round.view().now(),
+                    "the deadline passed: the move was cancelled",
+                    OperationResults.LONGER_DEADLINE,
+                    Optional.empty());
+        }
+        if (operation.emptiesNode() && !operation.cancelRequested()) {
+            return Retries.again(round, operation, step, "cancelled by an operator", "drain the node again", true);
+        }
+        return step.ended(StepState.CANCELLED, round.view().now(), "cancelled; it runs on", "", Optional.empty());
+    }
+
+    /** Starts the waiting steps that can start, and records what the others are waiting for. */
+    public static Operation start(Round round, Operation operation) {
+        return operation.mapSteps(step -> {
+            if (step.state() != StepState.WAITING || !isDue(round, step)) {
+                return step;
+            }
+            Optional<NodeId> planned = round.unplan(step.vm());
+            OperationStep next = startStep(round, operation, step);
+            if (next.state() == StepState.WAITING) {
+                planned.ifPresent(target -> round.plan(step.vm(), target));
+            }
+            return next;
+        });
+    }
+
+    private static OperationStep startStep(Round round, Operation operation, OperationStep step) {
+        Optional<NodeId> wanted = MovePlanner.wanted(operation, step);
+        Instant now = round.view().now();
+        Optional<VmRecord> found = round.vm(step.vm());
+        if (found.isEmpty()) {
+            return step.ended(StepState.CANCELLED, now, "the VM was removed from the cluster", "", Optional.empty());
+        }
+        VmRecord vm = found.get();
+        if (vm.phase() instanceof Phase.Stopped) {
+            StepState end = operation.emptiesNode() ? StepState.DONE : StepState.CANCELLED;
+            return step.ended(end, now, "it is off", "", Optional.empty());
+        }
+        if (!(vm.phase() instanceof Phase.Placed placed)) {
+            return step.waitingFor("waiting for the move that is under way", remedy(vm));
+        }
+        if (vm.storageMove().isPresent() && !StorageSteps.isAsked(operation, vm)) {
+            return step.waitingFor(
+                    "waiting for its storage migration to end",
+                    "drover vm cancel " + vm.id().argument());
+        }
+        boolean isStorageOnly = StorageSteps.isMeant(step, placed.owner(), wanted);
+        Optional<String> there = isStorageOnly ? Optional.empty() : isThere(operation, step, placed, wanted);
+        if (there.isPresent()) {
+            return step.ended(StepState.DONE, now, there.get(), "", Optional.empty());
+        }
+        if (!Reports.isHeard(round.view(), placed.owner())) {
+            return step.waitingFor("waiting for contact with " + placed.owner(), "drover node show " + placed.owner());
+        }
+        boolean stops = vm.desired() == DesiredState.OFF
+                || (step.kind() == MoveKind.LIVE && vm.stopRequest().isPresent());
+        if (stops) {
+            return step.waitingFor(
+                    "waiting for it to shut down", "drover vm stop " + vm.id().argument() + " --off");
+        }
+        if (isStorageOnly) {
+            return StorageSteps.start(round, operation, step, vm, placed);
+        }
+        if (ShutdownRules.freezes(round, operation)) {
+            return RestartSteps.shutDown(
+                    round, operation, step, vm, placed.owner(), StepState.DONE, "it stays with its host");
+        }
+
+        return step.kind() == MoveKind.LIVE
+                ? startLive(round, operation, step, vm, placed)
+                : RestartSteps.start(round, operation, step, vm, placed);
+    }
+
+    /** Returns a message if no move is needed: the VM is on its target, or off the node it had to leave. */
+    private static Optional<String> isThere(
+            Operation operation, OperationStep step, Phase.Placed placed, Optional<NodeId> wanted) {
+        if (wanted.equals(Optional.of(placed.owner()))) {
+            return Optional.of("it is there already");
+        }
+        Optional<NodeId> left = operation.emptiesNode() ? operation.node() : step.source();
+        boolean away = (operation.emptiesNode() || wanted.isEmpty()) && !left.equals(Optional.of(placed.owner()));
+        return away ? Optional.of("it is on " + placed.owner() + " already") : Optional.empty();
+    }
+
+    private static OperationStep startLive(
+            Round round, Operation operation, OperationStep step, VmRecord vm, Phase.Placed placed) {
+        NodeId owner = placed.owner();
+        boolean runs = Reports.isRunningOn(round.view(), vm.id(), owner);
+        if (!runs && isAdopted(round, placed) && operation.isForShutdown() && !isArriving(round, step, owner)) {
+            return RestartSteps.start(round, operation, step.by(MoveKind.RESTART), vm, placed);
+        }
+        if (!runs || !isAdopted(round, placed)) {
+            return step.waitingFor("waiting for " + owner + " to report it running", remedy(vm));
+        }
+        if (operation.isAutomatic() && LostInMigration.isRecent(round.view(), vm)) {
+            return LostInMigration.refuse(round, operation, step, vm, placed);
+        }
+        MovePlanner.Decision decision = MovePlanner.next(round, operation, step, vm, owner);
+        if (!(decision instanceof MovePlanner.Target chosen)) {
+            return RestartSteps.waitOrShutDown(round, operation, step, vm, owner, (MovePlanner.Blocked) decision);
+        }
+        OperationStep begun = step.begun(chosen.node(), round.view().now());
+        Phase.Migrating phase = new Phase.Migrating(
+                owner, placed.incarnation(), chosen.node(), operation.id(), begun.attempts(), step.storage());
+        String files = step.storage().isEmpty() ? "" : ", and " + step.storage().text();
+        String text = "moves live from " + owner + " to " + chosen.node() + files + " (" + chosen.why()
+                + (begun.attempts() > 1 ? ", try " + begun.attempts() : "") + ")";
+        round.put(
+                vm.migrating(phase).withDrainedFrom(MovePlanner.home(round, operation, vm, owner)),
+                Reason.of(Severity.INFO, Topic.MIGRATION, vm.id(), text).in(operation.id()));
+        return begun;
+    }
+
+    /** Returns whether the retry delay is over. An impossibly long one came from a clock that was ahead. */
+    private static boolean isDue(Round round, OperationStep step) {
+        Instant now = round.view().now();
+        Instant latest = now.plus(round.view().settings().delayAfter(step.attempts()));
+        return step.notBefore()
+                .filter(notBefore -> notBefore.isAfter(now) && !notBefore.isAfter(latest))
+                .isEmpty();
+    }
+
+    /** Returns whether a VM that its owner does not report as running has only just arrived. */
+    private static boolean isArriving(Round round, OperationStep step, NodeId owner) {
+        Instant since = step.notBefore().orElse(Instant.MIN);
+        return Reports.guest(round.view(), step.vm(), owner)
+                .map(guest -> guest.state() == GuestState.INCOMING || guest.state() == GuestState.ARRIVED)
+                .orElse(round.view().now().isBefore(since.plus(Reports.NEXT_REPORT)));
+    }
+
+    /** Returns whether the owner's current incarnation has claimed the VM. If not, it would refuse to send it. */
+    private static boolean isAdopted(Round round, Phase.Placed placed) {
+        return round.node(placed.owner())
+                .filter(node -> node.incarnation() == placed.incarnation())
+                .isPresent();
+    }
+
+    /** Returns whether a waiting step will proceed once the current moves between reachable nodes end. */
+    static boolean isQueued(Round round, Operation operation, OperationStep step) {
+        Optional<VmRecord> vm = round.vm(step.vm());
+        if (vm.isEmpty() || round.vms().unsettled().stream().noneMatch(other -> moves(round, other))) {
+            return false;
+        }
+        if (!(vm.get().phase() instanceof Phase.Placed placed)) {
+            return moves(round, vm.get());
+        }
+        NodeId owner = placed.owner();
+        if (!Reports.isHeard(round.view(), owner) || !Reports.isRunningOn(round.view(), step.vm(), owner)) {
+            return false;
+        }
+        // A restart needs no slot, but it may need the memory freed by the moves in those slots.
+        return MovePlanner.next(round, operation, step.by(MoveKind.LIVE), vm.get(), owner)
+                        instanceof MovePlanner.Blocked blocked
+                && blocked.obstacle() == MovePlanner.Obstacle.SLOT;
+    }
+
+    private static boolean moves(Round round, VmRecord vm) {
+        return vm.phase() instanceof Phase.Migrating migrating
+                && migrating.nodes().stream().allMatch(node -> Reports.isHeard(round.view(), node));
+    }
+
+    private static String remedy(VmRecord vm) {
+        return "drover vm show " + vm.id().argument();
+    }
+}

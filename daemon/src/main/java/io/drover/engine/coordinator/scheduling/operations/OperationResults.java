@@ -1,0 +1,89 @@
+package io.drover.engine.coordinator.scheduling.operations;
+
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.Operation;
+import io.drover.model.OperationKind;
+import io.drover.model.OperationState;
+import io.drover.model.OperationStep;
+import io.drover.model.StepState;
+import io.drover.model.VmId;
+import io.drover.model.text.Summaries;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Computes an operation's final state from its steps. */
+final class OperationResults {
+    /** Maximum characters of reasons in the summary. The steps keep the full reasons. */
+    private static final int LONGEST = 2_000;
+
+    /** The remedy for a missed deadline. */
+    static final String LONGER_DEADLINE = "ask again, with a longer deadline";
+
+    private OperationResults() {}
+
+    /**
+     * Returns the operation with its final state and a one-sentence summary.
+     *
+     * @param onTheirWay VMs still in transit to or from the node being emptied
+     * @param unreadable VMs that stay on that node because their records are unreadable
+     */
+    static Operation of(Operation operation, List<VmId> onTheirWay, List<VmId> unreadable, Instant now) {
+        List<OperationStep> left = operation.steps().stream()
+                .filter(step -> step.state() == StepState.FAILED)
+                .toList();
+        List<OperationStep> cancelled = operation.steps().stream()
+                .filter(step -> step.state() == StepState.CANCELLED)
+                .toList();
+        long done = operation.steps().stream()
+                .filter(step -> step.state() == StepState.DONE)
+                .count();
+        if (operation.cancelRequested()) {
+            return operation.ended(
+                    OperationState.CANCELLED, now, "cancelled with " + done + " of " + total(operation) + " done");
+        }
+        if (!left.isEmpty() || !onTheirWay.isEmpty() || !unreadable.isEmpty()) {
+            return operation.ended(OperationState.FAILED, now, failure(operation, done, left, onTheirWay, unreadable));
+        }
+        if (!cancelled.isEmpty() && done == 0 && operation.vm().isPresent()) {
+            return operation.ended(
+                    OperationState.CANCELLED, now, cancelled.get(0).message());
+        }
+        return operation.ended(OperationState.COMPLETED, now, success(operation, done));
+    }
+
+    private static String failure(
+            Operation operation, long done, List<OperationStep> left, List<VmId> onTheirWay, List<VmId> unreadable) {
+        Map<String, List<VmId>> byReason = new LinkedHashMap<>();
+        left.forEach(step -> byReason.computeIfAbsent(step.message(), unused -> new ArrayList<>())
+                .add(step.vm()));
+        byReason.put("the deadline passed while it was on its way", onTheirWay);
+        byReason.computeIfAbsent(ClusterView.TOO_OLD, unused -> new ArrayList<>())
+                .addAll(unreadable);
+        String reasons = byReason.entrySet().stream()
+                .filter(reason -> !reason.getValue().isEmpty())
+                .map(reason -> Summaries.names(reason.getValue()) + " (" + reason.getKey() + ")")
+                .collect(Collectors.joining(", "));
+        return operation.vm().isPresent()
+                ? left.get(0).message()
+                : done + " of " + (total(operation) + onTheirWay.size() + unreadable.size()) + " moved; left: "
+                        + Summaries.cut(reasons, LONGEST);
+    }
+
+    private static String success(Operation operation, long done) {
+        if (operation.kind() == OperationKind.START) {
+            return "it runs";
+        }
+        if (operation.kind() == OperationKind.STOP) {
+            return "it is off";
+        }
+        return operation.steps().isEmpty() ? "nothing had to move" : done + " of " + total(operation) + " moved";
+    }
+
+    private static int total(Operation operation) {
+        return operation.steps().size();
+    }
+}

@@ -1,0 +1,311 @@
+package io.drover.engine.coordinator.scheduling.operations;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Reports;
+import io.drover.model.DesiredState;
+import io.drover.model.DrainStatus;
+import io.drover.model.NodeId;
+import io.drover.model.NodeRecord;
+import io.drover.model.Operation;
+import io.drover.model.OperationKind;
+import io.drover.model.OperationState;
+import io.drover.model.OperationStep;
+import io.drover.model.Phase;
+import io.drover.model.Priority;
+import io.drover.model.Purpose;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.StepState;
+import io.drover.model.TimeOrder;
+import io.drover.model.Topic;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Drives operations from acceptance to completion. */
+public final class Operations {
+
+    private Operations() {}
+
+    /** Advances the operations that do not empty a node, in request order. */
+    public static void advanceOthers(Round round) {
+        round.running().stream()
+                .filter(operation -> !operation.emptiesNode())
+                .forEach(operation -> advance(round, operation));
+    }
+
+    /**
+     * Advances the drains and evacuations. Where they compete for slots and links, the highest waiting priority goes
+     * first, and then the node with the most memory left to move, because it would finish last.
+     */
+    public static void advanceLeaving(Round round) {
+        round.running().stream()
+                .filter(Operation::emptiesNode)
+                .map(operation -> Map.entry(operation, left(round, operation)))
+                .sorted(Map.Entry.comparingByValue(
+                        Comparator.comparing(Left::priority).thenComparingLong(left -> -left.memory)))
+                .toList()
+                .forEach(each -> advance(round, each.getKey()));
+    }
+
+    private record Left(Priority priority, long memory) {}
+
+    private static Left left(Round round, Operation operation) {
+        List<VmSpec> vms = round.vms().placedOn(operation.node().orElseThrow()).stream()
+                .map(VmRecord::spec)
+                .toList();
+        return new Left(
+                vms.stream()
+                        .map(VmSpec::priority)
+                        .min(Comparator.naturalOrder())
+                        .orElse(Priority.NO_AUTO_START),
+                vms.stream().mapToLong(VmSpec::memory).sum());
+    }
+
+    private static void advance(Round round, Operation operation) {
+        Operation current = operation;
+        if (current.emptiesNode() && !current.cancelRequested()) {
+            current = MovePlanner.withLeavingVms(round, current);
+        }
+        current = current.mapSteps(step -> settle(round, operation, step));
+        if (current.isPastDeadline(round.view().now())) {
+            current = giveUp(round, current, "the deadline passed");
+        } else if (current.cancelRequested()) {
+            current = cancelWaiting(round, current);
+        } else {
+            current = begin(round, current);
+            if (isStuck(round, current)) {
+                current = giveUp(round, current, "");
+            }
+        }
+        finish(round, current);
+    }
+
+    private static OperationStep settle(Round round, Operation operation, OperationStep step) {
+        if (!step.state().isFinal() && round.view().isUnreadable(step.vm())) {
+            // The VM has not been removed, but this coordinator cannot tell what happens to it.
+            return step.ended(
+                    StepState.FAILED, round.view().now(), ClusterView.TOO_OLD, "drover status", Optional.empty());
+        }
+        return switch (operation.kind()) {
+            case DRAIN, EVACUATE, RESUME, MIGRATE -> MoveSteps.settle(round, operation, step);
+            case START -> PowerSteps.settleStart(round, step);
+            case STOP ->
+                operation.purpose() == Purpose.PREEMPTION && isToRun(round, step)
+                        ? PowerSteps.settlePreemption(round, operation, step)
+                        : PowerSteps.settleStop(round, step);
+        };
+    }
+
+    private static boolean isToRun(Round round, OperationStep step) {
+        return round.vm(step.vm())
+                .filter(vm -> vm.desired() == DesiredState.RUNNING)
+                .isPresent();
+    }
+
+    private static Operation begin(Round round, Operation operation) {
+        return switch (operation.kind()) {
+            case DRAIN, EVACUATE, RESUME, MIGRATE -> MoveSteps.start(round, operation);
+            case START, STOP -> operation;
+        };
+    }
+
+    /** Returns whether nothing has been running or able to start for long enough to give up. */
+    private static boolean isStuck(Round round, Operation operation) {
+        if (operation.deadline().isPresent() || operation.kind() == OperationKind.START) {
+            return false;
+        }
+        boolean idle = operation.steps().stream().noneMatch(step -> step.state() == StepState.RUNNING);
+        List<OperationStep> waiting = operation.steps().stream()
+                .filter(step -> step.state() == StepState.WAITING)
+                .toList();
+        if (!idle || waiting.isEmpty()) {
+            return false;
+        }
+        Instant moved = operation.steps().stream()
+                .flatMap(step -> Stream.of(step.startedAt(), step.finishedAt(), step.notBefore())
+                        .flatMap(Optional::stream))
+                .reduce(operation.createdAt(), TimeOrder::later);
+        Instant since = TimeOrder.later(moved, round.view().since());
+        Duration limit = operation.kind() == OperationKind.STOP
+                ? round.view().settings().shutdownTimeout().plus(Operation.IDLE_LIMIT)
+                : Operation.IDLE_LIMIT;
+        return Duration.between(since, round.view().now()).compareTo(limit) >= 0
+                && waiting.stream().noneMatch(step -> goesOn(round, operation, step));
+    }
+
+    /** Returns whether a step is waiting for something that ends by itself: other moves, or the VM's stop. */
+    private static boolean goesOn(Round round, Operation operation, OperationStep step) {
+        if (operation.kind() == OperationKind.STOP) {
+            return false;
+        }
+        boolean stops = round.running().stream()
+                .anyMatch(other ->
+                        other.kind() == OperationKind.STOP && other.vm().equals(Optional.of(step.vm())));
+        return stops || MovePlanner.isRoomComing(round, step.vm()) || MoveSteps.isQueued(round, operation, step);
+    }
+
+    /** Fails waiting steps with their wait reason. Cancels running steps and waits for them. */
+    private static Operation giveUp(Round round, Operation operation, String why) {
+        String remedy = why.isEmpty() ? "drover op show " + operation.id() : OperationResults.LONGER_DEADLINE;
+        return operation.mapSteps(step -> {
+            if (step.state() == StepState.WAITING) {
+                return step.ended(
+                        StepState.FAILED,
+                        round.view().now(),
+                        joined(why, step.message()),
+                        step.remedy().isEmpty() ? remedy : step.remedy(),
+                        Optional.empty());
+            }
+            return cancelled(round, step, StepState.FAILED, why);
+        });
+    }
+
+    private static Operation cancelWaiting(Round round, Operation operation) {
+        return operation.mapSteps(step -> {
+            if (step.state() == StepState.WAITING) {
+                return step.ended(StepState.CANCELLED, round.view().now(), "not begun", "", Optional.empty());
+            }
+            return cancelled(round, step, StepState.CANCELLED, "");
+        });
+    }
+
+    /** Cancels a running step and waits for it to end, unless one of its nodes is out of contact. */
+    private static OperationStep cancelled(Round round, OperationStep step, StepState end, String why) {
+        if (step.state() != StepState.RUNNING) {
+            return step;
+        }
+        Optional<NodeId> silent = NodeStates.isSettling(round.view())
+                ? Optional.empty()
+                : round.vm(step.vm()).stream()
+                        .flatMap(vm -> vm.phase().nodes().stream())
+                        .filter(node -> !Reports.isHeard(round.view(), node))
+                        .min(NodeId::compareTo);
+        if (silent.isEmpty()) {
+            return step.cancelling();
+        }
+        String text = silent.get() + " is out of contact, so it is unknown whether the VM is still moving";
+        return step.cancelling()
+                .ended(
+                        end,
+                        round.view().now(),
+                        joined(why, text),
+                        "drover node show " + silent.get(),
+                        Optional.empty());
+    }
+
+    private static String joined(String... texts) {
+        return Stream.of(texts).filter(text -> !text.isEmpty()).collect(Collectors.joining("; "));
+    }
+
+    /**
+     * Returns the VMs that are or may be on a node but cannot be moved because their records are unreadable. A VM that
+     * is off counts too: it may start again once its record is readable.
+     */
+    private static List<VmId> unreadable(ClusterView view, NodeId node) {
+        Optional<NodeView> known =
+                view.node(node).filter(found -> found.report().isPresent());
+        return view.unreadableVms().stream()
+                .filter(vm -> known.isEmpty()
+                        || (known.get().guest(vm).isPresent()
+                                && Reports.runsOn(view, vm, Optional.of(node)).isEmpty()))
+                .toList();
+    }
+
+    private static void finish(Round round, Operation operation) {
+        boolean open = operation.steps().stream().anyMatch(step -> !step.state().isFinal());
+        List<VmId> onTheirWay = operation.emptiesNode() ? onTheirWay(round, operation) : List.of();
+        boolean waits = !operation.cancelRequested()
+                && !operation.isPastDeadline(round.view().now());
+        if (open || (waits && !onTheirWay.isEmpty())) {
+            round.put(operation);
+            return;
+        }
+        List<VmId> unreadable = operation.emptiesNode()
+                ? operation.node().map(node -> unreadable(round.view(), node)).orElse(List.of())
+                : List.of();
+        Operation ended = OperationResults.of(
+                operation, onTheirWay, unreadable, round.view().now());
+        Severity severity = ended.state() == OperationState.FAILED ? Severity.WARNING : Severity.INFO;
+        round.put(
+                ended,
+                Reason.of(
+                                severity,
+                                topic(ended.kind()),
+                                subject(ended),
+                                ended.kind().name().toLowerCase(java.util.Locale.ROOT) + " "
+                                        + ended.state().name().toLowerCase(java.util.Locale.ROOT) + ": "
+                                        + ended.message())
+                        .in(ended.id())
+                        .by(ended.actor()));
+    }
+
+    /** Returns the VMs assigned to, arriving at or leaving the node. A drain stays open until they settle. */
+    private static List<VmId> onTheirWay(Round round, Operation operation) {
+        NodeId node = operation.node().orElseThrow();
+        return round.vms().on(node).stream()
+                .filter(vm -> isOnItsWay(vm, node, operation))
+                .map(VmRecord::id)
+                .toList();
+    }
+
+    private static boolean isOnItsWay(VmRecord vm, NodeId node, Operation operation) {
+        if (vm.phase() instanceof Phase.Migrating migrating) {
+            return migrating.nodes().contains(node) && !migrating.operation().equals(operation.id());
+        }
+        return vm.phase() instanceof Phase.Assigned assigned && assigned.owner().equals(node);
+    }
+
+    /**
+     * Writes the outcome of finished drains to the node records. The node and the operation are stored separately; if
+     * either write is lost, the next round repeats it.
+     */
+    public static void closeDrains(Round round) {
+        for (NodeId id : round.view().nodes().keySet()) {
+            NodeRecord node = round.node(id).orElseThrow();
+            Optional<Operation> drain = node.drainOperation().flatMap(round::operation);
+            boolean under = drain.filter(known -> !known.state().isFinal()).isPresent();
+            if (node.drainStatus() == DrainStatus.IN_PROGRESS && !under) {
+                round.put(
+                        node.withDrainStatus(drain.map(Operations::drainStatus).orElse(DrainStatus.FAILED)));
+            }
+        }
+    }
+
+    private static DrainStatus drainStatus(Operation ended) {
+        return switch (ended.state()) {
+            case COMPLETED -> DrainStatus.COMPLETED;
+            case CANCELLED -> DrainStatus.NOT_INITIATED;
+            case FAILED, RUNNING -> DrainStatus.FAILED;
+        };
+    }
+
+    private static Topic topic(OperationKind kind) {
+        return switch (kind) {
+            case DRAIN, RESUME -> Topic.DRAIN;
+            case EVACUATE -> Topic.EVACUATION;
+            case MIGRATE -> Topic.MIGRATION;
+            case START, STOP -> Topic.VM;
+        };
+    }
+
+    private static Object subject(Operation operation) {
+        return operation
+                .node()
+                .<Object>map(node -> node)
+                .or(() -> operation.vm())
+                .orElse(operation.id());
+    }
+}

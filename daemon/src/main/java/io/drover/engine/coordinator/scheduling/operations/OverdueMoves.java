@@ -1,0 +1,49 @@
+package io.drover.engine.coordinator.scheduling.operations;
+
+import io.drover.engine.coordinator.scheduling.targets.Links;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.OperationStep;
+import io.drover.model.Phase;
+import io.drover.model.StepState;
+import io.drover.model.VmRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Flags migrations that their hosts were told to abort on timeout but have not. They are still tracked for as long as
+ * they take, because the VM may yet leave.
+ */
+public final class OverdueMoves {
+    /** Extra time for the offer before a migration, and for a clean abort followed by a forced one. */
+    public static final Duration MARGIN = Duration.ofMinutes(1);
+
+    private OverdueMoves() {}
+
+    /** Returns the running step, with a message added if it is overdue or does not converge. */
+    static OperationStep told(ClusterView view, OperationStep step, VmRecord vm, Phase.Migrating migrating) {
+        Duration limit = view.settings().migrationTimeout();
+        Optional<Instant> due = step.startedAt().map(began -> began.plus(limit).plus(MARGIN));
+        boolean isOverdue = due.filter(at -> !view.now().isBefore(at)).isPresent();
+        if (!isOverdue) {
+            return Links.isLosing(view, vm)
+                    ? step.saying(
+                            "it may not converge: it changes its memory faster than the link copies it", Links.CHOICES)
+                    : step;
+        }
+        return step.saying(
+                "the hypervisors should have ended it after " + limit.toSeconds() + " s but have not; the VM stays on "
+                        + migrating.source() + " until they do",
+                "see what the hypervisor of " + migrating.source() + " is busy with; nothing else is done with the VM"
+                        + " before this move has ended");
+    }
+
+    /** Returns the message of the step for a VM's current migration. */
+    public static Optional<String> word(VmRecord vm, Phase.Migrating migrating, ClusterView view) {
+        return Optional.ofNullable(view.operations().get(migrating.operation()))
+                .flatMap(operation -> operation.step(vm.id()))
+                .filter(step -> step.state() == StepState.RUNNING && step.attempts() == migrating.attempt())
+                .map(OperationStep::message)
+                .filter(text -> !text.isEmpty());
+    }
+}

@@ -1,0 +1,87 @@
+package io.drover.engine.coordinator.scheduling.operations;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.targets.Starts;
+import io.drover.engine.coordinator.view.FailureHistory;
+import io.drover.engine.coordinator.view.Reports;
+import io.drover.model.DesiredState;
+import io.drover.model.Operation;
+import io.drover.model.OperationStep;
+import io.drover.model.Phase;
+import io.drover.model.StepState;
+import io.drover.model.VmRecord;
+import java.time.Instant;
+import java.util.Optional;
+
+/** The steps of starting and stopping one VM. */
+final class PowerSteps {
+    private PowerSteps() {}
+
+    /** Completes the step once the owner reports the VM running. */
+    static OperationStep settleStart(Round round, OperationStep step) {
+        Instant now = round.view().now();
+        Optional<VmRecord> found = round.vm(step.vm());
+        if (step.state().isFinal()) {
+            return step;
+        }
+        if (found.isEmpty() || found.get().desired() == DesiredState.OFF) {
+            return step.ended(StepState.CANCELLED, now, "it is no longer meant to run", "", Optional.empty());
+        }
+        VmRecord vm = found.get();
+        if (vm.failed()) {
+            return step.ended(
+                    StepState.FAILED,
+                    now,
+                    FailureHistory.lastFailure(vm),
+                    "drover vm show " + vm.id().argument(),
+                    Optional.empty());
+        }
+        if (vm.stopRequest().isPresent()) {
+            return step.waitingFor("waiting for it to shut down before it starts again", "");
+        }
+        if (vm.phase() instanceof Phase.Placed placed && Reports.isRunningOn(round.view(), vm.id(), placed.owner())) {
+            return step.ended(StepState.DONE, now, "runs on " + placed.owner(), "", Optional.empty());
+        }
+        if (vm.phase() instanceof Phase.Stopped && Starts.answer(round, vm) instanceof Starts.Answer.Waits waits) {
+            return step.waitingFor(waits.why(), "drover vm show " + vm.id().argument());
+        }
+        return step.waitingFor("starting", "");
+    }
+
+    /** Completes the step once no node may run the VM. */
+    static OperationStep settleStop(Round round, OperationStep step) {
+        Instant now = round.view().now();
+        Optional<VmRecord> found = round.vm(step.vm());
+        if (step.state().isFinal()) {
+            return step;
+        }
+        if (found.isEmpty() || found.get().desired() == DesiredState.RUNNING) {
+            return step.ended(StepState.CANCELLED, now, "it is meant to run again", "", Optional.empty());
+        }
+        if (found.get().phase() instanceof Phase.Stopped) {
+            return step.ended(StepState.DONE, now, "it is off", "", Optional.empty());
+        }
+        return step.waitingFor(
+                "waiting for the guest to shut down",
+                "drover vm stop " + step.vm().argument() + " --off");
+    }
+
+    /** Completes the step of a preemption once the VM is off. */
+    static OperationStep settlePreemption(Round round, Operation operation, OperationStep step) {
+        Optional<VmRecord> vm = round.vm(step.vm());
+        boolean isAsked = vm.flatMap(VmRecord::stopRequest)
+                .filter(request -> request.operation().equals(operation.id()))
+                .isPresent();
+        if (step.state().isFinal() || isAsked) {
+            return step;
+        }
+        boolean isOff =
+                vm.filter(record -> record.phase() instanceof Phase.Stopped).isPresent();
+        return step.ended(
+                isOff ? StepState.DONE : StepState.CANCELLED,
+                round.view().now(),
+                isOff ? "it is off" : "it no longer has to be stopped",
+                "",
+                Optional.empty());
+    }
+}

@@ -1,0 +1,183 @@
+package io.drover.engine.coordinator.scheduling.operations;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
+import io.drover.engine.coordinator.scheduling.targets.Starts;
+import io.drover.engine.coordinator.view.FailureHistory;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Reports;
+import io.drover.model.DesiredState;
+import io.drover.model.MoveKind;
+import io.drover.model.NodeId;
+import io.drover.model.NodeReport;
+import io.drover.model.Operation;
+import io.drover.model.OperationStep;
+import io.drover.model.Phase;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.StepState;
+import io.drover.model.StopRequest;
+import io.drover.model.TimeOrder;
+import io.drover.model.Topic;
+import io.drover.model.VmRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Non-live moves: the VM is stopped or saved on the source, then started or restored on the target. */
+public final class RestartSteps {
+    private RestartSteps() {}
+
+    /** Saving and restoring a large VM's memory takes minutes. */
+    private static final Duration SAVING = Duration.ofMinutes(20);
+
+    /** Asks the owner to stop or save the VM, and reserves memory on the target until it runs there. */
+    static OperationStep start(Round round, Operation operation, OperationStep step, VmRecord vm, Phase.Placed placed) {
+        NodeId owner = placed.owner();
+        MovePlanner.Decision decision = MovePlanner.next(round, operation, step, vm, owner);
+        if (!(decision instanceof MovePlanner.Target chosen)) {
+            return waitOrShutDown(round, operation, step, vm, owner, (MovePlanner.Blocked) decision);
+        }
+        String how = operation.force() ? ", as forced" : ", as requested";
+        boolean isSaved = isSaved(round, step);
+        StopRequest.Way way = step.kind() == MoveKind.QUICK ? StopRequest.Way.SAVE : StopRequest.Way.SHUT_DOWN;
+        round.put(
+                vm.withStopRequest(new StopRequest(operation.id(), way))
+                        .withDrainedFrom(MovePlanner.home(round, operation, vm, owner)),
+                Reason.of(
+                                Severity.WARNING,
+                                Topic.VM,
+                                vm.id(),
+                                (isSaved ? "is saved on " : "is stopped on ") + owner + " to be "
+                                        + (isSaved ? "restored" : "started") + " on another node"
+                                        + (operation.isForShutdown() ? ", because its host is shutting down" : how))
+                        .in(operation.id()));
+        round.keepMemory(vm.id(), chosen.node());
+        return step.begun(chosen.node(), round.view().now());
+    }
+
+    /** Returns whether a move keeps the guest's memory. A quick one does not on every hypervisor. */
+    public static boolean isSaved(Round round, OperationStep step) {
+        return step.kind() == MoveKind.QUICK
+                && step.source()
+                        .flatMap(round.view()::node)
+                        .flatMap(NodeView::report)
+                        .filter(NodeReport::keepsSavedGuests)
+                        .isEmpty();
+    }
+
+    /** A blocked VM waits. If no node has room and its host is shutting down, it is shut down too. */
+    static OperationStep waitOrShutDown(
+            Round round,
+            Operation operation,
+            OperationStep step,
+            VmRecord vm,
+            NodeId owner,
+            MovePlanner.Blocked blocked) {
+        Duration waited = Duration.between(operation.createdAt(), round.view().now());
+        if (blocked.obstacle() == MovePlanner.Obstacle.CAPACITY
+                && operation.isForShutdown()
+                && waited.compareTo(Operation.IDLE_LIMIT) >= 0) {
+            return shutDown(
+                    round,
+                    operation,
+                    step,
+                    vm,
+                    owner,
+                    StepState.FAILED,
+                    "no other node can hold it: " + blocked.reason());
+        }
+        return blocked.applyTo(step);
+    }
+
+    /** Shuts the VM down with its host. */
+    static OperationStep shutDown(
+            Round round,
+            Operation operation,
+            OperationStep step,
+            VmRecord vm,
+            NodeId owner,
+            StepState end,
+            String why) {
+        round.put(
+                vm.withStopRequest(StopRequest.of(operation.id(), false)).withDrainedFrom(Optional.of(owner)),
+                Reason.of(Severity.WARNING, Topic.VM, vm.id(), "is shut down with its host " + owner + ": " + why)
+                        .in(operation.id()));
+        return step.ended(
+                end,
+                round.view().now(),
+                "it is shut down: " + why,
+                "it starts again once a node can hold it",
+                Optional.empty());
+    }
+
+    /** Brings a running step up to date with its VM's record. */
+    static OperationStep settle(Round round, Operation operation, OperationStep step, VmRecord vm) {
+        Instant now = round.view().now();
+        if (vm.failed()) {
+            return step.ended(
+                    StepState.FAILED,
+                    now,
+                    FailureHistory.lastFailure(vm),
+                    "drover vm show " + vm.id().argument(),
+                    Optional.empty());
+        }
+        if (vm.phase() instanceof Phase.Stopped && vm.desired() == DesiredState.OFF) {
+            return step.ended(StepState.DONE, now, "it is off", "", Optional.empty());
+        }
+        boolean runs = vm.phase() instanceof Phase.Placed placed
+                && vm.stopRequest().isEmpty()
+                && Reports.isRunningOn(round.view(), vm.id(), placed.owner());
+        if (runs) {
+            return ended(round, operation, step, vm);
+        }
+        return isOverdue(round, step, vm)
+                ? step.ended(
+                        StepState.FAILED,
+                        now,
+                        hindrance(round, vm),
+                        "drover vm show " + vm.id().argument(),
+                        Optional.empty())
+                : step;
+    }
+
+    private static OperationStep ended(Round round, Operation operation, OperationStep step, VmRecord vm) {
+        Instant now = round.view().now();
+        if (!step.source().equals(vm.phase().node())) {
+            String how = isSaved(round, step) ? "saved and restored" : "stopped and started again";
+            return step.ended(StepState.DONE, now, how, "", Optional.empty());
+        }
+        if (operation.cancelRequested()) {
+            return step.ended(StepState.CANCELLED, now, "cancelled; it runs on", "", Optional.empty());
+        }
+        // The request was not stored, the save failed, or an operator restarted the VM here.
+        String what = step.kind() == MoveKind.QUICK ? "it was not saved" : "it was not stopped";
+        return Retries.again(
+                round, operation, step, what, "drover vm show " + vm.id().argument(), true);
+    }
+
+    /** Returns whether the move has taken too long. Applies only while the VM's node is in contact. */
+    private static boolean isOverdue(Round round, OperationStep step, VmRecord vm) {
+        Optional<NodeId> node = vm.phase() instanceof Phase.Stopped
+                ? Optional.empty()
+                : vm.phase().node();
+        if (node.filter(owner -> !Reports.isHeard(round.view(), owner)).isPresent()) {
+            return false;
+        }
+        Duration stopping =
+                step.kind() == MoveKind.QUICK ? SAVING : round.view().settings().shutdownTimeout();
+        Duration limit = stopping.plus(Operation.IDLE_LIMIT.multipliedBy(2));
+        Instant begun = TimeOrder.later(
+                step.startedAt().orElse(round.view().now()), round.view().since());
+        return Duration.between(begun, round.view().now()).compareTo(limit) >= 0;
+    }
+
+    private static String hindrance(Round round, VmRecord vm) {
+        if (!(vm.phase() instanceof Phase.Stopped)) {
+            return vm.stopRequest().isPresent() ? "it has not shut down" : "it has not started again";
+        }
+        return Starts.answer(round, vm) instanceof Starts.Answer.Waits waits
+                ? "it is off, " + waits.why()
+                : "it is off, waiting to be started";
+    }
+}

@@ -1,0 +1,60 @@
+package io.drover.engine.coordinator.scheduling.operations;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.DesiredState;
+import io.drover.model.NodeId;
+import io.drover.model.Operation;
+import io.drover.model.Phase;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.StopRequest;
+import io.drover.model.Topic;
+import io.drover.model.VmRecord;
+import java.util.Optional;
+
+/**
+ * Withdraws stop requests that are no longer needed: the move was cancelled or abandoned, or the host is not shutting
+ * down after all. The VM keeps running where it is.
+ */
+public final class StopRequests {
+    private StopRequests() {}
+
+    public static void advance(Round round) {
+        for (VmRecord vm : round.vms().unsettled()) {
+            Optional<StopRequest> request = vm.stopRequest();
+            if (request.isPresent()
+                    && vm.desired() == DesiredState.RUNNING
+                    && vm.phase() instanceof Phase.Placed placed
+                    && !isNeeded(round, vm, request.get(), placed.owner())) {
+                round.put(
+                        vm.withoutStopRequest(),
+                        Reason.of(Severity.INFO, Topic.VM, vm.id(), "no longer has to be stopped")
+                                .in(request.get().operation()));
+            }
+        }
+    }
+
+    private static boolean isNeeded(Round round, VmRecord vm, StopRequest request, NodeId owner) {
+        Optional<Operation> operation = round.operation(request.operation());
+        if (operation.filter(Operation::isForShutdown).isPresent()) {
+            return !isStaying(round, owner);
+        }
+        return operation
+                .filter(known -> !known.state().isFinal() && !known.cancelRequested())
+                .flatMap(known -> known.step(vm.id()))
+                .filter(step -> !step.state().isFinal() && !step.cancelRequested())
+                .isPresent();
+    }
+
+    /** Whether a node reports that its host is not shutting down. */
+    private static boolean isStaying(Round round, NodeId node) {
+        return round.view()
+                .node(node)
+                .filter(known -> NodeStates.isHeard(known, round.view().now()))
+                .flatMap(NodeView::report)
+                .filter(report -> !report.isLeaving())
+                .isPresent();
+    }
+}

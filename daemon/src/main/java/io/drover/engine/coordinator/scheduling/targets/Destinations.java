@@ -1,0 +1,223 @@
+package io.drover.engine.coordinator.scheduling.targets;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.FailureHistory;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Reports;
+import io.drover.engine.placement.Choice;
+import io.drover.engine.placement.Host;
+import io.drover.engine.placement.Party;
+import io.drover.engine.placement.Placement;
+import io.drover.model.DesiredState;
+import io.drover.model.NodeId;
+import io.drover.model.NodeState;
+import io.drover.model.Operation;
+import io.drover.model.OperationStep;
+import io.drover.model.Phase;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.function.Function;
+
+/** Chooses nodes for VMs under the affinity rules. A grouped VM goes where its group is or can fit. */
+public final class Destinations {
+    /** The reason for a target that the joint plan of a round has reserved. */
+    static final String RESERVED = "this way the most VMs fit";
+
+    private Destinations() {}
+
+    /**
+     * Chooses where to start a VM with no owner: with its group if that is running, otherwise where the whole group
+     * fits, otherwise where the VM alone fits. Nodes where it recently failed are a last resort.
+     *
+     * @param barred nodes to exclude
+     * @param wanted the only acceptable node; empty for any
+     */
+    public static Choice toStart(Round round, VmRecord vm, Set<NodeId> barred, Optional<NodeId> wanted) {
+        Set<NodeId> failed = new HashSet<>(barred);
+        Set<NodeId> last = new HashSet<>(barred);
+        for (VmRecord member : group(round, vm)) {
+            failed.addAll(FailureHistory.nodes(member, round.view()));
+            FailureHistory.last(member, round.view()).ifPresent(last::add);
+        }
+        for (Set<NodeId> avoided : List.of(failed, last)) {
+            if (!avoided.equals(barred) && start(round, vm, avoided, wanted) instanceof Choice.Chosen chosen) {
+                return chosen;
+            }
+        }
+        return start(round, vm, barred, wanted);
+    }
+
+    private static Choice start(Round round, VmRecord vm, Set<NodeId> barred, Optional<NodeId> wanted) {
+        List<Host> hosts = round.hosts();
+        if (!round.affinity().isGrouped(vm.id())) {
+            return Placement.choose(Party.of(vm.spec()), hosts, round.affinity(), barred, wanted);
+        }
+        Map<NodeId, VmId> anchors = new HashMap<>();
+        Set<VmId> companions = new HashSet<>();
+        List<VmSpec> absent = new ArrayList<>(List.of(vm.spec()));
+        for (VmRecord member : group(round, vm)) {
+            if (member.id().equals(vm.id())) {
+                continue;
+            }
+            Optional<NodeId> place = placeOf(round, hosts, member);
+            place.ifPresent(node -> anchors.put(node, member.id()));
+            if (place.isPresent()) {
+                companions.add(member.id());
+            } else if (StartWishes.startsByItself(round, member)) {
+                absent.add(member.spec());
+            }
+        }
+        if (!anchors.isEmpty()) {
+            List<Host> beside = besides(round, hosts, vm, anchors);
+            return Placement.choose(
+                    new Party(List.of(vm.spec()), companions), beside, round.affinity(), barred, wanted);
+        }
+        Choice all = Placement.choose(new Party(absent, Set.of()), hosts, round.affinity(), barred, wanted);
+        return all instanceof Choice.Chosen
+                ? all
+                : Placement.choose(Party.of(vm.spec()), hosts, round.affinity(), barred, wanted);
+    }
+
+    /** Closes all hosts except those where the VM's group already runs. */
+    private static List<Host> besides(Round round, List<Host> hosts, VmRecord vm, Map<NodeId, VmId> anchors) {
+        Map.Entry<NodeId, VmId> one =
+                anchors.entrySet().stream().min(Map.Entry.comparingByKey()).orElseThrow();
+        String why = "is not " + one.getKey() + ", where " + one.getValue() + " is, with which rule '"
+                + round.affinity().groupRule(vm.id(), one.getValue()) + "' keeps it together";
+        return hosts.stream()
+                .map(host -> anchors.containsKey(host.id()) ? host : host.closedFor(why))
+                .toList();
+    }
+
+    /** Returns the members of a VM's group that are in the cluster, including the VM. */
+    private static List<VmRecord> group(Round round, VmRecord vm) {
+        List<VmRecord> members = new ArrayList<>();
+        for (VmId member : round.affinity().group(vm.id())) {
+            if (member.equals(vm.id())) {
+                members.add(vm);
+            } else {
+                round.vm(member).ifPresent(members::add);
+            }
+        }
+        return members;
+    }
+
+    /** Returns the node a VM is on or moving to. Empty if it has no owner or will have to go elsewhere. */
+    private static Optional<NodeId> placeOf(Round round, List<Host> hosts, VmRecord vm) {
+        return hosts.stream()
+                .filter(host -> host.vms().contains(vm.id()))
+                .map(Host::id)
+                .filter(node -> isAlive(round, vm, node))
+                .findFirst();
+    }
+
+    /** A VM will go elsewhere if its node is dead, or is closed and has not claimed it. */
+    private static boolean isAlive(Round round, VmRecord vm, NodeId node) {
+        NodeView known = round.view().nodes().get(node);
+        if (known == null || NodeStates.of(known, round.view()) == NodeState.DOWN) {
+            return false;
+        }
+        return !(vm.phase() instanceof Phase.Assigned)
+                || NodeStates.closed(known, round.view()).isEmpty()
+                || Reports.isRunningOn(round.view(), vm.id(), node);
+    }
+
+    /**
+     * Chooses a target for a VM leaving its node. It follows the group members that already left, if they all went to
+     * one node with room for the rest. Otherwise it goes where the whole group fits.
+     *
+     * @param hosts all hosts, current or as planned, with unsuitable ones closed
+     * @param refusedBy nodes that permanently refused the VM or its group; used only as a last resort
+     * @param wanted the only acceptable node; empty for any
+     */
+    public static Choice toMove(
+            Round round,
+            List<Host> hosts,
+            VmRecord vm,
+            NodeId source,
+            Collection<NodeId> refusedBy,
+            Optional<NodeId> wanted) {
+        Set<NodeId> barred = new HashSet<>(refusedBy);
+        Choice first = move(round, hosts, vm, source, barred, wanted);
+        if (first instanceof Choice.Chosen || barred.isEmpty()) {
+            return first;
+        }
+        return move(round, hosts, vm, source, Set.of(), wanted);
+    }
+
+    private static Choice move(
+            Round round, List<Host> hosts, VmRecord vm, NodeId source, Set<NodeId> barred, Optional<NodeId> wanted) {
+        List<Host> others =
+                hosts.stream().filter(host -> !host.id().equals(source)).toList();
+        Function<Party, Choice> choose =
+                party -> Placement.choose(party, others, hosts, round.affinity(), barred, wanted);
+        if (!round.affinity().isGrouped(vm.id())) {
+            return choose.apply(Party.of(vm.spec()));
+        }
+        List<VmSpec> movers = new ArrayList<>(List.of(vm.spec()));
+        List<VmSpec> gone = new ArrayList<>();
+        Set<NodeId> anchors = new HashSet<>();
+        for (VmRecord member : group(round, vm)) {
+            if (member.id().equals(vm.id()) || member.desired() == DesiredState.OFF) {
+                continue;
+            }
+            Optional<NodeId> place = placeOf(round, others, member);
+            place.ifPresent(anchors::add);
+            if (place.isPresent()) {
+                gone.add(member.spec());
+            } else if (placeOf(round, hosts, member).isPresent()) {
+                movers.add(member.spec());
+            }
+        }
+        if (!gone.isEmpty()) {
+            Set<VmId> companions = new HashSet<>();
+            gone.forEach(member -> companions.add(member.id()));
+            List<Host> beside =
+                    others.stream().filter(host -> anchors.contains(host.id())).toList();
+            Choice choice =
+                    Placement.choose(new Party(movers, companions), beside, hosts, round.affinity(), barred, wanted);
+            if (choice instanceof Choice.Chosen) {
+                return choice;
+            }
+        }
+        movers.addAll(gone);
+        return choose.apply(new Party(movers, Set.of()));
+    }
+
+    /** Returns why a VM cannot leave its node without splitting its group, or empty if it can. */
+    static Optional<String> tied(Round round, VmRecord vm, NodeId source, boolean force) {
+        if (force || !round.affinity().isGrouped(vm.id())) {
+            return Optional.empty();
+        }
+        return group(round, vm).stream()
+                .filter(member -> member.desired() == DesiredState.RUNNING
+                        && !member.spec().liveMigratable()
+                        && member.phase() instanceof Phase.Placed placed
+                        && placed.owner().equals(source))
+                .map(member -> "it belongs with " + member.id() + ", which cannot move live")
+                .findFirst();
+    }
+
+    /** Returns the nodes that permanently refused any member of a VM's group during this operation. */
+    public static Set<NodeId> refusedBy(Round round, Operation operation, OperationStep step) {
+        Set<NodeId> refused = new HashSet<>(step.refusedBy());
+        if (round.affinity().isGrouped(step.vm())) {
+            SortedSet<VmId> group = round.affinity().group(step.vm());
+            operation.steps().stream()
+                    .filter(other -> group.contains(other.vm()))
+                    .forEach(other -> refused.addAll(other.refusedBy()));
+        }
+        return refused;
+    }
+}

@@ -1,0 +1,353 @@
+package io.drover.engine.coordinator.scheduling.targets;
+
+import io.drover.engine.coordinator.round.OperationHistory;
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.Reports;
+import io.drover.engine.placement.Choice;
+import io.drover.engine.placement.Host;
+import io.drover.engine.placement.Placement;
+import io.drover.model.ClusterSettings;
+import io.drover.model.FailbackMode;
+import io.drover.model.HealthLevel;
+import io.drover.model.Limits;
+import io.drover.model.MoveKind;
+import io.drover.model.NodeId;
+import io.drover.model.NodeMode;
+import io.drover.model.Operation;
+import io.drover.model.OperationKind;
+import io.drover.model.OperationStep;
+import io.drover.model.Phase;
+import io.drover.model.StepState;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Decides which VMs an operation moves, in what order, and where each one goes. A dry run and the operation
+ * itself use the same steps and the same choice of target. Only the operation waits for migration slots and {@link
+ * Links}.
+ *
+ * <p>The order is priority, then largest memory, then name. Members of a group stay adjacent, and late arrivals come
+ * last. Each round, the operation begins the steps in that order and skips those that are blocked or wait for a
+ * retry.
+ */
+public final class MovePlanner {
+    private static final String NO_SLOT = "wait for other moves to end, or cancel one";
+
+    private MovePlanner() {}
+
+    /** Where a VM goes, or why it cannot go now. */
+    public sealed interface Decision {}
+
+    /** The VM can go to this node. */
+    public record Target(NodeId node, String why) implements Decision {}
+
+    /** The VM has to wait. */
+    public record Blocked(Obstacle obstacle, String reason, String remedy) implements Decision {
+        /** Records the reason in the step, for status output. */
+        public OperationStep applyTo(OperationStep step) {
+            return step.waitingFor(obstacle.prefix + ": " + reason, remedy);
+        }
+    }
+
+    /** What keeps a VM from moving. */
+    public enum Obstacle {
+        GROUP("waiting for its group"),
+        CAPACITY("waiting for capacity"),
+        ROOM("waiting for capacity"),
+        SLOT("waiting for a slot"),
+        VETO("waiting: the plan is not sound");
+
+        private final String prefix;
+
+        Obstacle(String prefix) {
+            this.prefix = prefix;
+        }
+    }
+
+    /** Decides whether a waiting step can begin now, and with which target. */
+    public static Decision next(Round round, Operation operation, OperationStep step, VmRecord vm, NodeId source) {
+        return heldByGroup(round, operation, vm, source)
+                .orElseGet(() -> step.kind() == MoveKind.LIVE
+                        ? chooseWithSlot(round, operation, step, vm, source)
+                        : choose(round, round.hosts(), operation, step, source, round.reserved(vm.id())));
+    }
+
+    public static Optional<Decision> heldByGroup(Round round, Operation operation, VmRecord vm, NodeId source) {
+        return operation.emptiesNode()
+                ? Destinations.tied(round, vm, source, operation.force())
+                        .map(why -> new Blocked(Obstacle.GROUP, why, "drain with --force, or stop that VM"))
+                : Optional.empty();
+    }
+
+    /** Returns whether a VM has a place in the joint plan, and other VMs are moving to make room. */
+    public static boolean isRoomComing(Round round, VmId vm) {
+        return round.reserved(vm).isPresent()
+                && !OperationHistory.movedAutomatically(round, Operation.IDLE_LIMIT)
+                        .isEmpty();
+    }
+
+    /** Chooses a target. It is the reserved one, unless that has no room and none is being made. */
+    public static Decision choose(
+            Round round,
+            List<Host> hosts,
+            Operation operation,
+            OperationStep step,
+            NodeId source,
+            Optional<NodeId> reserved) {
+        VmRecord vm = round.vm(step.vm()).orElseThrow();
+        if (reserved.isPresent()
+                && Destinations.toMove(round, hosts, vm, source, List.of(), reserved) instanceof Choice.Chosen there) {
+            return new Target(there.target(), operation.target().isPresent() ? there.why() : Destinations.RESERVED);
+        }
+        if (reserved.isPresent() && isRoomComing(round, vm.id())) {
+            return new Blocked(
+                    Obstacle.ROOM, "other VMs are moving to make room on " + reserved.get(), "drover op list");
+        }
+        Choice choice = Destinations.toMove(
+                round, hosts, vm, source, Destinations.refusedBy(round, operation, step), wanted(operation, step));
+        if (choice instanceof Choice.Nowhere nowhere) {
+            return new Blocked(Obstacle.CAPACITY, nowhere.text(), Remedies.of(round.view(), vm.spec(), nowhere));
+        }
+        Choice.Chosen chosen = (Choice.Chosen) choice;
+        return new Target(chosen.target(), chosen.why());
+    }
+
+    /** A live migration needs a slot in the cluster, one on its source and one on its target. */
+    private static Decision chooseWithSlot(
+            Round round, Operation operation, OperationStep step, VmRecord vm, NodeId source) {
+        ClusterSettings settings = round.view().settings();
+        if (round.migrations() >= settings.migrationsPerCluster()) {
+            return noSlot(settings.migrationsPerCluster(), "in the cluster");
+        }
+        if (!round.hasSlot(source)) {
+            return noSlot(settings.migrationsPerNode(), "on " + source);
+        }
+        if (round.migrationsOf(source) > 0 && settings.migrationsPerCluster() - round.migrations() <= unserved(round)) {
+            return new Blocked(Obstacle.SLOT, "the cluster's last slots are kept for other nodes", NO_SLOT);
+        }
+        List<Host> hosts = round.hosts();
+        Links links = new Links(round, vm, source);
+        return links.blockade(hosts)
+                .<Decision>map(why -> new Blocked(Obstacle.SLOT, why, NO_SLOT))
+                .orElseGet(() -> chooseReady(round, links, operation, step, vm, source));
+    }
+
+    /** Chooses among the hosts that have a slot and a free way. */
+    private static Decision chooseReady(
+            Round round, Links links, Operation operation, OperationStep step, VmRecord vm, NodeId source) {
+        List<Host> hosts = round.hosts();
+        Optional<NodeId> reserved = round.reserved(vm.id());
+        Decision ideal = choose(round, hosts, operation, step, source, reserved);
+        if (!(ideal instanceof Target best)) {
+            return ideal;
+        }
+        // A node that refused the VM is not asked again while another node is merely busy.
+        Set<NodeId> refusedBy = Destinations.refusedBy(round, operation, step);
+        boolean othersOpen = !refusedBy.contains(best.node());
+        Predicate<NodeId> isReady = node -> !node.equals(source)
+                && round.hasSlot(node)
+                && !(othersOpen && refusedBy.contains(node))
+                && reserved.filter(best.node()::equals).map(node::equals).orElse(true)
+                && links.hindrance(node).isEmpty();
+        Optional<Target> ready = among(round, hosts, isReady, operation, step, source);
+        if (ready.isEmpty()) {
+            return links.hindrance(best.node())
+                    .map(why -> new Blocked(Obstacle.SLOT, why, NO_SLOT))
+                    .orElseGet(() -> noSlot(round.view().settings().migrationsPerNode(), "on " + best.node()));
+        }
+        Target target = ready.get();
+        // Bandwidth is worth more than an even spread, but less than anything that was asked for.
+        if (links.isKnown() && !Placement.hasWishes(vm.spec(), round.affinity())) {
+            Function<Host, Optional<String>> objections = Placement.objections(vm.spec(), hosts, round.affinity());
+            HealthLevel health = round.view().node(target.node()).orElseThrow().health();
+            long rate = links.rate(target.node());
+            long fastest = hosts.stream()
+                    .filter(host -> host.health() == health && links.rate(host.id()) > rate)
+                    .filter(host ->
+                            isReady.test(host.id()) && objections.apply(host).isEmpty())
+                    .mapToLong(host -> links.rate(host.id()))
+                    .max()
+                    .orElse(rate);
+            if (fastest > rate) {
+                target = among(round, hosts, isReady.and(node -> links.rate(node) >= fastest), operation, step, source)
+                        .orElse(target);
+            }
+        }
+        return CheckedPlan.veto(round, hosts, vm, source, target.node())
+                .<Decision>map(why -> new Blocked(Obstacle.VETO, why, CheckedPlan.DISAGREEMENT))
+                .orElse(target);
+    }
+
+    /**
+     * Chooses a target among some hosts. The others stay open, because the VMs on them still attract their partners.
+     */
+    private static Optional<Target> among(
+            Round round,
+            List<Host> hosts,
+            Predicate<NodeId> allowed,
+            Operation operation,
+            OperationStep step,
+            NodeId source) {
+        List<Host> some = hosts.stream()
+                .map(host -> allowed.test(host.id()) ? host : host.full())
+                .toList();
+        Optional<NodeId> reserved = round.reserved(step.vm());
+        return choose(round, some, operation, step, source, reserved) instanceof Target target
+                        && allowed.test(target.node())
+                ? Optional.of(target)
+                : Optional.empty();
+    }
+
+    /** Counts the nodes that are being emptied, have VMs left, and take part in no migration. */
+    private static long unserved(Round round) {
+        return round.running().stream()
+                .filter(Operation::emptiesNode)
+                .flatMap(operation -> operation.node().stream())
+                .filter(node ->
+                        round.migrationsOf(node) == 0 && !round.vms().on(node).isEmpty())
+                .count();
+    }
+
+    private static Blocked noSlot(int slots, String where) {
+        return new Blocked(Obstacle.SLOT, slots + " of " + slots + " " + where + " are in use", NO_SLOT);
+    }
+
+    /** Returns the only node that a step may move its VM to, or empty for any. */
+    public static Optional<NodeId> wanted(Operation operation, OperationStep step) {
+        if (operation.isBalance()) {
+            return step.target();
+        }
+        return operation.kind() == OperationKind.RESUME ? operation.node() : operation.target();
+    }
+
+    /** Sorts VMs into move order, keeping the members of each group adjacent. */
+    public static List<VmRecord> inOrder(Round round, List<VmRecord> vms) {
+        List<VmRecord> sorted = inOrder(vms);
+        if (round.affinity().isFree()) {
+            return sorted;
+        }
+        Map<VmId, List<VmRecord>> groups = new LinkedHashMap<>();
+        for (VmRecord vm : sorted) {
+            VmId first = round.affinity().group(vm.id()).first();
+            groups.computeIfAbsent(first, unused -> new ArrayList<>()).add(vm);
+        }
+        return groups.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Sorts VMs into move order: by priority, then largest memory first, then by name. */
+    public static List<VmRecord> inOrder(List<VmRecord> vms) {
+        List<VmRecord> sorted = new ArrayList<>(vms);
+        sorted.sort(Comparator.comparing(VmRecord::spec, VmSpec.MOST_IMPORTANT_FIRST));
+        return sorted;
+    }
+
+    /** Adds a step for each VM that is on the node and has none, or has come back to it. */
+    public static Operation withLeavingVms(Round round, Operation operation) {
+        NodeId node = operation.node().orElseThrow();
+        Instant now = round.view().now();
+        Map<VmId, OperationStep> steps = new LinkedHashMap<>();
+        operation.steps().forEach(step -> steps.put(step.vm(), step));
+        // A move may be in a VM's record although the write of its step was lost.
+        List<VmRecord> newcomers = Stream.concat(
+                        round.vms().placedOn(node).stream(), round.vms().movedBy(operation.id()).values().stream())
+                .filter(vm -> !steps.containsKey(vm.id()))
+                .distinct()
+                .toList();
+        // A VM that arrived later gets the same waiting time as those already there.
+        boolean isLate = now.isAfter(operation.createdAt().plus(Reports.NEXT_REPORT));
+        for (VmRecord vm : inOrder(round, newcomers)) {
+            OperationStep first = firstStep(round.view(), vm, operation);
+            steps.put(vm.id(), isLate && !first.state().isFinal() ? first.from(now) : first);
+        }
+        for (VmRecord vm : round.vms().placedOn(node)) {
+            // Keep the attempt count: attempt numbers must not repeat within an operation.
+            steps.computeIfPresent(
+                    vm.id(),
+                    (id, step) -> step.state() == StepState.DONE
+                            ? step.retry(Optional.empty(), now, "it has come back", "drover vm show " + id.argument())
+                            : step);
+        }
+        return operation.withSteps(List.copyOf(steps.values()));
+    }
+
+    /** Returns the first step for a VM that must leave the node. */
+    private static OperationStep firstStep(ClusterView view, VmRecord vm, Operation operation) {
+        Optional<NodeId> source = operation.node();
+        if (operation.isForShutdown()) {
+            return OperationStep.queued(vm.id(), ShutdownRules.kind(view, vm), source);
+        }
+        if (vm.spec().liveMigratable()) {
+            return OperationStep.queued(vm.id(), MoveKind.LIVE, source);
+        }
+        if (operation.force()) {
+            return OperationStep.queued(vm.id(), MoveKind.RESTART, source);
+        }
+        return OperationStep.waiting(vm.id(), MoveKind.RESTART, source, "")
+                .ended(
+                        StepState.FAILED,
+                        view.now(),
+                        "it cannot move live",
+                        "drain with --force to stop it and start it elsewhere, or stop it yourself",
+                        Optional.empty());
+    }
+
+    /** Returns the steps for the VMs that fail back to a node, in order. */
+    public static List<OperationStep> returning(Round round, NodeId node, FailbackMode mode) {
+        List<VmRecord> back = round.vms().displaced().stream()
+                .filter(vm -> returns(vm, node, mode))
+                .filter(vm -> round.operationOn(vm.id())
+                        .filter(operation -> !operation.node().equals(Optional.of(node)))
+                        .isEmpty())
+                .toList();
+        return inOrder(round, back).stream()
+                .limit(Limits.VMS_PER_NODE)
+                .map(vm -> OperationStep.queued(vm.id(), MoveKind.LIVE, destination(vm.phase())))
+                .toList();
+    }
+
+    /** Returns the node that a VM is on, or will be on if its migration succeeds. */
+    private static Optional<NodeId> destination(Phase phase) {
+        return phase instanceof Phase.Migrating migrating ? Optional.of(migrating.target()) : phase.node();
+    }
+
+    private static boolean returns(VmRecord vm, NodeId node, FailbackMode mode) {
+        boolean runs = vm.phase() instanceof Phase.Placed || vm.phase() instanceof Phase.Migrating;
+        Optional<NodeId> there = destination(vm.phase());
+        if (!runs || there.equals(Optional.of(node)) || !vm.spec().liveMigratable()) {
+            return false;
+        }
+        return switch (mode) {
+            case NONE -> false;
+            case IMMEDIATE -> vm.drainedFrom().equals(Optional.of(node));
+            case POLICY ->
+                vm.spec().failback() != FailbackMode.NONE
+                        && Placement.preferenceRank(vm.spec(), node)
+                                < Placement.preferenceRank(vm.spec(), there.orElseThrow());
+        };
+    }
+
+    /** Returns the VM's failback node: the first it was drained from that is not back in service. */
+    public static Optional<NodeId> home(Round round, Operation operation, VmRecord vm, NodeId owner) {
+        if (operation.kind() != OperationKind.DRAIN) {
+            return Optional.empty();
+        }
+        Optional<NodeId> first = vm.drainedFrom()
+                .filter(node -> round.node(node)
+                        .filter(record -> record.mode() != NodeMode.ACTIVE)
+                        .isPresent());
+        return Optional.of(first.orElse(owner));
+    }
+}

@@ -1,0 +1,43 @@
+package io.drover.engine.coordinator.scheduling.targets;
+
+import io.drover.model.MoveKind;
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import java.util.List;
+
+/**
+ * What an operation is about to do.
+ *
+ * @param moves in the order they are tried
+ * @param blocked the VMs that cannot move
+ * @param notes what else the operator should know, one sentence each
+ */
+public record Plan(List<Move> moves, List<Blocked> blocked, List<String> notes) {
+    public static final Plan EMPTY = new Plan(List.of(), List.of());
+
+    public Plan {
+        moves = List.copyOf(moves);
+        blocked = List.copyOf(blocked);
+        notes = List.copyOf(notes);
+    }
+
+    /** Creates a plan without notes. */
+    public Plan(List<Move> moves, List<Blocked> blocked) {
+        this(moves, blocked, List.of());
+    }
+
+    public Plan withNotes(List<String> notes) {
+        return new Plan(moves, blocked, notes);
+    }
+
+    /**
+     * A planned move.
+     *
+     * @param memory in bytes
+     * @param why the reason for choosing this target
+     */
+    public record Move(VmId vm, MoveKind kind, NodeId source, NodeId target, long memory, String why) {}
+
+    /** A VM that cannot be moved, with the reason and a suggested remedy. */
+    public record Blocked(VmId vm, String reason, String remedy) {}
+}

@@ -1,0 +1,59 @@
+package io.drover.engine.coordinator.scheduling.targets;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.model.FencingState;
+import io.drover.model.MoveKind;
+import io.drover.model.NodeId;
+import io.drover.model.NodeMode;
+import io.drover.model.Operation;
+import io.drover.model.Phase;
+import io.drover.model.ShutdownPolicy;
+import io.drover.model.VmRecord;
+import java.util.Optional;
+
+/** Applies the {@link ShutdownPolicy}: how a VM leaves a host that shuts down, and whether it waits for that host. */
+public final class ShutdownRules {
+    private ShutdownRules() {}
+
+    /** Returns whether the VMs must shut down with the host and stay on it. */
+    public static boolean freezes(Round round, Operation operation) {
+        return operation.isForShutdown() && policy(round.view()) == ShutdownPolicy.FREEZE;
+    }
+
+    private static ShutdownPolicy policy(ClusterView view) {
+        return view.settings().failover().shutdownPolicy();
+    }
+
+    /** Returns how a VM leaves a node whose host is shutting down. */
+    static MoveKind kind(ClusterView view, VmRecord vm) {
+        return vm.spec().liveMigratable() && policy(view) == ShutdownPolicy.DRAIN ? MoveKind.LIVE : MoveKind.RESTART;
+    }
+
+    /** Returns the node that a VM was shut down with, if the VM should try it first. */
+    static Optional<NodeId> firstChoice(Round round, VmRecord vm) {
+        return wasShutDownWith(vm)
+                .filter(node -> Optional.ofNullable(round.view().nodes().get(node))
+                        .filter(known -> NodeStates.closed(known, round.view()).isEmpty())
+                        .isPresent());
+    }
+
+    /** Returns why a VM must wait for the node it was shut down with, or empty if it may start. */
+    public static Optional<String> awaited(Round round, VmRecord vm) {
+        if (policy(round.view()) != ShutdownPolicy.FREEZE) {
+            return Optional.empty();
+        }
+        return wasShutDownWith(vm)
+                .flatMap(round::node)
+                .filter(node -> node.mode() == NodeMode.LEAVING
+                        && (node.fencing() == FencingState.CLEAR || node.fencing() == FencingState.LEFT))
+                .map(node -> "waiting for " + node.id() + ", with which it was shut down and will start again");
+    }
+
+    private static Optional<NodeId> wasShutDownWith(VmRecord vm) {
+        return vm.phase() instanceof Phase.Stopped stopped
+                ? stopped.lastOwner().filter(node -> vm.drainedFrom().equals(Optional.of(node)))
+                : Optional.empty();
+    }
+}

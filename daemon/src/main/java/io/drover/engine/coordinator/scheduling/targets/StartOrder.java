@@ -1,0 +1,84 @@
+package io.drover.engine.coordinator.scheduling.targets;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.StartSlots;
+import io.drover.model.Phase;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
+import io.drover.model.text.DurationText;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Holds a VM back until the VMs in its {@code startAfter} are ready. One that is off and not about to start holds
+ * nobody.
+ */
+public final class StartOrder {
+
+    private StartOrder() {}
+
+    /** Returns which VM this one waits for, or empty if it may start. */
+    public static Optional<String> awaited(Round round, VmSpec vm) {
+        return vm.startAfter().stream()
+                .flatMap(name -> round.vm(name).stream())
+                .flatMap(other ->
+                        unready(round, other).map(why -> "waiting for a dependency: " + other.id() + why).stream())
+                .findFirst();
+    }
+
+    private static Optional<String> unready(Round round, VmRecord vm) {
+        boolean isComing = vm.phase() instanceof Phase.Stopped
+                ? StartWishes.startsByItself(round, vm)
+                : StartSlots.isStarting(vm, round.view());
+        if (isComing) {
+            return Optional.of(" does not run yet");
+        }
+        return round.view().findings().warmingUp().contains(vm.id())
+                ? Optional.of(
+                        " has not run for " + DurationText.format(vm.spec().readyAfter()) + " yet")
+                : Optional.empty();
+    }
+
+    /** Returns the VMs that this one starts after, directly or through others. */
+    public static Set<VmId> dependencies(ClusterView view, VmSpec vm) {
+        return dependents(view, vm).keySet();
+    }
+
+    /** Returns the circle of VMs that would wait for each other if this one were stored, or empty if there is none. */
+    public static Optional<String> circle(ClusterView view, VmSpec vm) {
+        Map<VmId, VmId> dependents = dependents(view, vm);
+        if (!dependents.containsKey(vm.id())) {
+            return Optional.empty();
+        }
+        Deque<String> circle = new ArrayDeque<>();
+        VmId each = vm.id();
+        do {
+            circle.push("starts after " + each);
+            each = Objects.requireNonNull(dependents.get(each));
+        } while (!each.equals(vm.id()));
+        return Optional.of(vm.id() + " " + String.join(", which ", circle));
+    }
+
+    /** Returns each of a VM's dependencies with the VM that names it. */
+    private static Map<VmId, VmId> dependents(ClusterView view, VmSpec vm) {
+        Map<VmId, VmId> dependents = new HashMap<>();
+        Deque<VmSpec> open = new ArrayDeque<>(List.of(vm));
+        while (!open.isEmpty()) {
+            VmSpec next = open.poll();
+            for (VmId other : next.startAfter()) {
+                if (dependents.putIfAbsent(other, next.id()) == null && !other.equals(vm.id())) {
+                    view.vm(other).ifPresent(record -> open.add(record.spec()));
+                }
+            }
+        }
+        return dependents;
+    }
+}

@@ -1,0 +1,267 @@
+package io.drover.engine.coordinator.scheduling.targets;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.FailureHistory;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Reports;
+import io.drover.engine.coordinator.view.Whereabouts;
+import io.drover.engine.placement.Choice;
+import io.drover.model.DesiredState;
+import io.drover.model.FailoverPolicy;
+import io.drover.model.NodeId;
+import io.drover.model.Operation;
+import io.drover.model.OperationId;
+import io.drover.model.Phase;
+import io.drover.model.Priority;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Assigns VMs that should run but have no owner, highest priority first. Each node limits its concurrent starts, so it
+ * gets all its VMs at once, unless its version is too old to queue them.
+ */
+public final class Starts {
+    private Starts() {}
+
+    /** The placement decision for a VM that should run. */
+    public sealed interface Answer {
+        /** The VM goes to the chosen node. */
+        record Place(Choice.Chosen choice) implements Answer {}
+
+        /** A node is already running the VM and becomes its owner. */
+        record Stay(Whereabouts.Runs where) implements Answer {}
+
+        /** The VM must wait. The reason begins with {@code waiting}. */
+        record Waits(String why) implements Answer {}
+    }
+
+    /** Assigns every VM that should run but has no owner, or marks it failed after too many failures. */
+    public static void whatShouldRun(Round round) {
+        if (NodeStates.isSettling(round.view())) {
+            return;
+        }
+        List<VmRecord> waiting = round.vms().unsettled().stream()
+                .filter(vm ->
+                        vm.phase() instanceof Phase.Stopped && vm.desired() == DesiredState.RUNNING && !vm.failed())
+                .toList();
+        for (VmRecord vm : MovePlanner.inOrder(round, waiting)) {
+            if (FailureHistory.areTooMany(vm, round.view())) {
+                giveUp(round, vm);
+                continue;
+            }
+            Answer answer = answer(round, vm);
+            if (answer instanceof Answer.Place place) {
+                assign(round, vm, place.choice());
+            } else if (answer instanceof Answer.Stay stay) {
+                NodeId node = stay.where().node();
+                round.put(
+                        ownedBy(vm, stay.where()),
+                        Set.of(node),
+                        operationOn(
+                                round,
+                                vm,
+                                Reason.of(
+                                        Severity.INFO,
+                                        Topic.VM,
+                                        vm.id(),
+                                        "is given to " + node + " (it runs there already)")));
+            }
+        }
+    }
+
+    /**
+     * Makes the node that is running a VM its owner. From this record on, no other node may take the VM unless the
+     * owner is proved gone. Valid only if the node's record is unchanged.
+     */
+    public static VmRecord ownedBy(VmRecord vm, Whereabouts.Runs where) {
+        return vm.assignedTo(where.node()).claimedBy(where.node(), where.incarnation());
+    }
+
+    private static void giveUp(Round round, VmRecord vm) {
+        round.put(
+                vm.withFailed(true),
+                operationOn(
+                        round,
+                        vm,
+                        Reason.of(
+                                Severity.ERROR,
+                                Topic.VM,
+                                vm.id(),
+                                "is given up after " + FailureHistory.history(vm, round.view()))));
+    }
+
+    private static Reason operationOn(Round round, VmRecord vm, Reason reason) {
+        Optional<OperationId> operation = round.operationOn(vm.id()).map(Operation::id);
+        return operation.map(reason::in).orElse(reason);
+    }
+
+    /** Returns where an ownerless VM that should run goes now, or what it is waiting for. */
+    public static Answer answer(Round round, VmRecord vm) {
+        Optional<NodeId> last = vm.phase().node();
+        Whereabouts found = Whereabouts.of(round.view(), vm.id(), last);
+        if (found instanceof Whereabouts.Runs runs) {
+            return new Answer.Stay(runs);
+        } else if (found.isUnsure()) {
+            return new Answer.Waits("waiting to know where it runs: " + found.text());
+        }
+        Optional<NodeId> behind = last.filter(node -> isBehind(round.view(), vm.id(), node));
+        if (behind.isPresent()) {
+            // The owner recorded the VM as off. Either its last report is older, or someone started the VM manually.
+            return new Answer.Waits("waiting for " + behind.get() + ", which wrote that it is off, to report that too");
+        }
+        boolean asked = StartWishes.isAskedFor(round, vm.id());
+        if (!asked && !round.isArmed()) {
+            return new Answer.Waits("waiting for an operator: the cluster is disarmed"
+                    + because(round.view().settings().failover().disarmReason()));
+        }
+        if (!asked && vm.spec().priority() == Priority.NO_AUTO_START) {
+            return new Answer.Waits("waiting for an operator: its priority says that it is not started by itself");
+        }
+        return ShutdownRules.awaited(round, vm)
+                .or(() -> StartOrder.awaited(round, vm.spec()))
+                .<Answer>map(Answer.Waits::new)
+                .orElseGet(() -> place(round, vm));
+    }
+
+    /** Returns whether a VM has no owner, would start if it had room, and has no memory kept for it. */
+    public static boolean isDue(Round round, VmRecord vm) {
+        return vm.phase() instanceof Phase.Stopped
+                && StartWishes.startsByItself(round, vm)
+                && (round.isArmed() || StartWishes.isAskedFor(round, vm.id()))
+                && round.memoryKept(vm.id()).isEmpty();
+    }
+
+    /** Returns whether a VM that is due is known to be off, and neither waits for its host nor is given up. */
+    public static boolean isFree(Round round, VmRecord vm) {
+        return !FailureHistory.areTooMany(vm, round.view())
+                && Whereabouts.of(round.view(), vm.id(), vm.phase().node()) instanceof Whereabouts.Off
+                && ShutdownRules.awaited(round, vm).isEmpty();
+    }
+
+    private static boolean isBehind(ClusterView view, VmId vm, NodeId node) {
+        NodeView known = view.nodes().get(node);
+        return known != null
+                && !NodeStates.isGone(known.record())
+                && NodeStates.isHeard(known, view.now())
+                && Reports.isRunningOn(view, vm, node);
+    }
+
+    private static String because(String reason) {
+        return reason.isEmpty() ? "" : " (" + reason + ")";
+    }
+
+    private static Answer place(Round round, VmRecord vm) {
+        Optional<NodeId> intended = round.memoryKept(vm.id()).or(() -> ShutdownRules.firstChoice(round, vm));
+        return round.unreserved(vm.id(), () -> place(round, vm, intended));
+    }
+
+    private static Answer place(Round round, VmRecord vm, Optional<NodeId> intended) {
+        Set<NodeId> overloaded = round.overloaded();
+        Choice choice = place(round, vm, overloaded, intended);
+        if (choice instanceof Choice.Chosen chosen) {
+            boolean isPlanned = round.reserved(vm.id()).equals(Optional.of(chosen.target()));
+            return new Answer.Place(isPlanned ? new Choice.Chosen(chosen.target(), Destinations.RESERVED) : chosen);
+        }
+        if (!overloaded.isEmpty() && place(round, vm, Set.of(), intended) instanceof Choice.Chosen chosen) {
+            return new Answer.Waits(forSlot(round.view(), chosen.target()));
+        }
+        return new Answer.Waits(WaitReasons.forRoom(round.view(), vm, (Choice.Nowhere) choice));
+    }
+
+    /** Returns the wait message for a node whose start slots are all in use. */
+    public static String forSlot(ClusterView view, NodeId node) {
+        int most = view.settings().failover().startsPerNode();
+        return "waiting for a slot: " + most + " of " + most + " start slots are in use on " + node;
+    }
+
+    private static Choice place(Round round, VmRecord vm, Set<NodeId> barred, Optional<NodeId> intended) {
+        Choice choice = Destinations.toStart(round, vm, barred, intended);
+        // Starting elsewhere is better than not starting, even if an operator chose that node.
+        return intended.isPresent() && choice instanceof Choice.Nowhere
+                ? Destinations.toStart(round, vm, barred, Optional.empty())
+                : choice;
+    }
+
+    static void assign(Round round, VmRecord vm, Choice.Chosen chosen) {
+        Reason reason = Reason.of(
+                Severity.INFO, Topic.VM, vm.id(), "is given to " + chosen.target() + " (" + chosen.why() + ")");
+        VmRecord assigned = vm.assignedTo(chosen.target());
+        boolean isBack = vm.drainedFrom().equals(Optional.of(chosen.target()));
+        round.put(isBack ? assigned.withDrainedFrom(Optional.empty()) : assigned, operationOn(round, vm, reason));
+    }
+
+    /**
+     * Reassigns unclaimed VMs whose node no longer accepts VMs or is starting them too slowly. An unclaimed VM has no
+     * owner yet, so no proof is needed.
+     */
+    public static void reassignUnclaimed(Round round) {
+        if (NodeStates.isSettling(round.view()) || !round.isArmed()) {
+            return;
+        }
+        for (VmRecord vm : round.vms().unsettled()) {
+            if (vm.phase() instanceof Phase.Assigned assigned && !wasAssignedNow(round, vm.id())) {
+                reassignUnclaimed(round, vm, assigned.owner());
+            }
+        }
+    }
+
+    private static void reassignUnclaimed(Round round, VmRecord vm, NodeId owner) {
+        ClusterView view = round.view();
+        if (view.isUnreadable(owner)) {
+            return;
+        }
+        NodeView known = view.nodes().get(owner);
+        Optional<String> closed = known == null ? Optional.of("is unknown") : NodeStates.closed(known, view);
+        if (closed.isPresent()) {
+            reassign(round, vm, owner, Set.of(), closed.get() + " and had not claimed it");
+        } else if (isOverdue(vm, view)) {
+            Set<NodeId> barred = round.behind();
+            barred.addAll(round.busy());
+            reassign(
+                    round,
+                    vm,
+                    owner,
+                    barred,
+                    "has had no slot for it for " + FailoverPolicy.START_PATIENCE.toSeconds() + " s");
+        }
+    }
+
+    /** Returns whether the VM has waited so long for its start that another node may be faster. */
+    private static boolean isOverdue(VmRecord vm, ClusterView view) {
+        Instant since = view.findings().startingSince().get(vm.id());
+        return since != null && !since.isAfter(view.now().minus(FailoverPolicy.START_PATIENCE));
+    }
+
+    private static void reassign(Round round, VmRecord vm, NodeId owner, Set<NodeId> barred, String why) {
+        // Older coordinators assign an already running VM to its host, which may run it unclaimed.
+        if (!(Whereabouts.of(round.view(), vm.id(), Optional.empty()) instanceof Whereabouts.Off)) {
+            return;
+        }
+        Set<NodeId> others = new HashSet<>(barred);
+        others.add(owner);
+        if (Destinations.toStart(round, vm, others, Optional.empty()) instanceof Choice.Chosen chosen) {
+            round.put(
+                    vm.assignedTo(chosen.target()),
+                    Reason.of(
+                            Severity.INFO,
+                            Topic.VM,
+                            vm.id(),
+                            "is given to " + chosen.target() + " instead of " + owner + ", which " + why));
+        }
+    }
+
+    private static boolean wasAssignedNow(Round round, VmId vm) {
+        VmRecord before = round.view().vms().get(vm);
+        return before == null || !(before.phase() instanceof Phase.Assigned);
+    }
+}

@@ -1,0 +1,52 @@
+package io.drover.engine.coordinator.scheduling.targets;
+
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Reports;
+import io.drover.engine.placement.Choice;
+import io.drover.model.NodeId;
+import io.drover.model.VmRecord;
+import io.drover.model.VoterSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Messages that explain why a VM that should be running is waiting. */
+public final class WaitReasons {
+    private WaitReasons() {}
+
+    /** Explains that no node has capacity for the VM, or that none of its possible owners accepts VMs. */
+    static String forRoom(ClusterView view, VmRecord vm, Choice.Nowhere nowhere) {
+        List<NodeId> owners = vm.spec().possibleOwners();
+        List<String> closed = owners.stream()
+                .flatMap(owner -> closed(view, owner).map(why -> owner + " " + why).stream())
+                .toList();
+        if (!owners.isEmpty() && closed.size() == owners.size()) {
+            return "waiting for a possible owner: " + String.join(", ", closed);
+        }
+        return "waiting for capacity: " + nowhere.text();
+    }
+
+    private static Optional<String> closed(ClusterView view, NodeId node) {
+        NodeView known = view.nodes().get(node);
+        return known == null ? Optional.of("is unknown") : NodeStates.closed(known, view);
+    }
+
+    /** Explains that the VM's node cannot be proved down because too many voters are out of contact. */
+    public static Optional<String> forQuorum(ClusterView view) {
+        VoterSet voters = view.voters();
+        List<NodeId> heard = voters.members().stream()
+                .filter(voter -> Reports.isHeard(view, voter))
+                .toList();
+        if (voters.members().isEmpty() || heard.size() >= voters.majority()) {
+            return Optional.empty();
+        }
+        return Optional.of("waiting for quorum: " + heard.size() + " of "
+                + voters.members().size()
+                + " voters are in contact, " + voters.majority() + " needed"
+                + (heard.isEmpty()
+                        ? ""
+                        : " (" + heard.stream().map(NodeId::value).collect(Collectors.joining(", ")) + ")"));
+    }
+}

@@ -1,5 +1,0 @@
-/** Files that several processes of a host use at the same time. */
-@NullMarked
-package io.drover.files;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * Migration prerequisites for Hyper-V hosts, independent of any cluster: the desired settings and how a host differs
- * from them, obstacles to moves between hosts, and text for the administrators who do the rest. Pure logic that
- * contacts no directory or host.
- */
-@NullMarked
-package io.drover.hostsetup;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,56 @@
+package io.drover.hyperv;
+
+import io.drover.hyperv.wsman.CimInvocation;
+import io.drover.hyperv.wsman.CimResult;
+import io.drover.hypervisor.HypervisorException;
+import io.drover.hypervisor.HypervisorException.Kind;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks the host whether it can reach a virtual disk, since share and drive paths are meaningful only on the host. Only
+ * a missing file or folder counts as unreachable. A disk that is in use exists, and access denied to the caller says
+ * nothing about the host's own rights; the pre-move check and the start itself use those rights.
+ */
+final class DiskReach {
+    private static final Logger LOG = LoggerFactory.getLogger(DiskReach.class);
+    private static final Duration LOOK = Duration.ofSeconds(10);
+
+    /** The image service's meaning of this code; an import returns it for a file in use. */
+    private static final long FILE_NOT_FOUND = 32779;
+
+    private static final Set<String> VIRTUAL_DISKS = Set.of("vhd", "vhdx", "avhd", "avhdx", "vhds");
+
+    private final HostCalls calls;
+
+    DiskReach(HostCalls calls) {
+        this.calls = calls;
+    }
+
+    /** Returns whether a virtual disk is reachable; true for other file types and when unknown. */
+    boolean reaches(String path) {
+        String ending = path.substring(path.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
+        if (!VIRTUAL_DISKS.contains(ending)) {
+            return true;
+        }
+        String what = "cannot look at the disk " + path;
+        try {
+            CimResult result = calls.call(
+                    what,
+                    CimInvocation.of(HostCalls.images(), "GetVirtualHardDiskSettingData")
+                            .text("Path", path)
+                            .build());
+            if (result.returnValue() == FILE_NOT_FOUND) {
+                return false;
+            }
+            HostCalls.JobEnd unused = calls.end(what, result, LOOK);
+            return true;
+        } catch (HypervisorException e) {
+            LOG.debug("{}", e.getMessage());
+            return e.kind() != Kind.STORAGE_UNREACHABLE;
+        }
+    }
+}

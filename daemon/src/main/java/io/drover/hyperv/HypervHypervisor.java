@@ -1,0 +1,393 @@
+package io.drover.hyperv;
+
+import io.drover.config.HypervisorConfig;
+import io.drover.config.WantedSettings;
+import io.drover.hyperv.wsman.CimSession;
+import io.drover.hypervisor.HostFacts;
+import io.drover.hypervisor.HostFinding;
+import io.drover.hypervisor.HostLoad;
+import io.drover.hypervisor.Hypervisor;
+import io.drover.hypervisor.HypervisorException;
+import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.hypervisor.LiveMigration;
+import io.drover.model.DiskSpec;
+import io.drover.model.GuestControl;
+import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
+import io.drover.model.HostAspect;
+import io.drover.model.VmId;
+import io.drover.model.VmSpec;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Hyper-V on one host. Until a VM has run, it is looked up by its ElementName, which must match its cluster name; after
+ * that it is tracked by identifier, even if renamed. VMs whose names are not valid cluster names are not reported.
+ * Registrations are never destroyed here, because that would delete files another host may be using.
+ */
+public final class HypervHypervisor implements Hypervisor {
+    private static final double PERCENT = 100;
+
+    private final HostCalls calls;
+    private final Inventory inventory;
+    private final VmPower power;
+    private final VmExecution execution;
+    private final Registration registration;
+    private final Connections connections;
+    private final Capacity capacity;
+    private final HostInspection inspection;
+    private final SwitchHealth switchHealth;
+    private final DiskReach diskReach;
+    private final HypervMigration migration;
+    private final Map<VmId, String> guids = new ConcurrentHashMap<>();
+    private final Set<String> learned = ConcurrentHashMap.newKeySet();
+    private final Definitions definitions;
+    private final ExpectedRegistrations expected = new ExpectedRegistrations(System::nanoTime);
+    /** Identifiers of VMs that have run here since this process started and that it has not stopped. */
+    private final Set<String> ran = ConcurrentHashMap.newKeySet();
+
+    private final Set<VmId> forgotten = ConcurrentHashMap.newKeySet();
+    private volatile double busyProcessors;
+    private volatile List<SystemFacts> last = List.of();
+
+    /**
+     * Creates an adapter for the configured host without contacting it.
+     *
+     * @throws HypervisorException if the configuration's files cannot be read
+     */
+    public static HypervHypervisor of(HypervisorConfig.Hyperv config) {
+        return new HypervHypervisor(
+                HypervConnection.open(config),
+                config.folders(),
+                config.switches(),
+                config.migrationHost(),
+                config.liveMigration());
+    }
+
+    /**
+     * Creates an adapter over a session.
+     *
+     * @param session closed with the adapter
+     * @param folders host paths to search for VMs that are not registered here
+     * @param switches maps switch names that do not exist here to local ones
+     * @param migrationHost the name other hosts use to reach this one; if empty, its full name
+     * @param wanted the desired migration settings, for {@link #inspect}; empty if unspecified
+     */
+    public HypervHypervisor(
+            CimSession session,
+            List<String> folders,
+            Map<String, String> switches,
+            Optional<String> migrationHost,
+            Optional<WantedSettings> wanted) {
+        this.calls = new HostCalls(session);
+        this.inventory = new Inventory(calls);
+        this.power = new VmPower(calls, inventory);
+        this.connections = new Connections(calls, switches);
+        this.registration = new Registration(calls, folders, connections);
+        this.definitions = new Definitions(calls);
+        this.capacity = new Capacity(calls);
+        this.inspection = new HostInspection(calls, inventory, power, wanted);
+        this.diskReach = new DiskReach(calls);
+        this.switchHealth = new SwitchHealth(calls, inventory);
+        this.migration =
+                new HypervMigration(this, calls, registration, connections, definitions, capacity, migrationHost);
+        this.execution = new VmExecution(power, migration);
+    }
+
+    @Override
+    public HostFacts facts() {
+        long used = inventory.systems().stream()
+                .filter(SystemFacts::hasMemory)
+                .mapToLong(SystemFacts::memory)
+                .sum();
+        return capacity.facts(used, connections.names());
+    }
+
+    @Override
+    public HostLoad load() {
+        return capacity.load(busyProcessors);
+    }
+
+    @Override
+    public List<GuestStatus> guests() {
+        List<SystemFacts> systems = inventory.systems();
+        last = List.copyOf(systems);
+        double busy = 0;
+        List<GuestStatus> guests = new ArrayList<>();
+        Map<String, String> known = definitions.of(settled(systems));
+        for (SystemFacts each : systems) {
+            busy += each.load() / PERCENT * each.cpus();
+            each.clusterName().filter(vm -> isTold(vm, each)).ifPresent(vm -> {
+                guests.add(status(vm, each, known));
+                if (guids.getOrDefault(vm, "").equals(each.guid())) {
+                    inventory.isKnownAs(each.guid(), vm.value());
+                }
+            });
+        }
+        busyProcessors = busy;
+        migration.awaited().forEach(vm -> {
+            if (guests.stream().noneMatch(guest -> guest.vm().equals(vm))) {
+                guests.add(new GuestStatus(vm, GuestState.INCOMING, 0, false, ""));
+            }
+        });
+        guests.sort(Comparator.comparing(GuestStatus::vm));
+        return List.copyOf(guests);
+    }
+
+    @Override
+    public boolean reaches(DiskSpec disk) {
+        return diskReach.reaches(disk.path());
+    }
+
+    @Override
+    public List<HostFinding> inspect(HostAspect aspect, Set<VmId> clustered) {
+        Predicate<SystemFacts> isClustered = system -> system.clusterName()
+                .filter(vm -> clustered.contains(vm) && !isNamesake(vm, system))
+                .isPresent();
+        return switch (aspect) {
+            case SETTINGS -> inspection.settings(isClustered);
+            case SWITCHES -> switchHealth.look(isClustered);
+            case GUESTS -> inspection.guests(last, isClustered);
+        };
+    }
+
+    /** Returns VM usage cached by the last call to {@link #guests}, in the host's order. */
+    public List<VmUse> uses() {
+        return last.stream()
+                .map(each -> new VmUse(
+                        each.guid(), each.name(), each.load(), each.memory(), each.demand(), each.heartbeat()))
+                .toList();
+    }
+
+    /** A forgotten VM is reported again once it is more than a registration. */
+    private boolean isTold(VmId vm, SystemFacts system) {
+        if (system.hasMemory()) {
+            forgotten.remove(vm);
+        }
+        return !forgotten.contains(vm);
+    }
+
+    /** Returns the clustered VMs that run here and are not being moved. */
+    private List<SystemFacts> settled(List<SystemFacts> systems) {
+        return systems.stream()
+                .filter(each -> learned.contains(each.name()) && each.hasMemory())
+                .filter(each -> !each.isMigrating() && !HypervMigration.isMovingFiles(each))
+                .filter(each -> !migration.isUnderWay(new VmId(each.name())))
+                .toList();
+    }
+
+    private GuestStatus status(VmId vm, SystemFacts system, Map<String, String> known) {
+        return new GuestStatus(
+                vm,
+                system.state(),
+                system.hasMemory() ? system.memory() : 0,
+                system.isMigrating() || migration.isSending(vm),
+                system.trouble(),
+                system.guid(),
+                known.getOrDefault(system.guid(), ""),
+                isShutDown(system));
+    }
+
+    /** Hyper-V restarts a VM whose worker fails, so a VM that is off was turned off deliberately. */
+    private boolean isShutDown(SystemFacts system) {
+        if (system.state() == GuestState.RUNNING) {
+            ran.add(system.guid());
+        }
+        return system.state() == GuestState.OFF && ran.contains(system.guid());
+    }
+
+    /** Finds a local VM by its identifier if known, otherwise by name. */
+    Optional<SystemFacts> find(VmId vm) {
+        return Inventory.find(inventory.systems(), vm, guids.getOrDefault(vm, ""));
+    }
+
+    /** Finds a VM previously seen here, ignoring others with the same name. */
+    Optional<SystemFacts> find(VmId vm, String guid) {
+        return Inventory.find(inventory.systems(), vm, guid);
+    }
+
+    /** Returns whether the system is known not to be the clustered VM of the same name. */
+    private boolean isNamesake(VmId vm, SystemFacts system) {
+        String guid = guids.getOrDefault(vm, "");
+        return !guid.isEmpty() && !guid.equals(system.guid());
+    }
+
+    /** Returns the VM with the known identifier or, if none is known, all VMs with the name. */
+    private List<SystemFacts> bearing(VmId vm) {
+        String guid = guids.getOrDefault(vm, "");
+        return guid.isEmpty()
+                ? inventory.systems().stream()
+                        .filter(each -> each.name().equals(vm.value()))
+                        .toList()
+                : inventory.one(guid).stream().toList();
+    }
+
+    @Override
+    public void learn(VmSpec vm) {
+        learned.add(vm.id().value());
+        if (vm.hypervisorId().isEmpty()) {
+            guids.remove(vm.id());
+        } else {
+            String guid = vm.hypervisorId().toUpperCase(Locale.ROOT);
+            guids.put(vm.id(), guid);
+            if (vm.definition().isEmpty()) {
+                inventory.mayBeCalled(guid, vm.id().value());
+            } else {
+                // The VM has run in the cluster, so its identifier has been verified.
+                inventory.isKnownAs(guid, vm.id().value());
+            }
+        }
+    }
+
+    /** Finds the VM for a specification. Both name and identifier must match. */
+    Optional<SystemFacts> find(VmSpec vm) {
+        String guid = vm.hypervisorId().toUpperCase(Locale.ROOT);
+        Optional<SystemFacts> found = Inventory.find(inventory.systems(), vm.id(), guid);
+        if (found.filter(system -> !system.name().equals(vm.id().value())).isPresent()) {
+            throw new HypervisorException(
+                    Kind.REFUSED,
+                    "the virtual machine " + guid + " is called '" + found.get().name() + "' in Hyper-V (expected: '"
+                            + vm.id() + "')",
+                    "rename it with: Rename-VM, or correct the identifier of the clustered VM");
+        }
+        learn(vm);
+        return found;
+    }
+
+    @Override
+    public void start(VmSpec vm) {
+        Optional<SystemFacts> now = find(vm);
+        GuestState state = now.map(SystemFacts::state).orElse(GuestState.OFF);
+        if (state == GuestState.RUNNING) {
+            power.neverByItself(vm.id(), now.orElseThrow());
+            return;
+        }
+        if (state == GuestState.SAVED && expected.isExpected(vm.id())) {
+            // The VM arrived between the poll and the start. It has not failed and is restored after the next poll.
+            throw ExpectedRegistrations.locked(
+                    "cannot start VM '" + vm.id() + "' yet: its registration has just come, and it is saved");
+        }
+        if (state != GuestState.OFF) {
+            throw refused("start", vm.id(), "it is " + state, "resume or restore it, or stop it first");
+        }
+        checkMemory(vm);
+        if (now.isEmpty()) {
+            expected.orElseImport(
+                    vm.id(),
+                    () -> registration.hasPlanned(vm.id(), vm.hypervisorId()),
+                    () -> registration.register(vm));
+        }
+        SystemFacts here = find(vm).orElseThrow(() -> noSuchGuest("start", vm.id()));
+        power.neverByItself(vm.id(), here);
+        if (vm.isResizePending()) {
+            new VmSizes(calls).apply(vm, here.guid());
+            inventory.forgetMemory(here.guid());
+        }
+        power.change(vm.id(), here.guid(), VmPower.START, GuestState.RUNNING);
+        forgotten.remove(vm.id());
+        expected.arrived(vm.id());
+    }
+
+    /** Announces a registration from another host; see {@link LiveMigration#expect}. */
+    void expect(VmSpec vm) {
+        know(vm);
+        expected.expect(vm.id());
+    }
+
+    void checkMemory(VmSpec vm) {
+        long free = capacity.memoryFree();
+        if (vm.memory() > free) {
+            throw new HypervisorException(
+                    Kind.OUT_OF_MEMORY,
+                    "no room for VM '" + vm.id() + "': it needs " + vm.memory() + " bytes, " + free + " are free",
+                    HypervProblem.NO_RESOURCES.remedy());
+        }
+    }
+
+    @Override
+    public void control(VmId vm, GuestControl action) {
+        Supplier<SystemFacts> now = () -> find(vm).orElseThrow(() -> noSuchGuest(action.name(), vm));
+        switch (action) {
+            case PAUSE -> pauseAll(vm);
+            case RESUME -> execution.resume(vm, now.get());
+            case SAVE -> execution.save(vm, now.get());
+            case RESTORE -> execution.restore(vm, now.get());
+        }
+    }
+
+    /** Pauses all candidates: a caller such as the guard may not know which is the clustered VM. */
+    private void pauseAll(VmId vm) {
+        List<SystemFacts> here =
+                bearing(vm).stream().filter(SystemFacts::hasMemory).toList();
+        if (here.isEmpty()) {
+            throw noSuchGuest("PAUSE", vm);
+        }
+        here.forEach(each -> execution.pause(vm, each));
+    }
+
+    @Override
+    public void stop(VmId vm, Duration grace, BooleanSupplier isWanted) {
+        bearing(vm).stream().filter(SystemFacts::hasMemory).forEach(each -> stop(vm, each, grace, isWanted));
+    }
+
+    private void stop(VmId vm, SystemFacts now, Duration grace, BooleanSupplier isWanted) {
+        ran.remove(now.guid());
+        execution.stop(vm, now, grace, isWanted);
+    }
+
+    @Override
+    public void forget(VmId vm) {
+        Optional<SystemFacts> now = find(vm);
+        if (now.filter(SystemFacts::hasMemory).isPresent()) {
+            throw refused("forget", vm, "it is " + now.get().state(), "stop it first");
+        }
+        migration.awaitNoMore(vm);
+        String guid = now.map(SystemFacts::guid).orElse(guids.getOrDefault(vm, ""));
+        registration.destroyPlanned(vm, guid);
+        if (now.filter(found -> found.state() == GuestState.SAVED && !found.isStorageLost())
+                .isPresent()) {
+            // Keep reporting the registration: the node that will start the VM from its disks waits for it.
+            power.change(vm, guid, VmPower.TURN_OFF, GuestState.OFF);
+        } else if (now.isPresent()) {
+            forgotten.add(vm);
+        }
+    }
+
+    /** Records the identifier of an incoming VM. */
+    void know(VmSpec vm) {
+        learn(vm);
+        forgotten.remove(vm.id());
+    }
+
+    @Override
+    public LiveMigration migration() {
+        return migration;
+    }
+
+    static HypervisorException refused(String act, VmId vm, String why, String remedy) {
+        return new HypervisorException(Kind.REFUSED, "cannot " + act + " VM '" + vm + "': " + why, remedy);
+    }
+
+    static HypervisorException noSuchGuest(String act, VmId vm) {
+        return new HypervisorException(
+                Kind.NO_SUCH_GUEST,
+                "cannot " + act + " VM '" + vm + "': it does not run on this host",
+                "start it, or look for it on the other hosts");
+    }
+
+    @Override
+    public void close() {
+        migration.close();
+        calls.close();
+    }
+}

@@ -1,0 +1,115 @@
+package io.drover.hyperv;
+
+import io.drover.model.GuestState;
+import io.drover.model.VmId;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * A VM as the host sees it.
+ *
+ * @param guid its identifier in upper case
+ * @param name ElementName
+ * @param enabledState EnabledState
+ * @param word OtherEnabledState
+ * @param isPaused whether it is paused, or was paused when its current save or turn-off began
+ * @param memory bytes assigned while it runs
+ * @param available the percentage of its memory the guest does not need, negative if it needs more; empty unless memory
+ *     is dynamic
+ * @param status OperationalStatus
+ * @param health HealthState
+ * @param heartbeat the integration services heartbeat; 0 if unknown
+ * @param load processor load in percent
+ * @param cpus the number of virtual processors
+ */
+record SystemFacts(
+        String guid,
+        String name,
+        int enabledState,
+        String word,
+        boolean isPaused,
+        long memory,
+        OptionalLong available,
+        List<Integer> status,
+        int health,
+        int heartbeat,
+        int load,
+        int cpus) {
+    private static final int MIGRATING = 32774;
+    private static final int STORAGE_LOST = 3;
+    private static final int CRITICAL_IO = 32795;
+    private static final int NO_HEARTBEAT = 13;
+    private static final int MAJOR_FAILURE = 20;
+    private static final int PERCENT = 100;
+
+    SystemFacts {
+        status = List.copyOf(status);
+    }
+
+    SystemFacts withMemory(long bytes) {
+        return new SystemFacts(
+                guid, name, enabledState, word, isPaused, bytes, available, status, health, heartbeat, load, cpus);
+    }
+
+    /** Returns the bytes the guest needs: the host's figure for dynamic memory, otherwise the assigned memory. */
+    long demand() {
+        // The share is not valid without dynamic memory.
+        long unused = available.orElse(0) > PERCENT ? 0 : Math.max(-PERCENT, available.orElse(0));
+        return memory / PERCENT * (PERCENT - unused) + (unused == 0 ? memory % PERCENT : 0);
+    }
+
+    GuestState state() {
+        return isPaused ? GuestState.PAUSED : SystemState.of(enabledState, word);
+    }
+
+    boolean isPassing() {
+        return SystemState.isPassing(enabledState, word);
+    }
+
+    boolean hasMemory() {
+        return state() == GuestState.RUNNING || state() == GuestState.PAUSED;
+    }
+
+    /** Returns whether its files are unreachable or open on another host, so it can only be turned off. */
+    boolean isStorageLost() {
+        return !status.isEmpty() && status.get(0) == STORAGE_LOST;
+    }
+
+    boolean isMigrating() {
+        return status.contains(MIGRATING);
+    }
+
+    /** Describes a storage or overall health problem; empty if there is none. */
+    String illness() {
+        if (isStorageLost()) {
+            return "its storage cannot be reached: it can only be turned off";
+        } else if (status.contains(CRITICAL_IO)) {
+            return "its disks answer with a critical error (OperationalStatus " + CRITICAL_IO
+                    + "): look at its storage, and whether it is full";
+        } else if (health >= MAJOR_FAILURE) {
+            return "Hyper-V calls its health critical (HealthState " + health + ")";
+        }
+        return "";
+    }
+
+    /** Describes any problem with the VM; empty if there is none. */
+    String trouble() {
+        String illness = illness();
+        if (!illness.isEmpty()) {
+            return illness;
+        } else if (state() == GuestState.RUNNING && heartbeat == NO_HEARTBEAT) {
+            return "its guest's heartbeat has stopped";
+        }
+        return "";
+    }
+
+    /** Returns the VM's cluster name, or empty if its name is not a valid one. */
+    Optional<VmId> clusterName() {
+        try {
+            return Optional.of(new VmId(name));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+}

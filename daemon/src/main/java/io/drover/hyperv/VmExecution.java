@@ -1,0 +1,72 @@
+package io.drover.hyperv;
+
+import io.drover.model.GuestState;
+import io.drover.model.VmId;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+
+/** Pauses, resumes, saves, restores and stops a VM, taking a migration under way into account. */
+final class VmExecution {
+    private final VmPower power;
+    private final HypervMigration migration;
+
+    VmExecution(VmPower power, HypervMigration migration) {
+        this.power = power;
+        this.migration = migration;
+    }
+
+    /** Hyper-V cannot pause a VM during a move, so the move is cancelled first and the VM stays here. */
+    void pause(VmId vm, SystemFacts now) {
+        if (now.isMigrating() || migration.isMovingFiles(vm, now)) {
+            migration.abandonSending(vm);
+        }
+        if (now.state() != GuestState.PAUSED) {
+            power.letGo(vm, now.guid(), VmPower.PAUSE, GuestState.PAUSED);
+        }
+    }
+
+    void resume(VmId vm, SystemFacts now) {
+        if (!now.hasMemory()) {
+            throw HypervHypervisor.noSuchGuest("RESUME", vm);
+        }
+        if (now.state() == GuestState.PAUSED) {
+            refuseIfSending("resume", vm, now);
+            power.change(vm, now.guid(), VmPower.START, GuestState.RUNNING);
+        }
+    }
+
+    void save(VmId vm, SystemFacts now) {
+        if (!now.hasMemory()) {
+            throw HypervHypervisor.refused("save", vm, "it is " + now.state(), "save a guest that runs or is paused");
+        }
+        refuseIfSending("save", vm, now);
+        power.change(vm, now.guid(), VmPower.SAVE, GuestState.SAVED);
+    }
+
+    void restore(VmId vm, SystemFacts now) {
+        if (now.state() == GuestState.RUNNING) {
+            return;
+        }
+        if (now.state() != GuestState.SAVED) {
+            throw HypervHypervisor.refused("restore", vm, "it is " + now.state(), "restore a guest that is saved");
+        }
+        power.change(vm, now.guid(), VmPower.START, GuestState.RUNNING);
+    }
+
+    private void refuseIfSending(String act, VmId vm, SystemFacts now) {
+        if (now.isMigrating() || migration.isSending(vm)) {
+            throw HypervHypervisor.refused(act, vm, "it is being moved", "wait for the end of the move or cancel it");
+        }
+    }
+
+    void stop(VmId vm, SystemFacts now, Duration grace, BooleanSupplier isWanted) {
+        if (migration.isMovingFiles(vm, now)) {
+            migration.abandonSending(vm);
+        }
+        boolean mayShutDown = !grace.isZero() && now.state() == GuestState.RUNNING;
+        boolean isOff = mayShutDown && power.shutDown(vm, now.guid(), grace, isWanted);
+        if (!isOff && isWanted.getAsBoolean()) {
+            power.letGo(vm, now.guid(), VmPower.TURN_OFF, GuestState.OFF);
+        }
+    }
+}

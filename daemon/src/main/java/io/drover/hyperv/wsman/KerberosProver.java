@@ -1,0 +1,194 @@
+package io.drover.hyperv.wsman;
+
+import io.drover.hyperv.wsman.CimException.Kind;
+import java.net.http.HttpHeaders;
+import java.security.PrivilegedActionException;
+import java.security.PrivilegedExceptionAction;
+import java.time.InstantSource;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import javax.security.auth.Subject;
+import javax.security.auth.login.LoginException;
+import org.ietf.jgss.GSSContext;
+import org.ietf.jgss.GSSException;
+import org.ietf.jgss.GSSManager;
+import org.ietf.jgss.GSSName;
+import org.ietf.jgss.Oid;
+
+/**
+ * Authenticates with Kerberos over SPNEGO using JGSS, one token per request. Tickets are fetched on a dedicated thread,
+ * because the JDK waits uninterruptibly for a silent KDC until its own configured timeout.
+ */
+final class KerberosProver implements Prover {
+    private static final String SPNEGO = "1.3.6.1.5.5.2";
+    private static final int QUEUE_MAX = 64;
+
+    private final WsmanAuthentication.Kerberos settings;
+    private final String host;
+    private final KerberosLogin login;
+    private final ThreadPoolExecutor thread;
+
+    KerberosProver(WsmanAuthentication.Kerberos settings, String host) {
+        this.settings = settings;
+        this.host = host;
+        this.login = new KerberosLogin(settings.ticket(), InstantSource.system());
+        this.thread = new ThreadPoolExecutor(
+                1, 1, 30, TimeUnit.SECONDS, new LinkedBlockingQueue<>(QUEUE_MAX), KerberosProver::daemon);
+        thread.allowCoreThreadTimeOut(true);
+    }
+
+    private static Thread daemon(Runnable work) {
+        Thread daemon = new Thread(work, "wsman-kerberos");
+        daemon.setDaemon(true);
+        return daemon;
+    }
+
+    @Override
+    public Proof begin(Deadline deadline) throws InterruptedException {
+        Future<Proof> made = submit();
+        try {
+            return made.get(deadline.remainingNs(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException e) {
+            throw KerberosFailures.silence(service(), deadline.whole(), e);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof CimException failure) {
+                throw failure;
+            }
+            throw KerberosFailures.of(service(), e.getCause() == null ? e : e.getCause());
+        } finally {
+            made.cancel(false);
+        }
+    }
+
+    private Future<Proof> submit() {
+        try {
+            return thread.submit(this::make);
+        } catch (RejectedExecutionException e) {
+            throw CimException.of(
+                            thread.isShutdown() ? Kind.CANCELLED : Kind.BUSY,
+                            "Kerberos for " + service() + ": "
+                                    + (thread.isShutdown()
+                                            ? "the session is closed"
+                                            : QUEUE_MAX + " requests are waiting"))
+                    .build();
+        }
+    }
+
+    private Proof make() throws GSSException {
+        try {
+            if (settings.ticket() instanceof WsmanAuthentication.Ticket.OfSystem) {
+                return token(Jgss.ofSystem(service()), () -> false);
+            }
+            int before = login.logins();
+            Subject subject = login.subject();
+            int logins = login.logins();
+            boolean isHeld = logins == before;
+            return Subject.doAs(subject, (PrivilegedExceptionAction<Proof>)
+                    () -> token(Jgss.ofJava(new Oid(SPNEGO)), () -> {
+                        forget(logins);
+                        return isHeld;
+                    }));
+        } catch (LoginException e) {
+            throw login.hasExpired() ? KerberosFailures.expired(service(), e) : KerberosFailures.of(service(), e);
+        } catch (PrivilegedActionException e) {
+            // The cause may be a stale ticket, so the next request gets a new one.
+            login.forget();
+            throw KerberosFailures.of(service(), e.getCause() == null ? e : e.getCause());
+        }
+    }
+
+    private Proof token(GSSManager manager, BooleanSupplier isOutdated) throws GSSException {
+        Oid mechanism = new Oid(SPNEGO);
+        GSSName peer = manager.createName("HTTP@" + host, GSSName.NT_HOSTBASED_SERVICE);
+        GSSContext context = manager.createContext(peer, mechanism, null, GSSContext.DEFAULT_LIFETIME);
+        try {
+            context.requestMutualAuth(settings.mutual());
+            context.requestCredDeleg(false);
+            byte[] token = context.initSecContext(new byte[0], 0, 0);
+            return new Token(context, Base64.getEncoder().encodeToString(token), isOutdated);
+        } catch (GSSException e) {
+            context.dispose();
+            throw e;
+        }
+    }
+
+    /** If several requests are rejected together, one discards the tickets and the rest use the new ones. */
+    private void forget(int refused) {
+        try {
+            thread.execute(() -> {
+                if (login.logins() == refused) {
+                    login.forget();
+                }
+            });
+        } catch (RejectedExecutionException e) {
+            // The next attempt reports whether the session is closed or overloaded.
+        }
+    }
+
+    private String service() {
+        return "HTTP/" + host;
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+
+    /** One request's token, and the context that verifies the host's reply. */
+    private final class Token implements Proof {
+        private final GSSContext context;
+        private final String token;
+        private final BooleanSupplier isOutdated;
+
+        Token(GSSContext context, String token, BooleanSupplier isOutdated) {
+            this.context = context;
+            this.token = token;
+            this.isOutdated = isOutdated;
+        }
+
+        @Override
+        public boolean isOutdated() {
+            return isOutdated.getAsBoolean();
+        }
+
+        @Override
+        public String authorization() {
+            return "Negotiate " + token;
+        }
+
+        @Override
+        public void check(int status, HttpHeaders headers) {
+            try {
+                Optional<byte[]> reply = Prover.token(headers);
+                if (reply.isPresent() && !context.isEstablished()) {
+                    context.initSecContext(reply.get(), 0, reply.get().length);
+                }
+                // A 401 with no reason in its token is reported by the caller, which has the full response.
+                if (status != 401 && settings.mutual() && !(context.isEstablished() && context.getMutualAuthState())) {
+                    throw KerberosFailures.unproven(service());
+                }
+            } catch (GSSException e) {
+                throw status == 401
+                        ? KerberosFailures.of(service(), e)
+                        : KerberosFailures.of(service(), e).withOutcomeUnknown();
+            }
+        }
+
+        @Override
+        public void close() {
+            try {
+                context.dispose();
+            } catch (GSSException e) {
+                // The context is being discarded anyway.
+            }
+        }
+    }
+}

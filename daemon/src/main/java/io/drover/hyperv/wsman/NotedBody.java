@@ -1,0 +1,34 @@
+package io.drover.hyperv.wsman;
+
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.ByteBuffer;
+import java.util.concurrent.Flow;
+
+/**
+ * A request body that records whether the HTTP client has asked for it, which happens only once connected. A host does
+ * nothing without the body, so until then the request has had no effect.
+ */
+final class NotedBody implements BodyPublisher {
+    private final BodyPublisher bytes;
+    private volatile boolean asked;
+
+    NotedBody(String document) {
+        this.bytes = BodyPublishers.ofString(document);
+    }
+
+    boolean mayHaveBeenSent() {
+        return asked;
+    }
+
+    @Override
+    public long contentLength() {
+        return bytes.contentLength();
+    }
+
+    @Override
+    public void subscribe(Flow.Subscriber<? super ByteBuffer> subscriber) {
+        asked = true;
+        bytes.subscribe(subscriber);
+    }
+}

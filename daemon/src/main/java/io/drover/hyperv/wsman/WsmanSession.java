@@ -1,0 +1,181 @@
+package io.drover.hyperv.wsman;
+
+import io.drover.hyperv.wsman.CimException.Kind;
+import io.drover.platform.remote.RemoteText;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * A thread-safe WS-Management session. It keeps a few connections to one host and connects lazily, so it can be created
+ * while the host is unreachable.
+ */
+public final class WsmanSession implements CimSession {
+    private final WsmanSettings settings;
+    private final Envelopes envelopes;
+    private final HttpExchanges exchanges;
+    private final Consumer<? super WsmanExchange> listener;
+
+    private WsmanSession(WsmanSettings settings, Consumer<? super WsmanExchange> listener) {
+        this.listener = listener;
+        this.settings = settings;
+        this.envelopes = new Envelopes(settings.endpoint().toString(), settings.limits());
+        this.exchanges = new HttpExchanges(settings, Prover.of(settings));
+    }
+
+    /** Creates a session without sending anything. */
+    public static WsmanSession of(WsmanSettings settings) {
+        return of(settings, exchange -> {});
+    }
+
+    /**
+     * Creates a session that reports its traffic. Nothing is sent yet.
+     *
+     * @param listener receives each exchange that got a response, including faults, on the calling thread
+     */
+    public static WsmanSession of(WsmanSettings settings, Consumer<? super WsmanExchange> listener) {
+        return new WsmanSession(settings, listener);
+    }
+
+    @Override
+    public CimInstance get(CimReference target, Duration within) {
+        Deadline deadline = Deadline.in(within);
+        XmlElement instance = call(envelopes.get(target, deadline), true, deadline);
+        return InstanceXml.instance(instance, target.cimClass().namespace());
+    }
+
+    @Override
+    public void enumerate(CimQuery query, Duration within, Consumer<? super CimInstance> each) {
+        new CimEnumeration(this, envelopes, query, Deadline.in(within))
+                .run(false, item -> each.accept(InstanceXml.instance(item, query.namespace())));
+    }
+
+    @Override
+    public List<CimReference> references(CimQuery query, Duration within) {
+        List<CimReference> references = new ArrayList<>();
+        new CimEnumeration(this, envelopes, query, Deadline.in(within))
+                .run(true, item -> references.add(InstanceXml.reference(item)));
+        return List.copyOf(references);
+    }
+
+    @Override
+    public CimResult invoke(CimInvocation invocation, Duration within) {
+        Deadline deadline = Deadline.in(within);
+        XmlElement output = call(envelopes.invoke(invocation, deadline), false, deadline);
+        try {
+            if (!output.localName().equals(invocation.method() + "_OUTPUT")) {
+                throw CimException.protocol(invocation + " is answered with " + RemoteText.of(output.localName())
+                        + " (expected: " + invocation.method() + "_OUTPUT)");
+            }
+            return InstanceXml.result(
+                    invocation.method(), output, invocation.target().cimClass().namespace());
+        } catch (CimException e) {
+            throw e.withOutcomeUnknown();
+        }
+    }
+
+    @Override
+    public CimIdentity identify(Duration within) {
+        XmlElement identity = call(envelopes.identify(), true, Deadline.in(within));
+        if (!identity.is(WsmanNames.IDENTITY, "IdentifyResponse")) {
+            throw CimException.protocol("who answers at " + settings.endpoint() + " says "
+                    + RemoteText.of(identity.localName()) + " (expected: IdentifyResponse)");
+        }
+        return new CimIdentity(
+                identityText(identity, "ProductVendor"),
+                identityText(identity, "ProductVersion"),
+                identityText(identity, "ProtocolVersion"));
+    }
+
+    private static String identityText(XmlElement identity, String name) {
+        return identity.child(WsmanNames.IDENTITY, name)
+                .map(each -> RemoteText.of(each.text()))
+                .orElse("");
+    }
+
+    /** Sends a request and returns the single element in the response body. */
+    XmlElement call(Envelopes.Request request, boolean repeatable, Deadline deadline) {
+        long begun = System.nanoTime();
+        HttpExchanges.Answer answer = exchanges.send(request, repeatable, deadline);
+        listener.accept(new WsmanExchange(
+                request.what(),
+                request.document(),
+                answer.status(),
+                new String(answer.body(), StandardCharsets.UTF_8),
+                Duration.ofNanos(System.nanoTime() - begun)));
+        refusal(answer, request).ifPresent(refusal -> {
+            throw refusal;
+        });
+        try {
+            return content(answer, request);
+        } catch (CimException e) {
+            throw e.kind() == Kind.PROTOCOL ? e.withOutcomeUnknown() : e;
+        }
+    }
+
+    /** Detects a rejection by the front-end web server, which has not passed the request on. */
+    private Optional<CimException> refusal(HttpExchanges.Answer answer, Envelopes.Request request) {
+        String what = request.what() + " at " + settings.endpoint() + ": HTTP " + answer.status();
+        return switch (answer.status()) {
+            case 401 ->
+                Optional.of(CimException.of(Kind.UNAUTHORIZED, what)
+                        .remedy(
+                                "expected: an account of the host's domain that may use WinRM; for Kerberos the service HTTP/"
+                                        + settings.endpoint().getHost() + " at the host's own account")
+                        .build());
+            case 403 ->
+                Optional.of(CimException.of(Kind.ACCESS_DENIED, what)
+                        .remedy("expected: a certificate or an account that the host's WinRM takes")
+                        .build());
+            case 404 ->
+                Optional.of(CimException.of(Kind.PROTOCOL, what)
+                        .remedy("expected: WinRM at the path " + WsmanSettings.PATH)
+                        .build());
+            case 413 ->
+                Optional.of(CimException.of(Kind.ENCODING_LIMIT, what)
+                        .remedy("expected: a larger MaxEnvelopeSizekb in winrm/config")
+                        .build());
+            case 503 ->
+                Optional.of(CimException.of(Kind.TRANSPORT, what)
+                        .remedy("expected: the service WinRM running")
+                        .build());
+            default -> Optional.empty();
+        };
+    }
+
+    private XmlElement content(HttpExchanges.Answer answer, Envelopes.Request request) {
+        String what = "the answer to " + request.what() + " (HTTP " + answer.status() + ")";
+        XmlElement envelope = XmlReader.read(what, answer.body(), settings.limits());
+        XmlElement body = envelope.child(WsmanNames.SOAP, "Body")
+                .filter(each -> envelope.is(WsmanNames.SOAP, "Envelope"))
+                .orElseThrow(() -> CimException.protocol(what + " is not a SOAP 1.2 envelope"));
+        Faults.in(body, request.what() + " at " + settings.endpoint()).ifPresent(fault -> {
+            throw fault;
+        });
+        if (answer.status() != 200) {
+            throw CimException.protocol(what + " has no fault (expected: HTTP 200, or a fault)");
+        }
+        checkRelation(envelope, request, what);
+        // The response to a Release is empty.
+        return body.children().stream().findFirst().orElse(body);
+    }
+
+    private static void checkRelation(XmlElement envelope, Envelopes.Request request, String what) {
+        Optional<String> relatesTo = envelope.child(WsmanNames.SOAP, "Header")
+                .flatMap(each -> each.child(WsmanNames.ADDRESSING, "RelatesTo"))
+                .map(each -> each.text().strip());
+        if (relatesTo.isPresent()
+                && !request.messageId().isEmpty()
+                && !relatesTo.get().equalsIgnoreCase(request.messageId())) {
+            throw CimException.protocol(what + " belongs to another request");
+        }
+    }
+
+    @Override
+    public void close() {
+        exchanges.close();
+    }
+}

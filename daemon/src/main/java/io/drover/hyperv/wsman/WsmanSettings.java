@@ -1,0 +1,57 @@
+package io.drover.hyperv.wsman;
+
+import io.drover.platform.remote.RemoteText;
+import java.net.URI;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+
+/**
+ * How a session reaches its host.
+ *
+ * @param endpoint such as {@code https://hv1.corp.example:5986/wsman}
+ * @param tls the trusted certificates and any client certificate; if empty, the JDK default. The host's certificate
+ *     must match the name in the endpoint
+ * @param unsafePlainHttp for tests only: allows Basic over plain HTTP, which exposes the password to anyone on the
+ *     network path
+ */
+public record WsmanSettings(
+        URI endpoint,
+        WsmanAuthentication authentication,
+        Optional<SSLContext> tls,
+        boolean unsafePlainHttp,
+        WsmanLimits limits) {
+    /** The path on which Windows listens. */
+    public static final String PATH = "/wsman";
+
+    /** Rejects settings that cannot work or are unsafe. */
+    public WsmanSettings {
+        String scheme = endpoint.getScheme();
+        boolean http = "http".equals(scheme);
+        String host = endpoint.getHost();
+        if ((!http && !"https".equals(scheme)) || host == null || endpoint.getUserInfo() != null) {
+            throw new IllegalArgumentException("endpoint " + RemoteText.of(String.valueOf(endpoint.getHost()))
+                    + " (expected: https://<host>:5986/wsman)");
+        }
+        if (http && !(unsafePlainHttp && authentication instanceof WsmanAuthentication.Basic)) {
+            throw new IllegalArgumentException("endpoint " + endpoint + " would send unencrypted (expected: https)");
+        }
+        if (authentication instanceof WsmanAuthentication.Kerberos && isAddress(host)) {
+            throw new IllegalArgumentException(
+                    "endpoint " + endpoint + " has an address, for which Kerberos has no service"
+                            + " (expected: the host's full name, such as hv1.corp.example)");
+        }
+    }
+
+    /** Returns HTTPS settings with the default limits. */
+    public static WsmanSettings of(URI endpoint, WsmanAuthentication authentication, SSLContext tls) {
+        return new WsmanSettings(endpoint, authentication, Optional.of(tls), false, WsmanLimits.USUAL);
+    }
+
+    public WsmanSettings withLimits(WsmanLimits other) {
+        return new WsmanSettings(endpoint, authentication, tls, unsafePlainHttp, other);
+    }
+
+    private static boolean isAddress(String host) {
+        return host.startsWith("[") || host.matches("[0-9.]+");
+    }
+}

@@ -1,0 +1,67 @@
+package io.drover.platform.files;
+
+import java.io.IOException;
+import java.nio.file.AtomicMoveNotSupportedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Operations on files that another process may be using. Windows refuses some of them while the other process has the
+ * file open. For files this small that is brief, so the operation is retried.
+ */
+public final class SharedFiles {
+    /** None of our own readers keeps a file open longer than this. */
+    private static final Duration PATIENCE = Duration.ofSeconds(1);
+
+    private static final Duration PAUSE = Duration.ofMillis(5);
+
+    private SharedFiles() {}
+
+    /** An operation that the file system may briefly refuse. */
+    @FunctionalInterface
+    public interface Act<T> {
+        /** Runs the operation, completely or not at all. */
+        T run() throws IOException;
+    }
+
+    /**
+     * Moves a file into place, replacing any existing one. Readers see one of the two complete files.
+     *
+     * @throws IOException if the move is refused for a second, which leaves both files unchanged
+     */
+    public static void replace(Path next, Path file) throws IOException {
+        Path unused = patiently(() -> {
+            try {
+                return Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            } catch (AtomicMoveNotSupportedException e) {
+                return Files.move(next, file, StandardCopyOption.REPLACE_EXISTING);
+            }
+        });
+    }
+
+    /**
+     * Retries an operation until the file system allows it. Blocks for at most a second.
+     *
+     * @throws IOException the last failure; thrown immediately if the file does not exist
+     */
+    public static <T> T patiently(Act<T> act) throws IOException {
+        long end = System.nanoTime() + PATIENCE.toNanos();
+        while (true) {
+            try {
+                return act.run();
+            } catch (NoSuchFileException e) {
+                throw e;
+            } catch (FileSystemException e) {
+                if (System.nanoTime() - end >= 0 || Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+                LockSupport.parkNanos(PAUSE.toNanos()); // There is no signal that the file was closed.
+            }
+        }
+    }
+}

@@ -1,0 +1,179 @@
+package io.drover.runtime.ensemble;
+
+import io.drover.config.AgentConfig;
+import io.drover.config.ZooKeeperConfig.EmbeddedServer;
+import io.drover.coordination.ensemble.EnsembleFollower;
+import io.drover.coordination.ensemble.EnsembleKeeper;
+import io.drover.coordination.ensemble.ServerOffers;
+import io.drover.coordination.ensemble.ServerProbe;
+import io.drover.coordination.zookeeper.EnsembleStore;
+import io.drover.coordination.zookeeper.ServerList;
+import io.drover.coordination.zookeeper.ZooKeeperCoordination;
+import io.drover.engine.ensemble.ServerDuty;
+import io.drover.engine.ensemble.ServerHealth;
+import io.drover.model.NodeId;
+import io.drover.model.ProbeStatus;
+import io.drover.model.Problem;
+import io.drover.model.ProblemException;
+import io.drover.model.ProblemKind;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
+import io.drover.proto.v1.ForceEnsembleResponse;
+import io.drover.proto.v1.RequestContext;
+import io.drover.runtime.process.EventLoop;
+import io.drover.runtime.process.Reasons;
+import io.drover.tls.NodeTls;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** An agent's part in the embedded ensemble. Its rounds block, so they have a thread of their own. */
+public final class AgentEnsemble implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(AgentEnsemble.class);
+
+    private final Optional<EmbeddedServer> own;
+    private final OwnServer process;
+    private final EnsembleStore store;
+    private final EnsembleFollower follower;
+    private final ServerOffers offers;
+    private final Optional<EnsembleKeeper> keeper;
+    private final ServerDuty duty;
+    private final ServerHealth health;
+    private final ServerProbe probe;
+    private final Reasons reasons;
+    private final NodeId node;
+    private final LeaveForGood leave;
+    private final EnsembleRescue rescue;
+    private final EventLoop loop;
+    private String warned = "";
+
+    /**
+     * Points the connection at the known members, and starts the node's server if it is one of them.
+     *
+     * @throws ProblemException if the server's files cannot be used
+     */
+    public AgentEnsemble(
+            AgentConfig config,
+            String folderId,
+            OwnServer process,
+            Optional<NodeTls> tls,
+            ZooKeeperCoordination coordination,
+            LeaveForGood leave,
+            InstantSource clock,
+            Reasons reasons) {
+        this.process = process;
+        this.leave = leave;
+        this.reasons = reasons;
+        node = config.node();
+        health = new ServerHealth(clock.instant());
+        probe = new ServerProbe(tls, ServerDuty.EVERY);
+        own = config.zookeeper().embedded();
+        store = coordination.ensemble();
+        follower = new EnsembleFollower(config.zookeeper(), process.folder(), store);
+        rescue = new EnsembleRescue(config, process, tls, store, clock, reasons);
+        offers = new ServerOffers(store, coordination.records(), config.node(), folderId);
+        keeper = own.filter(EmbeddedServer::isManaged)
+                .map(server -> new EnsembleKeeper(server, process.folder(), tls, coordination, reasons::tell));
+        try {
+            Optional<ServerList> known = follower.recall();
+            duty = new ServerDuty(own.isPresent() && runsAtFirst(own.get(), known, process), clock.instant());
+            process.setRunning(duty.runs());
+        } catch (IOException e) {
+            throw new ProblemException(Problem.of(
+                    ProblemKind.FAILED,
+                    "the agent does not start",
+                    "its ZooKeeper server cannot be started: " + e.getMessage(),
+                    "look at " + process.folder()));
+        }
+        loop = new EventLoop("drover-ensemble", clock, Thread.NORM_PRIORITY);
+        loop.every(ServerDuty.EVERY, this::round);
+    }
+
+    private static boolean runsAtFirst(EmbeddedServer server, Optional<ServerList> known, OwnServer process) {
+        return !server.isManaged()
+                || process.isLeftOver()
+                || known.isEmpty()
+                || known.get().servers().containsKey(server.id());
+    }
+
+    /** Runs {@link EnsembleRescue#force} between two rounds. Thread-safe. */
+    public CompletionStage<ForceEnsembleResponse> force(RequestContext context) {
+        return CompletableFuture.supplyAsync(() -> rescue.force(context), loop::execute);
+    }
+
+    /** Returns a probe while the node's server is broken. Thread-safe. */
+    public Optional<ProbeStatus> warning() {
+        return health.warning();
+    }
+
+    private void round() {
+        try {
+            Optional<ServerList> members = follower.refresh();
+            boolean isLeaving = leave.isAsked();
+            if (own.isPresent() && members.isPresent()) {
+                takePart(own.get(), members.get(), isLeaving);
+            }
+            if (isLeaving && !duty.runs()) {
+                process.setRunning(false);
+                leave.finish();
+            }
+        } catch (IOException e) {
+            LOG.debug("the ensemble is not read: {}", e.getMessage());
+            health.excuse(loop.instant());
+            duty.unanswered(keeper.isPresent() && process.hasEverRun(), loop.instant());
+        }
+        try {
+            process.setRunning(duty.runs());
+        } catch (IOException e) {
+            warn("the ZooKeeper server cannot be started: " + e);
+        }
+    }
+
+    private void takePart(EmbeddedServer server, ServerList members, boolean isLeaving) throws IOException {
+        boolean isMember = members.servers().containsKey(server.id());
+        if (isMember) {
+            watch(server);
+        } else {
+            health.excuse(loop.instant());
+        }
+        Optional<String> rival = offers.publish(server, isLeaving);
+        if (rival.isPresent()) {
+            warn("this node runs no ZooKeeper server, because " + rival.get() + " has the ID " + server.id()
+                    + "; choose another zookeeper.embedded.id");
+            duty.answered(false, loop.instant());
+        } else if (keeper.isPresent()) {
+            Set<Integer> called = store.called();
+            duty.answered(isMember || called.contains(server.id()), loop.instant());
+            if (isMember) {
+                keeper.get().round(members, called, loop.instant());
+            }
+        }
+    }
+
+    private void watch(EmbeddedServer server) {
+        boolean wasWell = health.warning().isEmpty();
+        health.member(() -> probe.isServing(server.address()), loop.instant());
+        health.warning()
+                .filter(warning -> wasWell)
+                .ifPresent(
+                        warning -> reasons.tell(Reason.of(Severity.WARNING, Topic.HEALTH, node, warning.evidence())));
+    }
+
+    private void warn(String text) {
+        if (!text.equals(warned)) {
+            warned = text;
+            LOG.warn(text);
+        }
+    }
+
+    @Override
+    public void close() {
+        loop.close();
+    }
+}

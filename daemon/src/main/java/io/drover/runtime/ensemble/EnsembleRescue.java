@@ -1,0 +1,156 @@
+package io.drover.runtime.ensemble;
+
+import io.drover.config.AgentConfig;
+import io.drover.config.ZooKeeperConfig.EmbeddedServer;
+import io.drover.coordination.ensemble.EnsembleForcing;
+import io.drover.coordination.zookeeper.EnsembleStore;
+import io.drover.model.Problem;
+import io.drover.model.ProblemException;
+import io.drover.model.ProblemKind;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
+import io.drover.proto.v1.ForceEnsembleResponse;
+import io.drover.proto.v1.RequestContext;
+import io.drover.proto.v1.ServerOffer;
+import io.drover.runtime.process.Reasons;
+import io.drover.tls.NodeTls;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+
+/** Carries out the first half of {@code drover quorum force}. Blocks; not thread-safe. */
+final class EnsembleRescue {
+    private static final Duration ELECTION = Duration.ofSeconds(20);
+    private static final Duration ASK_AGAIN = Duration.ofMillis(200);
+
+    private final AgentConfig config;
+    private final OwnServer process;
+    private final Optional<NodeTls> tls;
+    private final EnsembleStore store;
+    private final InstantSource clock;
+    private final Reasons reasons;
+
+    /** The members before this agent last forced the ensemble. */
+    private Set<Integer> formerIds = Set.of();
+
+    EnsembleRescue(
+            AgentConfig config,
+            OwnServer process,
+            Optional<NodeTls> tls,
+            EnsembleStore store,
+            InstantSource clock,
+            Reasons reasons) {
+        this.config = config;
+        this.process = process;
+        this.tls = tls;
+        this.store = store;
+        this.clock = clock;
+        this.reasons = reasons;
+    }
+
+    /**
+     * Makes the servers that answer the only members, if they are no majority.
+     *
+     * @throws ProblemException if that is needed, but cannot be done on this node
+     */
+    ForceEnsembleResponse force(RequestContext context) {
+        if (context.getReason().isBlank()) {
+            throw refusal(ProblemKind.USAGE, "no reason is given", "drover quorum force --reason TEXT");
+        }
+        try {
+            Optional<EmbeddedServer> own = config.zookeeper().embedded();
+            return own.isPresent() ? force(own.get(), context) : withoutServer();
+        } catch (IOException e) {
+            throw refusal(ProblemKind.FAILED, e.toString(), "look at " + process.folder());
+        }
+    }
+
+    private ForceEnsembleResponse force(EmbeddedServer own, RequestContext context) throws IOException {
+        EnsembleForcing forcing = new EnsembleForcing(own, process.folder(), tls);
+        Optional<EnsembleForcing.Shrinking> plan = forcing.plan();
+        if (plan.isEmpty()) {
+            // A command that was interrupted after this half is repeated, and has yet to record the former servers.
+            return ForceEnsembleResponse.newBuilder()
+                    .addAllFormerServers(formerServers())
+                    .build();
+        } else if (!plan.get().after().servers().containsKey(own.id())) {
+            throw notHere();
+        }
+        ForceEnsembleResponse.Builder answer =
+                ForceEnsembleResponse.newBuilder().addAllDropped(plan.get().dropped());
+        if (!context.getDryRun()) {
+            reasons.tell(Reason.of(
+                            Severity.ERROR,
+                            Topic.QUORUM,
+                            "ZooKeeper",
+                            "is forced to go on without "
+                                    + String.join(", ", plan.get().dropped()) + ": " + context.getReason())
+                    .by(context.getActor()));
+            process.stop();
+            forcing.carryOut(plan.get());
+            process.setRunning(true);
+            store.follow(plan.get().after());
+            formerIds = plan.get().before().servers().keySet();
+            answer.addAllFormerServers(formerServers());
+        }
+        return answer.build();
+    }
+
+    private List<String> formerServers() {
+        return formerIds.isEmpty()
+                ? List.of()
+                : awaitOffers().entrySet().stream()
+                        .filter(each -> formerIds.contains(each.getKey()))
+                        .map(each -> each.getValue().getNode())
+                        .filter(node -> !node.isEmpty())
+                        .toList();
+    }
+
+    private ForceEnsembleResponse withoutServer() {
+        try {
+            var unused = store.offers();
+            return ForceEnsembleResponse.getDefaultInstance();
+        } catch (IOException e) {
+            throw notHere();
+        }
+    }
+
+    private Map<Integer, ServerOffer> awaitOffers() {
+        Instant end = clock.instant().plus(ELECTION);
+        while (true) {
+            try {
+                return store.offers();
+            } catch (IOException e) {
+                if (clock.instant().isAfter(end)) {
+                    throw new ProblemException(Problem.of(
+                            ProblemKind.FAILED,
+                            "ZooKeeper is forced, but does not answer yet",
+                            e.toString(),
+                            "run the command again",
+                            "look at " + process.folder()));
+                }
+                LockSupport.parkNanos(ASK_AGAIN.toNanos());
+            }
+        }
+    }
+
+    /** This kind of problem makes the command try its other agents. */
+    private ProblemException notHere() {
+        return refusal(
+                ProblemKind.NO_COORDINATOR,
+                "it does not answer, and " + config.node() + " runs none of its servers",
+                "run the command on a host that does",
+                "repair an external ensemble with its own tools");
+    }
+
+    private static ProblemException refusal(ProblemKind kind, String why, String... remedies) {
+        return new ProblemException(Problem.of(kind, "ZooKeeper is not forced", why, remedies));
+    }
+}

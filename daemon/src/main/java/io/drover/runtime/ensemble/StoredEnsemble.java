@@ -1,0 +1,49 @@
+package io.drover.runtime.ensemble;
+
+import io.drover.api.access.EnsembleAccess;
+import io.drover.config.ZooKeeperConfig;
+import io.drover.coordination.zookeeper.EnsembleStore;
+import io.drover.coordination.zookeeper.ServerList;
+import io.drover.model.Problem;
+import io.drover.model.ProblemException;
+import io.drover.model.ProblemKind;
+import io.drover.proto.v1.ServerOffer;
+import java.io.IOException;
+import java.util.Map;
+
+/** Serves join tokens from what the ensemble stores about itself. Thread-safe. */
+public record StoredEnsemble(ZooKeeperConfig config, EnsembleStore store) implements EnsembleAccess {
+    @Override
+    public Servers read() {
+        try {
+            Map<Integer, ServerOffer> offers = store.offers();
+            if (offers.isEmpty() && config.embedded().isPresent()) {
+                throw notNow("the cluster is still starting");
+            } else if (offers.isEmpty()) {
+                return new Servers(Map.of(), "", offers);
+            }
+            ServerList members = store.members();
+            return new Servers(members.servers(), members.format(), offers);
+        } catch (IOException e) {
+            throw unanswered(e);
+        }
+    }
+
+    @Override
+    public void retire(int id) {
+        try {
+            store.retire(id);
+        } catch (IOException e) {
+            throw unanswered(e);
+        }
+    }
+
+    private static ProblemException unanswered(IOException cause) {
+        return notNow("the coordination service does not answer: " + cause.getMessage());
+    }
+
+    private static ProblemException notNow(String why) {
+        return new ProblemException(
+                Problem.of(ProblemKind.NO_COORDINATOR, "no host can join now", why, "drover status"));
+    }
+}

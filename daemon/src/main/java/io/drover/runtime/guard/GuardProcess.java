@@ -1,0 +1,195 @@
+package io.drover.runtime.guard;
+
+import io.drover.config.AgentConfig;
+import io.drover.config.HypervisorConfig;
+import io.drover.config.WatchdogConfig;
+import io.drover.disk.BootMark;
+import io.drover.disk.ClusteredFile;
+import io.drover.disk.DeadlineFile;
+import io.drover.disk.GuardLock;
+import io.drover.hyperv.HypervHypervisor;
+import io.drover.hypervisor.Restraint;
+import io.drover.hypervisor.qemu.QemuRestraint;
+import io.drover.hypervisor.simulated.SimulatedHypervisor;
+import io.drover.model.Problem;
+import io.drover.model.ProblemException;
+import io.drover.model.ProblemKind;
+import io.drover.node.guard.Guard;
+import io.drover.node.guard.GuardCheck;
+import io.drover.node.guard.GuardPage;
+import io.drover.node.guard.Watchdog;
+import io.drover.runtime.host.HostTime;
+import io.drover.runtime.process.AgentClock;
+import io.drover.runtime.process.EventLoop;
+import io.drover.runtime.process.Reasons;
+import io.drover.runtime.process.Version;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The {@code drover guard} program. The agent starts it, and it outlives the agent while there are guests. */
+public final class GuardProcess {
+    private static final Logger LOG = LoggerFactory.getLogger(GuardProcess.class);
+
+    /** A poll costs a few microseconds. */
+    private static final Duration LOOK_EVERY = Duration.ofMillis(25);
+
+    /** How often to check whether the guard is still needed. */
+    private static final Duration ASK_EVERY = Duration.ofMillis(250);
+
+    /** How long to wait for guests that are stopping along with the guard, as in a host shutdown. */
+    private static final Duration LAST_WATCH = Duration.ofSeconds(5);
+
+    private final CountDownLatch ended = new CountDownLatch(1);
+    private volatile boolean isTold;
+
+    private GuardProcess() {}
+
+    /** Returns the guard's folder inside the agent's. */
+    public static Path folder(Path dataDirectory) {
+        return dataDirectory.resolve("guard");
+    }
+
+    /** Returns the file that agent and guard share. */
+    public static Path deadlines(Path dataDirectory) {
+        return folder(dataDirectory).resolve("deadlines");
+    }
+
+    /**
+     * Creates the agent's check on its guard.
+     *
+     * @throws ProblemException if the shared file cannot be read
+     */
+    public static GuardCheck check(Path dataDirectory) {
+        Path file = deadlines(dataDirectory);
+        try {
+            return new GuardCheck(DeadlineFile.existing(file, BootMark.ofKernel()), Version.build(), new HostTime());
+        } catch (IOException e) {
+            throw new ProblemException(Problem.of(
+                    ProblemKind.FAILED,
+                    "the agent does not start",
+                    "it cannot look at its guard: " + e.getMessage(),
+                    "look at " + file));
+        }
+    }
+
+    /**
+     * Runs until there is nothing left to guard or the process is asked to stop.
+     *
+     * @throws IOException if the guard cannot start
+     */
+    public static void run(AgentConfig config) throws IOException {
+        Path folder = folder(config.dataDirectory());
+        GuardLock lock = GuardLock.take(folder).orElseThrow(() -> new IOException("another guard holds " + folder));
+        try {
+            new GuardProcess().guard(config);
+        } finally {
+            lock.close();
+        }
+    }
+
+    private void guard(AgentConfig config) throws IOException {
+        GuardPage page = DeadlineFile.existing(deadlines(config.dataDirectory()), BootMark.ofKernel());
+        ExecutorService threads = Executors.newCachedThreadPool(task -> {
+            Thread thread = new Thread(task, "guest");
+            thread.setDaemon(true);
+            return thread;
+        });
+        Duration timeout = config.watchdog().map(GuardProcess::timeout).orElse(Duration.ZERO);
+        try (Restraint restraint = restraint(config);
+                EventLoop loop = new EventLoop("drover-guard", new AgentClock(), new HostTime(), Thread.MAX_PRIORITY)) {
+            Guard guard = new Guard(
+                    loop,
+                    page,
+                    new HostGrip(restraint, threads),
+                    watchdog(config),
+                    timeout,
+                    Version.build(),
+                    new Reasons(reason -> {}));
+            Runtime.getRuntime().addShutdownHook(new Thread(this::end, "drover-stop"));
+            guard.start(LOOK_EVERY);
+            CodeInMemory.ofGuard(restraint);
+            LOG.info("guards the guests of {}", config.node());
+            while (!isTold && guard.isNeeded()) {
+                page.setZeroAt(DeadlineFile.zeroAt(InstantSource.system(), System.nanoTime()));
+                LockSupport.parkNanos(ASK_EVERY.toNanos());
+            }
+            guard.end();
+            long until = System.nanoTime() + LAST_WATCH.toNanos();
+            while (guard.hasGuests() && System.nanoTime() - until < 0) {
+                LockSupport.parkNanos(LOOK_EVERY.toNanos());
+            }
+            guard.release();
+            LOG.info("ends: {}", isTold ? "told to" : "the agent has stopped, and there are no guests");
+        } finally {
+            threads.shutdownNow();
+            ended.countDown();
+        }
+    }
+
+    /** Waits for the guard to stop cleanly, because the process exits when this returns. */
+    private void end() {
+        isTold = true;
+        try {
+            if (!ended.await(2 * LAST_WATCH.toMillis(), TimeUnit.MILLISECONDS)) {
+                LOG.warn("the guard did not stop cleanly");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** The device's actual timeout overrides the configured one. */
+    private static Duration timeout(WatchdogConfig watchdog) {
+        Optional<Duration> found = WatchdogDevice.timeout(WatchdogDevice.FACTS, watchdog.device());
+        found.filter(actual -> !actual.equals(watchdog.timeout()))
+                .ifPresent(actual -> LOG.warn(
+                        "watchdog: {} is set to {} s, and watchdog.timeout says {} ms: what it is set to counts",
+                        watchdog.device(),
+                        actual.toSeconds(),
+                        watchdog.timeout().toMillis()));
+        return found.orElse(watchdog.timeout());
+    }
+
+    private static Restraint restraint(AgentConfig config) throws IOException {
+        InstantSource clock = new AgentClock();
+        ClusteredFile clustered = new ClusteredFile(folder(config.dataDirectory()));
+        if (config.hypervisor() instanceof HypervisorConfig.Qemu qemu) {
+            return new QemuRestraint(qemu);
+        } else if (config.hypervisor() instanceof HypervisorConfig.Simulated simulated) {
+            return new PortRestraint(new SimulatedHypervisor(simulated, config.node(), clock), clustered);
+        } else if (config.hypervisor() instanceof HypervisorConfig.Hyperv hyperv) {
+            return new PortRestraint(HypervHypervisor.of(hyperv), clustered);
+        } else if (config.isWitness()) {
+            throw new IOException("a witness has no guests to guard");
+        }
+        throw new AssertionError("unhandled hypervisor: " + config.hypervisor());
+    }
+
+    private static Watchdog watchdog(AgentConfig config) {
+        if (config.watchdog().isEmpty()) {
+            return Watchdog.NONE;
+        }
+        WatchdogConfig wanted = config.watchdog().get();
+        if (!Files.exists(wanted.device())) {
+            LOG.error("watchdog: there is no {}; a host whose guard hangs is not reset", wanted.device());
+            return Watchdog.NONE;
+        }
+        try {
+            return WatchdogDevice.open(wanted.device());
+        } catch (IOException e) {
+            LOG.error("watchdog: {} cannot be opened, a host whose guard hangs is not reset: {}", wanted.device(), e);
+            return Watchdog.NONE;
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.drover.runtime.guard;
+
+import io.drover.disk.ClusteredFile;
+import io.drover.hypervisor.Hypervisor;
+import io.drover.hypervisor.Restraint;
+import io.drover.model.GuestControl;
+import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
+import io.drover.model.VmId;
+import io.drover.model.VmSpec;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Restrains guests through the same port as the agent, for hypervisors that accept commands from several processes at
+ * once. Leaves unmanaged guests alone, provided the cluster's guests are listed on disk.
+ */
+public final class PortRestraint implements Restraint {
+    private static final Set<GuestState> NOT_IN_MEMORY = Set.of(GuestState.OFF, GuestState.SAVED);
+
+    /** A placeholder: a specification needs a memory size, which is unused here. */
+    private static final long ANY_MEMORY = 1L << 20;
+
+    private final Hypervisor hypervisor;
+    private final ClusteredFile clustered;
+
+    /** Takes a hypervisor instance that belongs to the guard. */
+    public PortRestraint(Hypervisor hypervisor, ClusteredFile clustered) {
+        this.hypervisor = hypervisor;
+        this.clustered = clustered;
+    }
+
+    @Override
+    public Map<VmId, CompletionStage<Boolean>> guests() {
+        Optional<SortedSet<VmId>> known = clustered.read();
+        Map<VmId, Boolean> executing = new TreeMap<>();
+        Map<VmId, String> identifiers = new TreeMap<>();
+        for (GuestStatus guest : hypervisor.guests()) {
+            boolean isClustered = known.map(names -> names.contains(guest.vm())).orElse(true);
+            if (isClustered && !NOT_IN_MEMORY.contains(guest.state())) {
+                // Guests may share a name. Without knowing which is the cluster's, pause them all.
+                executing.merge(guest.vm(), guest.state() == GuestState.RUNNING, Boolean::logicalOr);
+                identifiers.merge(guest.vm(), guest.hypervisorId(), (one, other) -> "");
+            }
+        }
+        // A guest with a known identifier can be paused without searching all guests.
+        identifiers.forEach(
+                (vm, identifier) -> hypervisor.learn(VmSpec.of(vm, ANY_MEMORY).knownAs(identifier, "")));
+        Map<VmId, CompletionStage<Boolean>> found = new TreeMap<>();
+        executing.forEach((vm, executes) -> found.put(vm, CompletableFuture.completedStage(executes)));
+        return found;
+    }
+
+    @Override
+    public void hold(VmId vm) {
+        hypervisor.control(vm, GuestControl.PAUSE);
+    }
+
+    @Override
+    public void kill(VmId vm) {
+        hypervisor.stop(vm, Duration.ZERO);
+    }
+
+    @Override
+    public void close() {
+        hypervisor.close();
+    }
+}

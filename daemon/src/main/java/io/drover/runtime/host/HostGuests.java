@@ -1,0 +1,183 @@
+package io.drover.runtime.host;
+
+import io.drover.hypervisor.HostFacts;
+import io.drover.hypervisor.HostLoad;
+import io.drover.hypervisor.Hypervisor;
+import io.drover.hypervisor.LiveMigration;
+import io.drover.hypervisor.SendListener;
+import io.drover.hypervisor.SendOptions;
+import io.drover.hypervisor.StorageListener;
+import io.drover.model.DiskSpec;
+import io.drover.model.GuestControl;
+import io.drover.model.GuestStatus;
+import io.drover.model.NodeId;
+import io.drover.model.StoragePlan;
+import io.drover.model.VmId;
+import io.drover.model.VmSpec;
+import io.drover.node.port.GuestMoves;
+import io.drover.node.port.Guests;
+import io.drover.node.port.Permit;
+import io.drover.runtime.process.Workers;
+import io.drover.transport.TargetInquiries;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionStage;
+
+/** Runs a hypervisor's blocking calls on workers. */
+public final class HostGuests implements Guests, GuestMoves {
+    private final Hypervisor hypervisor;
+    private final TargetInquiries targets;
+    private final Workers workers;
+    private final Workers urgent;
+
+    /**
+     * Wraps this host's hypervisor.
+     *
+     * @param targets asks other hosts what a move needs there
+     * @param urgent runs the calls that must not queue behind others: pause and turn off
+     */
+    public HostGuests(Hypervisor hypervisor, TargetInquiries targets, Workers workers, Workers urgent) {
+        this.hypervisor = hypervisor;
+        this.targets = targets;
+        this.workers = workers;
+        this.urgent = urgent;
+    }
+
+    private interface Call {
+        void run();
+    }
+
+    private static CompletionStage<Void> on(Workers by, Permit permit, Call call) {
+        return by.call(() -> {
+            permit.check();
+            call.run();
+            return null;
+        });
+    }
+
+    private CompletionStage<Void> call(Call call) {
+        return on(workers, Permit.NOT_NEEDED, call);
+    }
+
+    @Override
+    public CompletionStage<HostFacts> facts() {
+        return workers.call(hypervisor::facts);
+    }
+
+    @Override
+    public CompletionStage<HostLoad> load() {
+        return workers.call(hypervisor::load);
+    }
+
+    @Override
+    public CompletionStage<List<GuestStatus>> look() {
+        return workers.call(hypervisor::guests);
+    }
+
+    @Override
+    public CompletionStage<List<DiskSpec>> unreachable(List<DiskSpec> disks) {
+        return workers.call(
+                () -> disks.stream().filter(disk -> !hypervisor.reaches(disk)).toList());
+    }
+
+    @Override
+    public void learn(VmSpec vm) {
+        hypervisor.learn(vm);
+    }
+
+    @Override
+    public CompletionStage<Void> start(VmSpec vm, Permit permit) {
+        return on(workers, permit, () -> hypervisor.start(vm));
+    }
+
+    @Override
+    public CompletionStage<Void> control(VmId vm, GuestControl action, Permit permit) {
+        return switch (action) {
+            case PAUSE -> on(urgent, permit, () -> hypervisor.control(vm, action));
+            case RESUME, SAVE -> on(workers, permit, () -> hypervisor.control(vm, action));
+            case RESTORE -> on(workers, permit, () -> hypervisor.restore(vm, permit::check));
+        };
+    }
+
+    @Override
+    public CompletionStage<Void> stop(VmId vm, Duration grace, Permit permit) {
+        return on(grace.isZero() ? urgent : workers, permit, () -> hypervisor.stop(vm, grace, permit::holds));
+    }
+
+    @Override
+    public CompletionStage<Void> forget(VmId vm) {
+        return call(() -> hypervisor.forget(vm));
+    }
+
+    @Override
+    public boolean isAtomic() {
+        return hypervisor.migration().handOver() == LiveMigration.HandOver.ATOMIC;
+    }
+
+    @Override
+    public boolean hasRegistrations() {
+        return hypervisor.migration().hasRegistrations();
+    }
+
+    @Override
+    public CompletionStage<Incoming> receive(VmSpec vm, StoragePlan plan) {
+        return workers.call(() -> new Received(hypervisor.migration().receive(vm, plan)));
+    }
+
+    @Override
+    public CompletionStage<Outgoing> send(
+            VmSpec vm, NodeId target, String endpoint, SendOptions options, SendListener listener) {
+        SendOptions fitted = new SendOptions(
+                options.bandwidth(),
+                options.downtimeLimit(),
+                options.timeout(),
+                options.storage(),
+                () -> targets.fit(vm, target));
+        return begun(() -> hypervisor.migration().send(vm.id(), endpoint, fitted, listener));
+    }
+
+    private CompletionStage<Outgoing> begun(Callable<LiveMigration.Outgoing> call) {
+        return workers.call(call).thenApply(sending -> () -> call(sending::cancel));
+    }
+
+    @Override
+    public CompletionStage<Void> abandonSending(VmId vm) {
+        return call(() -> hypervisor.migration().abandonSending(vm));
+    }
+
+    @Override
+    public CompletionStage<Outgoing> moveStorage(
+            VmId vm, StoragePlan plan, Duration timeout, StorageListener listener) {
+        return begun(() -> hypervisor.migration().moveStorage(vm, plan, timeout, listener));
+    }
+
+    @Override
+    public CompletionStage<Void> handOver(VmSpec vm, NodeId owner) {
+        return call(() -> targets.handOver(vm, owner));
+    }
+
+    /** A guest that is being received. */
+    private final class Received implements Incoming {
+        private final LiveMigration.Incoming guest;
+
+        Received(LiveMigration.Incoming guest) {
+            this.guest = guest;
+        }
+
+        @Override
+        public String endpoint() {
+            return guest.endpoint();
+        }
+
+        @Override
+        public CompletionStage<Void> resume(Permit permit) {
+            return on(workers, permit, guest::resume);
+        }
+
+        @Override
+        public CompletionStage<Void> discard() {
+            return call(guest::discard);
+        }
+    }
+}

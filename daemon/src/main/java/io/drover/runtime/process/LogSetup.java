@@ -1,0 +1,122 @@
+package io.drover.runtime.process;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.encoder.JsonEncoder;
+import ch.qos.logback.classic.spi.Configurator;
+import ch.qos.logback.classic.spi.ConfiguratorRank;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.Appender;
+import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.FileAppender;
+import ch.qos.logback.core.OutputStreamAppender;
+import ch.qos.logback.core.encoder.Encoder;
+import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
+import ch.qos.logback.core.spi.ContextAwareBase;
+import io.drover.platform.files.LogFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Configures logging in code, because finding and parsing an XML file would take much of the agent's startup time.
+ * Logback loads this class as a service. Each message is one line on standard error, where service managers collect it.
+ * Standard output is reserved for command results.
+ *
+ * <p>{@code DROVER_LOG=json} writes each line as JSON. {@code DROVER_LOG_LEVEL} (error, warn, info, debug, trace;
+ * default info) sets the level of Drover's own messages. {@code DROVER_LOG_FILE} names a file that replaces standard
+ * error, and whose size the agent limits. {@code DROVER_LOG=journal} gives each line its priority for journald.
+ */
+@ConfiguratorRank(ConfiguratorRank.CUSTOM_HIGH_PRIORITY)
+public final class LogSetup extends ContextAwareBase implements Configurator {
+    /** Libraries that stay quiet unless something is wrong. */
+    private static final Map<String, Level> LIBRARIES = Map.of(
+            "org.apache.zookeeper", Level.WARN,
+            "org.apache.curator", Level.WARN,
+            "io.netty", Level.WARN,
+            "io.grpc", Level.WARN,
+            "io.grpc.netty.shaded", Level.WARN,
+            // These log several stack traces per connection attempt, every second while the service is down. The agent
+            // logs once when the connection is lost and once when it returns.
+            "org.apache.zookeeper.ClientCnxn", Level.ERROR,
+            "org.apache.zookeeper.ClientCnxnSocket", Level.ERROR,
+            "org.apache.zookeeper.ClientCnxnSocketNIO", Level.ERROR,
+            // These log a stack trace for each failed operation and connection attempt during an outage, and are off
+            // for the same reason. The caller still sees the failure.
+            "org.apache.curator.framework.imps.CuratorFrameworkImpl", Level.OFF,
+            "org.apache.curator.ConnectionState", Level.OFF);
+
+    private final Map<String, String> environment;
+
+    /** Called by Logback. */
+    public LogSetup() {
+        this(System.getenv());
+    }
+
+    LogSetup(Map<String, String> environment) {
+        this.environment = environment;
+    }
+
+    @Override
+    public ExecutionStatus configure(LoggerContext logging) {
+
+        ch.qos.logback.classic.Logger root = logging.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
+        root.setLevel(Level.INFO);
+        root.addAppender(appender(logging));
+        LIBRARIES.forEach((name, level) -> logging.getLogger(name).setLevel(level));
+        Level own = Level.toLevel(environment.getOrDefault("DROVER_LOG_LEVEL", ""), Level.INFO);
+        logging.getLogger("io.drover").setLevel(own);
+        logging.getLogger("drover").setLevel(own);
+        return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+    }
+
+    private Appender<ILoggingEvent> appender(LoggerContext logging) {
+        Optional<Path> path = LogFile.namedIn(environment);
+        if (path.isPresent()) {
+            FileAppender<ILoggingEvent> file = new FileAppender<>();
+            file.setFile(path.get().toString());
+            start(file, "file", logging);
+            // Otherwise Logback prints why the file cannot be opened.
+            if (file.isStarted()) {
+                return file;
+            }
+        }
+        ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
+        console.setTarget("System.err");
+        start(console, "console", logging);
+        return console;
+    }
+
+    private void start(OutputStreamAppender<ILoggingEvent> appender, String name, LoggerContext logging) {
+        appender.setContext(logging);
+        appender.setName(name);
+        appender.setEncoder(encoder(logging));
+        appender.start();
+    }
+
+    private Encoder<ILoggingEvent> encoder(LoggerContext logging) {
+        if ("json".equals(environment.get("DROVER_LOG"))) {
+            JsonEncoder json = new JsonEncoder();
+            json.setContext(logging);
+            json.setWithFormattedMessage(true);
+            json.setWithMessage(false);
+            json.setWithArguments(false);
+            json.setWithContext(false);
+            json.setWithSequenceNumber(false);
+            json.setWithNanoseconds(false);
+            json.start();
+            return json;
+        }
+        LogLine line = new LogLine("journal".equals(environment.get("DROVER_LOG"))
+                && LogFile.namedIn(environment).isEmpty());
+        line.setContext(logging);
+        line.start();
+        LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
+        encoder.setContext(logging);
+        encoder.setCharset(StandardCharsets.UTF_8);
+        encoder.setLayout(line);
+        encoder.start();
+        return encoder;
+    }
+}

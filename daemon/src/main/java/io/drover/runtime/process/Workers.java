@@ -1,0 +1,88 @@
+package io.drover.runtime.process;
+
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A bounded thread pool for blocking hypervisor calls. At most {@link #QUEUE} calls wait, and further ones are
+ * rejected. Thread-safe.
+ */
+public final class Workers implements Executor, AutoCloseable {
+    /** The default number of concurrent calls. */
+    public static final int THREADS = 16;
+
+    /** Enough to pause or turn off all guests of a typical host at once. Any more have to queue. */
+    public static final int URGENT_THREADS = 256;
+
+    /** The maximum number of queued calls. */
+    public static final int QUEUE = 4096;
+
+    private static final long IDLE_SECONDS = 2;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Workers.class);
+
+    private final ThreadPoolExecutor executor;
+
+    /** Creates a pool of {@link #THREADS} threads. */
+    public Workers(String name) {
+        this(name, THREADS);
+    }
+
+    /**
+     * Creates a pool whose threads start on demand and expire quickly. Idle threads take turns, so an idle host's few
+     * calls would otherwise keep them all alive.
+     */
+    public Workers(String name, int threads) {
+        AtomicInteger number = new AtomicInteger();
+        executor = new ThreadPoolExecutor(
+                threads, threads, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(QUEUE), task -> {
+                    Thread thread = new Thread(task, name + "-" + number.incrementAndGet());
+                    thread.setDaemon(true);
+                    return thread;
+                });
+        executor.allowCoreThreadTimeOut(true);
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        executor.execute(task);
+    }
+
+    /** Runs a blocking call. The stage completes with its result or exception. */
+    public <T> CompletionStage<T> call(Callable<T> task) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        try {
+            executor.execute(() -> {
+                try {
+                    result.complete(task.call());
+                } catch (Exception | AssertionError | LinkageError e) {
+                    result.completeExceptionally(e);
+                }
+            });
+        } catch (java.util.concurrent.RejectedExecutionException e) {
+            result.completeExceptionally(e);
+        }
+        return result;
+    }
+
+    /** Interrupts running calls and waits up to two seconds for them. */
+    @Override
+    public void close() {
+        executor.shutdownNow();
+        try {
+            if (!executor.awaitTermination(2, TimeUnit.SECONDS)) {
+                LOG.warn("a call to the hypervisor did not end within 2 s; it is left behind");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.drover.api.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.drover.proto.v1.Backup;
+import io.drover.proto.v1.VmSpec;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class BackupFileTest {
+    private static final Backup BACKUP = Backup.newBuilder()
+            .setCluster("prod")
+            .putSettings("lease.duration", "7s")
+            .addVms(VmSpec.newBuilder().setName("Büro PC").setDefinition("\\\\fs\\Büro\\vm1.vmcx"))
+            .build();
+
+    @TempDir
+    private Path folder;
+
+    private String text() throws IOException {
+        BackupFile.write(folder.resolve("first"), BACKUP);
+        return Files.readString(folder.resolve("first"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void backupSurvivesACopyThroughWindows(String charset) throws IOException {
+        Path copy = Files.writeString(
+                folder.resolve("copy"), "\uFEFF" + text().replace("\n", "\r\n"), Charset.forName(charset));
+
+        assertThat(BackupFile.read(copy)).isEqualTo(BACKUP);
+    }
+
+    @Test
+    void backupThatIsCutOffAnywhereOrIsNewerIsRefused() throws IOException {
+        String text = text().strip();
+        Path copy = folder.resolve("copy");
+        for (int length = 0; length < text.length(); length++) {
+            Files.writeString(copy, text.substring(0, length));
+            assertThatThrownBy(() -> BackupFile.read(copy)).message().containsAnyOf("does not begin", "cut off");
+        }
+        Files.writeString(copy, text.replace("format 1", "format 2"));
+        assertThatThrownBy(() -> BackupFile.read(copy)).hasMessageContaining("newer Drover");
+    }
+
+    @Test
+    void folderKeepsOnlyChangesAndTheNewest() throws IOException {
+        for (int hour = 0; hour < 100; hour++) {
+            new BackupFolder(folder)
+                    .add(
+                            BACKUP.toBuilder().addNodes("node" + hour / 2).build(),
+                            Instant.EPOCH.plus(Duration.ofHours(hour)));
+        }
+
+        assertThat(folder.toFile().list())
+                .hasSize(BackupFolder.KEPT)
+                .contains("1970-01-01T040000.backup", "1970-01-05T020000.backup");
+    }
+}

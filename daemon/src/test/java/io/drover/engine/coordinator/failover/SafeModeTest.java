@@ -1,0 +1,80 @@
+package io.drover.engine.coordinator.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.engine.coordinator.ClusterModel;
+import io.drover.engine.coordinator.Requests;
+import io.drover.engine.coordinator.Specs;
+import io.drover.engine.coordinator.requests.Request;
+import io.drover.model.DesiredState;
+import io.drover.model.FailoverPolicy;
+import io.drover.model.Phase;
+import io.drover.model.VmRecord;
+import org.junit.jupiter.api.Test;
+
+class SafeModeTest {
+    private static FailoverPolicy policy(ClusterModel cluster) {
+        return cluster.view().settings().failover();
+    }
+
+    @Test
+    void recordsThatAreOlderThanANodeRemembersDisarmTheClusterUntilItIsArmed() {
+        ClusterModel cluster = ClusterModel.of(2).ticks(1);
+        long epoch = cluster.view().epoch();
+        cluster.host("hv2").hasSeenEpoch(epoch + 2);
+        cluster.ticks(2);
+        cluster.put(VmRecord.added(Specs.of("vm1", 4), DesiredState.RUNNING)).ticks(5);
+
+        assertThat(policy(cluster).armed()).isFalse();
+        assertThat(policy(cluster).disarmReason())
+                .startsWith("safe mode: the records are older than what hv2 remembers");
+        assertThat(cluster.vm("vm1").phase()).isInstanceOf(Phase.Stopped.class);
+
+        cluster.ask(new Request.Arm(Requests.ADMIN));
+        cluster.ticks(5);
+
+        assertThat(policy(cluster).armed()).isTrue();
+        assertThat(cluster.vm("vm1").phase()).isInstanceOf(Phase.Placed.class);
+    }
+
+    @Test
+    void newRecordsWhoseEpochHasOutgrownWhatIsRememberedDisarmTheClusterOnce() {
+        ClusterModel cluster = ClusterModel.of(2).ticks(1);
+        cluster.host("hv2").remembersOtherRecords();
+        cluster.ticks(2);
+        assertThat(policy(cluster).disarmReason())
+                .startsWith("safe mode: the records are older than what hv2 remembers");
+
+        cluster.ask(new Request.Arm(Requests.ADMIN));
+        cluster.ticks(5);
+        assertThat(policy(cluster).armed()).isTrue();
+
+        cluster.host("hv1").remembersOtherRecords();
+        cluster.ticks(5);
+        assertThat(policy(cluster).armed())
+                .as("one that was away meanwhile remembers no more than was accepted")
+                .isTrue();
+    }
+
+    @Test
+    void nodesThatRememberThePresentEpochAreNoReason() {
+        ClusterModel cluster = ClusterModel.of(2).ticks(1);
+        cluster.host("hv1").hasSeenEpoch(cluster.view().epoch());
+        cluster.ticks(3);
+
+        assertThat(policy(cluster).armed()).isTrue();
+    }
+
+    @Test
+    void acceptedRecordsStayAcceptedUnderLaterCoordinators() {
+        ClusterModel cluster = ClusterModel.of(2).ticks(1);
+        cluster.host("hv2").remembersOtherRecords();
+        cluster.ticks(2).ask(new Request.Arm(Requests.ADMIN));
+
+        cluster.newCoordinator();
+        cluster.host("hv2").hasSeenEpoch(cluster.view().epoch());
+        cluster.ticks(5);
+
+        assertThat(policy(cluster).armed()).isTrue();
+    }
+}

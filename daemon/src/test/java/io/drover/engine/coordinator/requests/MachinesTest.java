@@ -1,0 +1,151 @@
+package io.drover.engine.coordinator.requests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.engine.agent.Duties;
+import io.drover.engine.agent.Duty;
+import io.drover.engine.coordinator.ClusterModel;
+import io.drover.engine.coordinator.Requests;
+import io.drover.engine.coordinator.Specs;
+import io.drover.model.ClusterSettings;
+import io.drover.model.DesiredState;
+import io.drover.model.DiskSpec;
+import io.drover.model.FeatureLevel;
+import io.drover.model.GuestHardware;
+import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
+import io.drover.model.MachineSpec;
+import io.drover.model.MoveKind;
+import io.drover.model.StoragePlan;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
+import io.drover.model.VmSpecBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** How the machine of a QEMU guest gets on record, and stays true. */
+class MachinesTest {
+    private static final ClusterSettings CURRENT = ClusterSettings.DEFAULTS.withFeatureLevel(FeatureLevel.MACHINES);
+    private static final DiskSpec DISK = new DiskSpec("/vms/db.img", "raw");
+    private static final String ADDRESS = "52:54:00:00:00:01";
+
+    private final ClusterModel cluster = ClusterModel.of(3).settings(CURRENT);
+
+    private void runQemu() {
+        List.of("hv1", "hv2", "hv3")
+                .forEach(host -> cluster.host(host).networks("br0").runsQemu());
+        cluster.hear();
+    }
+
+    private static VmSpecBuilder vm(String name) {
+        return VmSpecBuilder.builder(Specs.of(name, 1)).disks(List.of(DISK));
+    }
+
+    private static Request add(VmSpecBuilder vm) {
+        return Requests.add(vm.build(), DesiredState.OFF);
+    }
+
+    private VmSpec added(VmSpecBuilder vm) {
+        cluster.ask(add(vm));
+        return cluster.vm(vm.id().value()).spec();
+    }
+
+    @Test
+    void eachCardGetsAnAddressAndKeepsOneThatIsGiven() {
+        runQemu();
+        MachineSpec given = MachineSpec.DEFAULT.withMacAddresses(List.of(ADDRESS));
+
+        MachineSpec first = added(vm("a").networks(List.of("br0", "br0")).machine(given))
+                .machine()
+                .orElseThrow();
+        MachineSpec second = added(vm("b").networks(List.of("br0"))).machine().orElseThrow();
+
+        assertThat(first.macAddresses()).hasSize(2).startsWith(ADDRESS);
+        assertThat(second.macAddresses()).hasSize(1).doesNotContainAnyElementsOf(first.macAddresses());
+        assertThat(cluster.refused(add(vm("c").networks(List.of("br0")).machine(given)))
+                        .why())
+                .isEqualTo("VM 'a' has the MAC address " + ADDRESS + " already");
+    }
+
+    @Test
+    void vmFromAnEarlierBackupOrProgramKeepsTheBasicMachine() {
+        runQemu();
+        assertThat(added(vm("old"))).isEqualTo(vm("old").build());
+    }
+
+    @Test
+    void uefiVariablesLieBesideTheFirstDiskAndAreAddedOnce() {
+        runQemu();
+        VmSpec spec = added(vm("a").machine(MachineSpec.of("", "", "uefi", "", List.of())));
+
+        assertThat(spec.disks()).containsExactly(DISK, new DiskSpec("/vms/db.img.efivars", "efivars"));
+        assertThat(added(VmSpecBuilder.builder(spec).id(new VmId("restored"))).disks())
+                .isEqualTo(spec.disks());
+    }
+
+    @Test
+    void otherHypervisorsGetNoMachine() {
+        cluster.hear();
+        assertThat(added(vm("a").networks(List.of("lan")).machine(MachineSpec.DEFAULT))
+                        .machine())
+                .isEmpty();
+        assertThat(cluster.refused(add(vm("b").machine(MachineSpec.of("", "EPYC", "", "", List.of()))))
+                        .why())
+                .startsWith("no node reports QEMU");
+    }
+
+    @Test
+    void machinesAndMovesOfDisksWaitForTheUpgrade() {
+        cluster.settings(CURRENT.withFeatureLevel(FeatureLevel.RULE_SCOPES)).running("old", "hv1", 1);
+        runQemu();
+        Request move = new Request.MigrateVm(
+                Requests.ADMIN,
+                new VmId("old"),
+                Optional.empty(),
+                MoveKind.LIVE,
+                new StoragePlan("/new", new TreeMap<>()));
+
+        for (Request request : List.of(add(vm("a").networks(List.of("br0"))), move)) {
+            assertThat(cluster.refused(request).remedies())
+                    .containsExactly("once all nodes run this version: drover upgrade commit");
+        }
+    }
+
+    private static Optional<VmSpec> followed(VmSpec recorded, GuestHardware devices, ClusterSettings settings) {
+        GuestStatus guest =
+                new GuestStatus(recorded.id(), GuestState.RUNNING, recorded.memory(), false, "").with(devices);
+        return Duties.identify(VmRecord.added(recorded, DesiredState.RUNNING), guest, settings)
+                .map(duty -> ((Duty.Store) duty).next().spec());
+    }
+
+    @Test
+    void vmThatIsAddedAgainWhileItRunsGetsItsMachineBack() {
+        VmSpec running = vm("a").networks(List.of("br0"))
+                .machine(MachineSpec.DEFAULT.withMacAddresses(List.of(ADDRESS)))
+                .build();
+        GuestHardware devices = new GuestHardware(running.machine(), running.networks(), running.disks(), Map.of());
+
+        assertThat(followed(vm("a").machine(MachineSpec.DEFAULT).build(), devices, CURRENT))
+                .contains(running);
+        assertThat(followed(running, devices, CURRENT)).isEmpty();
+    }
+
+    @Test
+    void recordLearnsSizesAndMovesButNeverGoesBackToAnOldPath() {
+        DiskSpec moved = DISK.at("/new/db.img").withSize(1024);
+        VmSpec after = vm("a").disks(List.of(moved)).build();
+        GuestHardware switched =
+                new GuestHardware(Optional.empty(), List.of(), List.of(moved), Map.of(DISK.path(), moved.path()));
+        GuestHardware stale = new GuestHardware(Optional.empty(), List.of(), List.of(DISK), Map.of());
+
+        assertThat(followed(vm("a").build(), switched, CURRENT)).contains(after);
+        assertThat(followed(after, stale, CURRENT)).isEmpty();
+        assertThat(followed(vm("a").build(), switched, ClusterSettings.DEFAULTS))
+                .as("before the upgrade")
+                .isEmpty();
+    }
+}

@@ -1,0 +1,90 @@
+package io.drover.engine.coordinator.requests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.engine.agent.Duties;
+import io.drover.engine.agent.Duty;
+import io.drover.engine.coordinator.ClusterModel;
+import io.drover.engine.coordinator.Requests;
+import io.drover.engine.coordinator.Specs;
+import io.drover.model.ClusterSettings;
+import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
+import io.drover.model.VmRecord;
+import org.junit.jupiter.api.Test;
+
+/** Changes of a VM's memory and processors. */
+class ResizingTest {
+    private final ClusterModel cluster =
+            ClusterModel.of(3).running("vm1", "hv1", 4).ticks(2);
+
+    @Test
+    void stoppedVmStartsWithItsNewSize() {
+        cluster.end(cluster.begin(Requests.stop("vm1")));
+        cluster.ticks(1).ask(Requests.set("vm1", "memory", "8GB"));
+        cluster.ask(Requests.set("vm1", "cpus", "2"));
+        assertThat(cluster.vm("vm1").spec().isResizePending()).isTrue();
+        cluster.end(cluster.begin(Requests.start("vm1")));
+
+        assertThat(cluster.host("hv1").memoryHeld()).isEqualTo(8L << 30);
+        assertThat(cluster.vm("vm1").spec().cpus()).isEqualTo(2);
+        assertThat(cluster.told())
+                .anyMatch(text -> text.contains("memory=8GB ('8GB' counts as 8GiB here, as in Hyper-V); it gets that"
+                        + " size at its next start"));
+    }
+
+    @Test
+    void runningVmKeepsItsSize() {
+        assertThat(cluster.refused(Requests.set("vm1", "memory", "8GiB")).remedies())
+                .contains("drover vm stop vm1 --wait");
+        assertThat(cluster.refused(Requests.set("vm1", "cpus", "2")).why()).endsWith("only while it is off");
+    }
+
+    @Test
+    void savedVmKeepsItsSize() {
+        cluster.off(Specs.of("vm2", 4)).host("hv2").guest("vm2", GuestState.SAVED, 4);
+        cluster.hear();
+
+        assertThat(cluster.refused(Requests.set("vm2", "memory", "8GiB")).why()).endsWith("only while it is off");
+    }
+
+    @Test
+    void hypervTakesOnlyEvenMebibytes() {
+        cluster.off(Specs.of("vm2", 4).knownAs("5D1A1B7C-0000-4000-8000-000000000001", ""));
+
+        assertThat(cluster.refused(Requests.set("vm2", "memory", "1025MiB")).remedies())
+                .containsExactly("drover vm set vm2 memory=1026MiB");
+        cluster.ask(Requests.set("vm2", "memory", "1026MiB"));
+        assertThat(cluster.vm("vm2").spec().isResizePending()).isTrue();
+    }
+
+    @Test
+    void pendingSizeIsSettledOnceTheGuestRunsWithIt() {
+        VmRecord vm = cluster.vm("vm1");
+        VmRecord pending = vm.withSpec(vm.spec().withResizePending(true));
+        long memory = vm.spec().memory();
+
+        assertThat(Duties.identify(
+                        pending,
+                        new GuestStatus(vm.id(), GuestState.RUNNING, memory / 2, false, ""),
+                        ClusterSettings.DEFAULTS))
+                .isEmpty();
+        assertThat(Duties.identify(
+                        pending,
+                        new GuestStatus(vm.id(), GuestState.RUNNING, memory, false, ""),
+                        ClusterSettings.DEFAULTS))
+                .contains(new Duty.Store(pending.withSpec(vm.spec()), "has its definition recorded"));
+    }
+
+    @Test
+    void recordFollowsAChangeInTheHypervisor() {
+        cluster.running(Specs.of("vm2", 4).knownAs("5D1A1B7C-0000-4000-8000-000000000001", ""), "hv2")
+                .ticks(1);
+
+        cluster.host("hv2").guest("vm2", GuestState.RUNNING, 8);
+        cluster.hear();
+        cluster.ask(Requests.set("vm2", "memory", "8GiB"));
+
+        assertThat(cluster.vm("vm2").spec().memory()).isEqualTo(8L << 30);
+    }
+}

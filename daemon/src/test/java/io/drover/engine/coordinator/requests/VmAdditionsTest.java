@@ -1,0 +1,319 @@
+package io.drover.engine.coordinator.requests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.engine.coordinator.ClusterModel;
+import io.drover.engine.coordinator.Requests;
+import io.drover.engine.coordinator.Specs;
+import io.drover.engine.coordinator.failover.FencingDuties;
+import io.drover.engine.coordinator.failover.FencingDuty;
+import io.drover.model.DesiredState;
+import io.drover.model.FencingState;
+import io.drover.model.GuestState;
+import io.drover.model.NodeId;
+import io.drover.model.NodeRecord;
+import io.drover.model.Phase;
+import io.drover.model.Problem;
+import io.drover.model.ProblemKind;
+import io.drover.model.VmId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** VMs that are put into the cluster while a host runs them, or may. */
+class VmAdditionsTest {
+    private static final NodeId HV3 = new NodeId("hv3");
+    private static final VmId VM = new VmId("vm1");
+
+    /** vm1 was taken out of the cluster and runs on, on hv3, whose lease does not hold it any more. */
+    private static ClusterModel takenOut() {
+        ClusterModel cluster = ClusterModel.of(4)
+                .running("vm1", "hv3", 4)
+                .running("vm2", "hv1", 4)
+                .ticks(2);
+        cluster.ask(Requests.remove("vm1"));
+        cluster.host("hv3").listed("vm1", false);
+        return cluster;
+    }
+
+    private static ClusterModel cutOff(ClusterModel cluster) {
+        cluster.host("hv3").cut(true);
+        cluster.until(() -> cluster.node("hv3").fencing() == FencingState.FENCED, Duration.ofSeconds(30));
+        return cluster;
+    }
+
+    private static Request.AddVm add(String vm, DesiredState desired) {
+        return Requests.add(Specs.of(vm, 4), desired);
+    }
+
+    private static Request.AddVm confirmed(String reason) {
+        return new Request.AddVm(
+                new Request.Context("ada", reason, false, ""),
+                Specs.of("vm1", 4),
+                Optional.empty(),
+                DesiredState.RUNNING,
+                true);
+    }
+
+    // ---- a host that does not know yet that the VM was taken out
+
+    @Test
+    void whatItsFormerHostMayStillStartIsNotGivenToAnother() {
+        ClusterModel cluster = takenOut();
+        cluster.host("hv3").guest("vm1", GuestState.OFF, 4).mayStart("vm1", true);
+        cluster.hear();
+
+        assertThat(cluster.refused(add("vm1", DesiredState.RUNNING)).why())
+                .isEqualTo("it may run on node hv3, which has not read yet that it was taken out of the cluster");
+
+        cluster.host("hv3").mayStart("vm1", false);
+        cluster.hear();
+        cluster.ask(add("vm1", DesiredState.RUNNING));
+    }
+
+    // ---- a host that cannot be asked
+
+    @ParameterizedTest
+    @EnumSource(DesiredState.class)
+    void whatRanOnAHostThatWasCutOffIsRefusedAndTheHostIsNamed(DesiredState desired) {
+        Problem problem = cutOff(takenOut()).refused(add("vm1", desired));
+
+        assertThat(problem.kind()).isEqualTo(ProblemKind.REFUSED);
+        assertThat(problem.why())
+                .isEqualTo("it may run on node hv3, which ran it when it was last heard, and cannot be asked now");
+        assertThat(problem.remedies()).anyMatch(remedy -> remedy.contains("--confirmed-off --reason"));
+    }
+
+    @Test
+    void theNextCoordinatorKnowsThatToo() {
+        ClusterModel cluster = cutOff(takenOut()).newCoordinator().ticks(10);
+
+        assertThat(cluster.refused(add("vm1", DesiredState.RUNNING)).why()).contains("hv3");
+    }
+
+    @Test
+    void whatWasTakenOutAMomentBeforeItsHostWasCutOffIsRefusedAsWell() {
+        ClusterModel cluster = ClusterModel.of(4).running("vm1", "hv3", 4).ticks(2);
+        cluster.ask(Requests.remove("vm1"));
+
+        assertThat(cutOff(cluster).refused(add("vm1", DesiredState.RUNNING)).why())
+                .contains("hv3");
+    }
+
+    @Test
+    void aDeadHostKeepsNobodyFromAddingWhatItNeverRan() {
+        ClusterModel cluster = cutOff(takenOut());
+        assertThat(cluster.ask(add("vm8", DesiredState.RUNNING))).isInstanceOf(Verdict.Accepted.class);
+
+        cluster.newCoordinator().hear();
+        assertThat(cluster.ask(add("vm9", DesiredState.RUNNING))).isInstanceOf(Verdict.Accepted.class);
+    }
+
+    @Test
+    void aHostThatHasNoPowerRunsNothing() {
+        ClusterModel cluster = takenOut().device("hv3");
+        cluster.host("hv3").powerOff();
+        cluster.until(() -> cluster.node("hv3").fencing() == FencingState.FENCED, Duration.ofSeconds(30));
+        assertThat(cluster.node("hv3").fencingProof()).contains("no power");
+
+        assertThat(cluster.ask(add("vm1", DesiredState.RUNNING))).isInstanceOf(Verdict.Accepted.class);
+    }
+
+    /** A proof by the lease says nothing of guests that no lease holds. */
+    @Test
+    void theDeviceOfAHostThatIsGoneIsAskedForAsLongAsSomethingMayRunThere() {
+        ClusterModel cluster = cutOff(takenOut()).device("hv3").newCoordinator().ticks(5);
+        FencingDuty ask = new FencingDuty.AskPower(HV3);
+        assertThat(FencingDuties.of(cluster.view())).contains(ask);
+
+        cluster.put(cluster.node("hv3")
+                .withStrangers(cluster.node("hv3").strangers().without(VM)));
+        assertThat(FencingDuties.of(cluster.view())).doesNotContain(ask);
+    }
+
+    @Test
+    void aHostThatIsConfirmedDeadRunsNothing() {
+        ClusterModel cluster = takenOut();
+        cluster.put(cluster.node("hv3").withFencing(FencingState.FENCING, ""));
+        cluster.host("hv3").powerOff();
+        cluster.lose(proposal ->
+                proposal.reasons().stream().anyMatch(reason -> reason.text().contains("is fenced")));
+        cluster.ticks(15);
+        cluster.lose(proposal -> false);
+        cluster.ask(new Request.ConfirmDead(Requests.ADMIN, HV3, true));
+        assertThat(cluster.node("hv3").fencingProof()).contains("confirmed dead");
+
+        assertThat(cluster.ask(add("vm1", DesiredState.RUNNING))).isInstanceOf(Verdict.Accepted.class);
+    }
+
+    @Test
+    void whoeverHasMadeSureThatNoHostRunsItIsOnRecordWithTheReason() {
+        ClusterModel cluster = cutOff(takenOut());
+
+        assertThat(cluster.refused(confirmed(" ")).kind()).isEqualTo(ProblemKind.USAGE);
+        assertThat(cluster.ask(confirmed("hv3 was scrapped"))).isInstanceOf(Verdict.Accepted.class);
+        assertThat(cluster.node("hv3").strangers().vms())
+                .as("it keeps nobody from adding it once more")
+                .doesNotContain(VM);
+        cluster.ticks(2);
+
+        assertThat(cluster.host(cluster.nodeOf("vm1")).guest("vm1")).contains(GuestState.RUNNING);
+        assertThat(cluster.told())
+                .anyMatch(text -> text.endsWith("; ada has made sure that no host runs it: hv3 was scrapped"));
+    }
+
+    @Test
+    void aHostThatHasJoinedAnewMayRunAnythingUntilItHasSaidWhat() {
+        ClusterModel cluster = takenOut();
+        cluster.host("hv3").cut(true);
+        cluster.joinAgain(HV3);
+        Request.AddVm request = add("vm9", DesiredState.RUNNING);
+
+        assertThat(AwaitedReports.isAwaited(cluster.newCoordinator().view(), request))
+                .isTrue();
+        assertThat(cluster.refused(request).why()).contains("hv3", "rejoined");
+
+        cluster.put(cluster.node("hv3").withFencing(FencingState.FENCING, ""));
+        assertThat(cluster.refused(request).why())
+                .as("it is not proved gone yet")
+                .contains("hv3", "rejoined");
+    }
+
+    /** It was added there a moment before, and the note on its host's record is older than that. */
+    @Test
+    void whatAHostRanByItsRecordStartsElsewhereOnceTheHostIsGone() {
+        ClusterModel cluster = ClusterModel.of(4).running("vm1", "hv3", 4).ticks(2);
+        cluster.host("hv3").powerOff();
+        NodeRecord gone = cluster.node("hv3").withFencing(FencingState.FENCED, "its last promise has ended");
+        cluster.put(gone.withStrangers(gone.strangers().with(VM)));
+        cluster.round();
+
+        assertThat(cluster.vm("vm1").phase()).isInstanceOf(Phase.Assigned.class);
+    }
+
+    // ---- a host that is about to run it
+
+    @Test
+    void whatAHostHoldsPausedIsNotStartedElsewhereForItMayGoOn() {
+        ClusterModel cluster = takenOut();
+        cluster.host("hv3").guest("vm1", GuestState.PAUSED, 4);
+        cluster.hear();
+
+        assertThat(cluster.refused(add("vm1", DesiredState.RUNNING)).why())
+                .isEqualTo("node hv3 has it in memory, paused");
+        assertThat(cluster.refused(add("vm1", DesiredState.RUNNING)).toString())
+                .contains("resume it in the hypervisor of hv3")
+                .doesNotContain("--confirmed-off");
+    }
+
+    @Test
+    void whatItsHostMayBeStartingIsNotTakenOutForItCouldBeStartedTwice() {
+        ClusterModel cluster = ClusterModel.of(4).running("vm1", "hv3", 4).ticks(2);
+        cluster.host("hv3").forget("vm1");
+        cluster.hear();
+
+        assertThat(AwaitedReports.isAwaited(cluster.view(), Requests.remove("vm1")))
+                .isTrue();
+        assertThat(cluster.refused(Requests.remove("vm1")).why())
+                .isEqualTo("it is being started or stopped on node hv3");
+
+        cluster.ticks(2);
+        assertThat(AwaitedReports.isAwaited(cluster.view(), Requests.remove("vm1")))
+                .isFalse();
+        assertThat(cluster.ask(Requests.remove("vm1"))).isInstanceOf(Verdict.Accepted.class);
+    }
+
+    /** Nobody would let it go on afterwards. */
+    @Test
+    void whatIsPausedForTheEndOfALeaseIsNotTakenOutAndWhatAPersonHasPausedIs() {
+        ClusterModel cluster = ClusterModel.of(4).running("vm1", "hv3", 4).ticks(2);
+        cluster.host("hv3").guest("vm1", GuestState.PAUSED, 4).lease().restart(1);
+        cluster.hear();
+        assertThat(cluster.refused(Requests.remove("vm1")).why())
+                .isEqualTo("node hv3 holds it until it has its lease again");
+
+        cluster.host("hv3").lease().renew();
+        cluster.hear();
+        assertThat(cluster.ask(Requests.remove("vm1"))).isInstanceOf(Verdict.Accepted.class);
+    }
+
+    @Test
+    void aHostThatCannotBeAskedKeepsNobodyFromTakingOutWhatItHas() {
+        ClusterModel cluster =
+                ClusterModel.of(4).running("vm1", "hv3", 4).ticks(2).newCoordinator();
+
+        assertThat(AwaitedReports.isAwaited(cluster.view(), Requests.remove("vm1")))
+                .isTrue();
+        assertThat(cluster.ask(Requests.remove("vm1"))).isInstanceOf(Verdict.Accepted.class);
+        assertThat(cluster.node("hv3").strangers().vms()).contains(VM);
+    }
+
+    /** A paused one goes on from its memory as soon as somebody lets it. */
+    @Test
+    void whatWasPausedOnAHostThatWasCutOffIsRefusedAndWhatWasOffThereIsNot() {
+        ClusterModel cluster = ClusterModel.of(4);
+        cluster.host("hv3").guest("vm1", GuestState.PAUSED, 4).guest("vm2", GuestState.OFF, 0);
+        cutOff(cluster.ticks(2));
+
+        assertThat(cluster.refused(add("vm1", DesiredState.RUNNING)).why()).contains("hv3");
+        assertThat(cluster.ask(add("vm2", DesiredState.RUNNING))).isInstanceOf(Verdict.Accepted.class);
+    }
+
+    // ---- a host that runs it
+
+    @Test
+    void whatRunsOnAHostThatIsBeingFencedIsRefusedThoughTheHostAnswers() {
+        ClusterModel cluster = takenOut();
+        cluster.host("hv3").listed("vm1", true);
+        cluster.hear();
+        cluster.put(cluster.node("hv3").withFencing(FencingState.FENCING, ""));
+
+        assertThat(cluster.refused(add("vm1", DesiredState.RUNNING)).why())
+                .isEqualTo("node hv3 runs it, and is being fenced");
+        assertThat(cluster.ask(add("vm9", DesiredState.RUNNING))).isInstanceOf(Verdict.Accepted.class);
+    }
+
+    @Test
+    void whatRunsOutsideOfTheLeaseIsAddedOnceItsHostSaysThatItsLeaseHoldsIt() {
+        ClusterModel cluster = takenOut();
+        cluster.hear();
+        Request.AddVm request = add("vm1", DesiredState.RUNNING);
+
+        assertThat(AwaitedReports.isAwaited(cluster.view(), request)).isTrue();
+        assertThat(AwaitedReports.listings(cluster.view(), List.of(request), HV3))
+                .containsExactly(VM);
+        assertThat(AwaitedReports.listings(cluster.view(), List.of(request), new NodeId("hv1")))
+                .isEmpty();
+        assertThat(cluster.refused(request).why())
+                .isEqualTo("node hv3 runs it, and has not said yet that its lease holds it");
+
+        cluster.host("hv3").listed("vm1", true);
+        cluster.hear();
+        assertThat(AwaitedReports.isAwaited(cluster.view(), request)).isFalse();
+        cluster.ask(request);
+        assertThat(cluster.vm("vm1").phase()).as("from its first record on").isEqualTo(new Phase.Placed(HV3, 1));
+    }
+
+    @Test
+    void whatRunsIsNotAddedAsOff() {
+        ClusterModel cluster = takenOut();
+        cluster.host("hv3").listed("vm1", true);
+        cluster.hear();
+
+        assertThat(cluster.refused(add("vm1", DesiredState.OFF)).why()).isEqualTo("it is to be off, and runs on hv3");
+    }
+
+    @Test
+    void nodeThatMayRunUnclusteredGuestsIsRemovedOnlyByForce() {
+        ClusterModel cluster = cutOff(takenOut());
+        cluster.until(() -> !cluster.voters().members().contains(HV3), Duration.ofMinutes(2));
+
+        assertThat(cluster.refused(Requests.removeNode("hv3")).why()).contains("unclustered guests", "vm1");
+
+        cluster.ask(new Request.RemoveNode(Requests.ADMIN, HV3, true));
+        assertThat(cluster.nodes()).doesNotContainKey(HV3);
+    }
+}

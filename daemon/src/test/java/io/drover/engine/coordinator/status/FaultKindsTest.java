@@ -1,0 +1,119 @@
+package io.drover.engine.coordinator.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.api.StatusResponses;
+import io.drover.engine.coordinator.ClusterModel;
+import io.drover.engine.coordinator.Requests;
+import io.drover.engine.coordinator.Specs;
+import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.scheduling.AffinityRulesFixture;
+import io.drover.model.DesiredState;
+import io.drover.model.Fault;
+import io.drover.model.HealthLevel;
+import io.drover.model.NodeId;
+import io.drover.model.VmRecord;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Metrics and notifications know problems by their wording, so a new wording must fail here. */
+class FaultKindsTest extends AffinityRulesFixture {
+    private final ClusterModel cluster =
+            ClusterModel.of(3).running("vm1", "hv3", 4).ticks(2);
+
+    private List<String> faults() {
+        return StatusResponses.of(cluster.view(), key -> Optional.empty()).getProblemsList().stream()
+                .map(problem -> Fault.of(problem).key())
+                .toList();
+    }
+
+    @Test
+    void lostNodeIsOneFaultFromSilenceToProof() {
+        assertThat(faults()).isEmpty();
+        cluster.host("hv3").powerOff();
+        cluster.until(() -> faults().contains("node_down/hv3"), Duration.ofMinutes(1));
+        assertThat(faults()).containsExactlyInAnyOrder("node_down/hv3", "vm_unmonitored/vm1");
+
+        cluster.ticks(30);
+        assertThat(faults()).containsExactlyInAnyOrder("quorum_at_risk/", "node_down/hv3");
+    }
+
+    @Test
+    void quorumIsLostAndForced() {
+        cluster.host("hv2").powerOff();
+        cluster.host("hv3").powerOff();
+        cluster.ticks(30);
+        assertThat(faults()).contains("no_quorum/");
+
+        cluster.ask(new Request.ForceQuorum(new Request.Context("admin", "fire", false, ""), NodeId.setOf(List.of())));
+        cluster.ticks(2);
+        assertThat(faults()).contains("quorum_forced/");
+    }
+
+    @Test
+    void fencingWaitsWhenManyNodesVanish() {
+        cluster.host("hv4", 64).ticks(10);
+        cluster.host("hv3").powerOff();
+        cluster.host("hv4").powerOff();
+        cluster.ticks(30);
+
+        assertThat(faults()).contains("fencing_on_hold/");
+    }
+
+    @Test
+    void nodesInTrouble() {
+        cluster.host("hv4", 64).ticks(10);
+        for (int i = 0; i < 3; i++) {
+            cluster.host("hv1").powerOff();
+            cluster.ticks(15).host("hv1").powerOn();
+            cluster.ticks(15);
+        }
+        cluster.host("hv2").health(HealthLevel.WARNING);
+        cluster.unreadable("vms/vm1").ticks(1).end(cluster.begin(Requests.drain("hv3")));
+
+        assertThat(faults())
+                .containsExactlyInAnyOrder(
+                        "node_quarantined/hv1", "node_unhealthy/hv2", "drain_failed/hv3", "unreadable_record/vms/vm1");
+    }
+
+    @Test
+    void vmsAndRulesInTrouble() {
+        with(cluster.running("vm2", "hv3", 4), apart("vm1", "vm2"))
+                .put(VmRecord.added(Specs.of("huge", 4000), DesiredState.RUNNING))
+                .put(VmRecord.added(Specs.of("bad", 4), DesiredState.RUNNING).withFailed(true));
+
+        assertThat(faults()).containsExactlyInAnyOrder("rule_broken/SEPARATE-vm1-vm2", "vm_down/huge", "vm_down/bad");
+    }
+
+    @Test
+    void nodeThatIsTooOld() {
+        cluster.host("hv2").knowsLevel(1);
+        cluster.ticks(1).settings(cluster.settings().withFeatureLevel(2));
+
+        assertThat(faults()).containsExactly("node_too_old/hv2");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            the clock of node hv1 is 2h behind that of most voters | clock_skew/hv1
+            the cluster is disarmed (node hv1 is down): all is off | disarmed/
+            there is no coordinator: this is what is stored        | no_coordinator/
+            VM SQL Server 01 is failed: it is off: really          | vm_down/SQL Server 01
+            the moon is 3 days late                                | other/the moon is
+            42                                                     | other/
+            """)
+    void otherSentences(String sentence, String key) {
+        assertThat(Fault.of(sentence).key()).isEqualTo(key);
+    }
+
+    @Test
+    void textIsOneShortLine() {
+        assertThat(Fault.of("a\r\nb\u001b" + "c".repeat(900)).text())
+                .startsWith("a  b c")
+                .hasSize(500);
+    }
+}

@@ -1,0 +1,61 @@
+package io.drover.platform.files;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SharedFilesTest {
+    private final AtomicInteger tries = new AtomicInteger();
+
+    @TempDir
+    private Path folder;
+
+    /** A file system that refuses so often, as Windows does while somebody reads the file. */
+    private String refused(int times) throws IOException {
+        if (tries.incrementAndGet() <= times) {
+            throw new AccessDeniedException("file");
+        }
+        return "done";
+    }
+
+    @Test
+    void whatIsRefusedForAMomentIsTriedAgain() throws IOException {
+        assertThat(SharedFiles.patiently(() -> refused(3))).isEqualTo("done");
+        assertThat(tries).hasValue(4);
+    }
+
+    @Test
+    void whatIsRefusedForGoodFailsWithTheRefusal() {
+        assertThatThrownBy(() -> SharedFiles.patiently(() -> refused(Integer.MAX_VALUE)))
+                .isInstanceOf(AccessDeniedException.class);
+        assertThat(tries).hasValueGreaterThan(3);
+    }
+
+    @Test
+    void missingFileIsNotWaitedFor() {
+        assertThatThrownBy(() -> SharedFiles.patiently(() -> {
+                    tries.incrementAndGet();
+                    return Files.readString(folder.resolve("missing"));
+                }))
+                .isInstanceOf(NoSuchFileException.class);
+        assertThat(tries).hasValue(1);
+    }
+
+    @Test
+    void fileTakesThePlaceOfAnother() throws IOException {
+        Path file = Files.writeString(folder.resolve("file"), "old");
+
+        SharedFiles.replace(Files.writeString(folder.resolve("file.new"), "new"), file);
+
+        assertThat(file).hasContent("new");
+        assertThat(folder.resolve("file.new")).doesNotExist();
+    }
+}

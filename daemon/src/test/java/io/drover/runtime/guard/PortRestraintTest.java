@@ -1,0 +1,95 @@
+package io.drover.runtime.guard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.config.HypervisorConfig;
+import io.drover.disk.ClusteredFile;
+import io.drover.hypervisor.Hypervisor;
+import io.drover.hypervisor.simulated.SimulatedHypervisor;
+import io.drover.model.GuestControl;
+import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.model.VmSpec;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** On a simulated host, whose agent has a connection of its own. */
+class PortRestraintTest {
+    private static final VmId HELD = new VmId("held");
+    private static final VmId RUNS = new VmId("runs");
+    private static final VmId SAVED = new VmId("saved");
+
+    @TempDir
+    private Path folder;
+
+    private Hypervisor agents;
+    private ClusteredFile clustered;
+    private PortRestraint restraint;
+
+    @BeforeEach
+    void begin() {
+        agents = open();
+        clustered = new ClusteredFile(folder);
+        restraint = new PortRestraint(open(), clustered);
+        for (VmId vm : List.of(HELD, RUNS, SAVED)) {
+            agents.start(VmSpec.of(vm, 1L << 20));
+        }
+        agents.control(HELD, GuestControl.PAUSE);
+        agents.control(SAVED, GuestControl.SAVE);
+    }
+
+    private Hypervisor open() {
+        return new SimulatedHypervisor(
+                new HypervisorConfig.Simulated(folder.resolve("guests"), 1L << 30, 4),
+                new NodeId("node1"),
+                InstantSource.system());
+    }
+
+    private boolean executes(VmId vm) {
+        return restraint.guests().get(vm).toCompletableFuture().join();
+    }
+
+    private Optional<GuestState> state(VmId vm) {
+        return agents.guests().stream()
+                .filter(guest -> guest.vm().equals(vm))
+                .map(GuestStatus::state)
+                .findFirst();
+    }
+
+    @Test
+    void guestsInMemoryAreListedWhateverTheyDo() {
+        assertThat(restraint.guests()).containsOnlyKeys(HELD, RUNS);
+    }
+
+    @Test
+    void guestsThatWereNeverGivenToTheClusterAreNotTouchedWhereThatIsKnown() throws IOException {
+        clustered.write(new TreeSet<>(List.of(RUNS, SAVED)));
+        assertThat(restraint.guests()).containsOnlyKeys(RUNS);
+
+        clustered.write(new TreeSet<>());
+        assertThat(restraint.guests()).isEmpty();
+    }
+
+    @Test
+    void guestIsHeldWithItsMemoryInPlaceAndEndedInTheHardestWay() {
+        assertThat(executes(RUNS)).isTrue();
+        assertThat(executes(HELD)).isFalse();
+
+        restraint.hold(RUNS);
+        assertThat(executes(RUNS)).isFalse();
+        assertThat(state(RUNS)).contains(GuestState.PAUSED);
+        restraint.kill(RUNS);
+
+        assertThat(restraint.guests()).containsOnlyKeys(HELD);
+        assertThat(state(RUNS)).isNotEqualTo(Optional.of(GuestState.PAUSED));
+    }
+}
