@@ -1,5 +1,7 @@
 package io.drover.api;
 
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
 import io.drover.api.ClusterAccess.Submitted;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.model.Problem;
@@ -7,309 +9,244 @@ import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.AddVmResponse;
-import io.drover.proto.v1.BalanceRequest;
-import io.drover.proto.v1.BalanceResponse;
-import io.drover.proto.v1.CancelOperationRequest;
-import io.drover.proto.v1.CancelOperationResponse;
-import io.drover.proto.v1.CancelVmRequest;
-import io.drover.proto.v1.CancelVmResponse;
-import io.drover.proto.v1.DrainNodeRequest;
-import io.drover.proto.v1.DrainNodeResponse;
-import io.drover.proto.v1.EvacuateNodeRequest;
-import io.drover.proto.v1.EvacuateNodeResponse;
-import io.drover.proto.v1.GetOperationRequest;
+import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.GetOperationResponse;
+import io.drover.proto.v1.GetQuorumResponse;
 import io.drover.proto.v1.GetStatusRequest;
 import io.drover.proto.v1.GetStatusResponse;
-import io.drover.proto.v1.ListEventsRequest;
-import io.drover.proto.v1.ListEventsResponse;
 import io.drover.proto.v1.ListOperationsRequest;
 import io.drover.proto.v1.ListOperationsResponse;
-import io.drover.proto.v1.MigrateVmRequest;
-import io.drover.proto.v1.MigrateVmResponse;
 import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.OperationState;
-import io.drover.proto.v1.RemoveVmRequest;
-import io.drover.proto.v1.RemoveVmResponse;
-import io.drover.proto.v1.ResumeNodeRequest;
-import io.drover.proto.v1.ResumeNodeResponse;
-import io.drover.proto.v1.StartVmRequest;
-import io.drover.proto.v1.StartVmResponse;
-import io.drover.proto.v1.StopVmRequest;
-import io.drover.proto.v1.StopVmResponse;
-import io.drover.proto.v1.WatchEventsRequest;
+import io.drover.proto.v1.SetVmRequest;
+import io.drover.proto.v1.SetVmResponse;
 import io.drover.proto.v1.WatchEventsResponse;
 import io.drover.proto.v1.WatchOperationRequest;
 import io.drover.proto.v1.WatchOperationResponse;
+import io.grpc.BindableService;
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.PrototypeMarshaller;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.ServerCalls;
+import io.grpc.stub.ServerCalls.UnaryMethod;
 import io.grpc.stub.StreamObserver;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
-/**
- * The operator service. Requests that only the coordinator can answer are forwarded to it, at most once. Status
- * requests work even without a coordinator. Thread-safe.
- */
-public final class ClusterServiceServer extends ClusterAdministration {
+/** The operator service. Status and events are served by every node, all else by the coordinator. Thread-safe. */
+public final class ClusterServiceServer implements BindableService {
+    private static final Duration FORWARD_LIMIT = Duration.ofSeconds(30);
+
+    /** Short, because a node can answer by itself. */
+    private static final Duration STATUS_LIMIT = Duration.ofSeconds(3);
+
     private final ClusterAccess cluster;
-    private final EventFeed events;
+    private final Map<MethodDescriptor<?, ?>, UnaryMethod<?, ?>> unary = new HashMap<>();
+    private final ServerServiceDefinition.Builder service =
+            ServerServiceDefinition.builder(ClusterServiceGrpc.getServiceDescriptor());
 
     public ClusterServiceServer(ClusterAccess cluster, EventFeed events) {
-        super(cluster);
         this.cluster = cluster;
-        this.events = events;
+        addChanges();
+        addQueries();
+        add(ClusterServiceGrpc.getGetStatusMethod(), this::status);
+        add(ClusterServiceGrpc.getListEventsMethod(), (request, out) -> {
+            Paging paging = new Paging(request.getPageSize(), request.getPageToken());
+            Observers.answer(events.list(request, cluster.peers()).thenApply(paging::of), out);
+        });
+        service.addMethod(
+                ClusterServiceGrpc.getWatchOperationMethod(), ServerCalls.asyncServerStreamingCall(this::watch));
+        service.addMethod(
+                ClusterServiceGrpc.getWatchEventsMethod(),
+                ServerCalls.asyncServerStreamingCall((request, out) ->
+                        events.watch(request, cluster::peers, (ServerCallStreamObserver<WatchEventsResponse>) out)));
     }
 
     @Override
-    public void getStatus(GetStatusRequest request, StreamObserver<GetStatusResponse> out) {
-        Paging paging = new Paging(request.getPageSize(), request.getPageToken());
-        StreamObserver<GetStatusResponse> orLastKnown = new Passing<>(out) {
-            @Override
-            public void onError(Throwable failure) {
-                if (Status.fromThrowable(failure).getCode() == Status.Code.INVALID_ARGUMENT) {
-                    out.onError(failure);
-                } else {
-                    answer(cluster.lastKnown().thenApply(paging::of), out);
+    public ServerServiceDefinition bindService() {
+        return service.build();
+    }
+
+    /** Answers a unary call from within this process, as it would one from the network. */
+    @SuppressWarnings("unchecked") // add pairs each method with a handler of its types
+    public <Q, R> void call(MethodDescriptor<Q, R> method, Q request, StreamObserver<R> out) {
+        ((UnaryMethod<Q, R>) Objects.requireNonNull(unary.get(method))).invoke(request, out);
+    }
+
+    private void addChanges() {
+        decide(ClusterServiceGrpc.getDrainNodeMethod(), RequestCodec::drain);
+        decide(ClusterServiceGrpc.getResumeNodeMethod(), RequestCodec::resume);
+        decide(ClusterServiceGrpc.getEvacuateNodeMethod(), RequestCodec::evacuate);
+        decide(ClusterServiceGrpc.getBalanceMethod(), RequestCodec::balance);
+        decide(ClusterServiceGrpc.getRemoveVmMethod(), RequestCodec::remove);
+        decide(ClusterServiceGrpc.getStartVmMethod(), RequestCodec::start);
+        decide(ClusterServiceGrpc.getStopVmMethod(), RequestCodec::stop);
+        decide(ClusterServiceGrpc.getCancelVmMethod(), RequestCodec::cancel);
+        decide(ClusterServiceGrpc.getCancelOperationMethod(), RequestCodec::cancel);
+        decide(ClusterServiceGrpc.getFenceNodeMethod(), RequestCodec::fence);
+        decide(ClusterServiceGrpc.getConfirmNodeDeadMethod(), RequestCodec::confirmDead);
+        decide(ClusterServiceGrpc.getClearQuarantineMethod(), RequestCodec::clearQuarantine);
+        decide(ClusterServiceGrpc.getRemoveNodeMethod(), RequestCodec::removeNode);
+        decide(ClusterServiceGrpc.getAddVoterMethod(), RequestCodec::addVoter);
+        decide(ClusterServiceGrpc.getRemoveVoterMethod(), RequestCodec::removeVoter);
+        decide(ClusterServiceGrpc.getForceQuorumMethod(), RequestCodec::forceQuorum);
+        decide(ClusterServiceGrpc.getArmMethod(), RequestCodec::arm);
+        decide(ClusterServiceGrpc.getDisarmMethod(), RequestCodec::disarm);
+        decide(ClusterServiceGrpc.getCommitUpgradeMethod(), RequestCodec::commitUpgrade);
+        decide(ClusterServiceGrpc.getSetConfigMethod(), RequestCodec::setConfig);
+        decide(ClusterServiceGrpc.getAddRuleMethod(), RequestCodec::addRule);
+        decide(ClusterServiceGrpc.getRemoveRuleMethod(), RequestCodec::removeRule);
+        decide(ClusterServiceGrpc.getSetRackMethod(), RequestCodec::setRack);
+        decide(ClusterServiceGrpc.getRemoveRackMethod(), RequestCodec::removeRack);
+        decide(ClusterServiceGrpc.getSetMaintenanceMethod(), RequestCodec::setMaintenance);
+        coordinate(ClusterServiceGrpc.getMigrateVmMethod(), new VmMoves(cluster)::migrate);
+        coordinate(ClusterServiceGrpc.getAddVmMethod(), this::addVm);
+        coordinate(ClusterServiceGrpc.getSetVmMethod(), this::setVm);
+    }
+
+    private void addQueries() {
+        coordinate(ClusterServiceGrpc.getGetCapacityMethod(), request -> cluster.capacity());
+        coordinate(ClusterServiceGrpc.getGetConfigMethod(), request -> cluster.config());
+        coordinate(ClusterServiceGrpc.getExplainVmMethod(), request -> cluster.explain(request.getVm()));
+        coordinate(ClusterServiceGrpc.getGetQuorumMethod(), request -> quorum());
+        coordinate(ClusterServiceGrpc.getListOperationsMethod(), this::operations);
+        coordinate(ClusterServiceGrpc.getGetOperationMethod(), request -> operation(request.getId()));
+    }
+
+    private <Q, R> void add(MethodDescriptor<Q, R> method, UnaryMethod<Q, R> handler) {
+        unary.put(method, handler);
+        service.addMethod(method, ServerCalls.asyncUnaryCall(handler));
+    }
+
+    private <Q, R> void coordinate(MethodDescriptor<Q, R> method, Function<Q, CompletionStage<R>> here) {
+        add(
+                method,
+                (request, out) -> Forwarding.toCoordinator(
+                        cluster,
+                        method,
+                        request,
+                        Optional.of(FORWARD_LIMIT),
+                        out,
+                        () -> Observers.answer(here.apply(request), out)));
+    }
+
+    private <Q, R extends Message> void decide(MethodDescriptor<Q, R> method, Function<Q, Request> read) {
+        coordinate(method, request -> cluster.submit(read.apply(request)).thenApply(done -> response(method, done)));
+    }
+
+    /** Fills in those of the fields {@code effects}, {@code plan}, {@code notes} and {@code operation} that it has. */
+    private static <R extends Message> R response(MethodDescriptor<?, R> method, Submitted done) {
+        PrototypeMarshaller<R> type = (PrototypeMarshaller<R>) method.getResponseMarshaller();
+        Message.Builder response =
+                Objects.requireNonNull(type.getMessagePrototype()).newBuilderForType();
+        boolean hasPlan = response.getDescriptorForType().findFieldByName("plan") != null;
+        for (FieldDescriptor field : response.getDescriptorForType().getFields()) {
+            switch (field.getName()) {
+                case "effects" -> response.setField(field, done.effects());
+                case "plan" -> response.setField(field, RequestCodec.toProto(done.plan()));
+                case "notes" -> response.setField(field, done.plan().notes());
+                case "operation" -> {
+                    // A dry run that has no plan to show is answered with an empty operation.
+                    if (done.operation().isPresent() || !hasPlan) {
+                        response.setField(field, done.operation().orElse(OperationRecord.getDefaultInstance()));
+                    }
                 }
+                default -> throw new AssertionError("nothing fills " + field.getFullName());
             }
-        };
-        if (cluster.coordinates()) {
-            answer(cluster.status().thenApply(paging::of), orLastKnown);
-        } else if (Forwarding.isForwarded() || cluster.coordinator().isEmpty()) {
-            answer(cluster.lastKnown().thenApply(paging::of), out);
-        } else {
-            stub(cluster.coordinator().get())
-                    .withDeadlineAfter(3, TimeUnit.SECONDS)
-                    .getStatus(request, orLastKnown);
         }
+        return type.getMessageClass().cast(response.build());
     }
 
-    @Override
-    public void drainNode(DrainNodeRequest request, StreamObserver<DrainNodeResponse> out) {
-        decide(
-                out,
-                () -> RequestCodec.drain(request),
-                ClusterServiceServer::drained,
-                (stub, to) -> stub.drainNode(request, to));
-    }
-
-    private static DrainNodeResponse drained(Submitted submitted) {
-        DrainNodeResponse.Builder answer =
-                DrainNodeResponse.newBuilder().setPlan(RequestCodec.toProto(submitted.plan()));
-        submitted.operation().ifPresent(answer::setOperation);
-        return answer.build();
-    }
-
-    @Override
-    public void resumeNode(ResumeNodeRequest request, StreamObserver<ResumeNodeResponse> out) {
-        decide(
-                out,
-                () -> RequestCodec.resume(request),
-                submitted -> {
-                    ResumeNodeResponse.Builder answer = ResumeNodeResponse.newBuilder()
-                            .setPlan(RequestCodec.toProto(submitted.plan()))
-                            .addAllNotes(submitted.plan().notes());
-                    submitted.operation().ifPresent(answer::setOperation);
-                    return answer.build();
-                },
-                (stub, to) -> stub.resumeNode(request, to));
-    }
-
-    @Override
-    public void evacuateNode(EvacuateNodeRequest request, StreamObserver<EvacuateNodeResponse> out) {
-        decide(
-                out,
-                () -> RequestCodec.evacuate(request),
-                submitted -> {
-                    EvacuateNodeResponse.Builder answer =
-                            EvacuateNodeResponse.newBuilder().setPlan(RequestCodec.toProto(submitted.plan()));
-                    submitted.operation().ifPresent(answer::setOperation);
-                    return answer.build();
-                },
-                (stub, to) -> stub.evacuateNode(request, to));
-    }
-
-    @Override
-    public void balance(BalanceRequest request, StreamObserver<BalanceResponse> out) {
-        decide(
-                out,
-                () -> new Request.Balance(RequestCodec.context(request.getContext())),
-                submitted -> {
-                    BalanceResponse.Builder answer = BalanceResponse.newBuilder()
-                            .setPlan(RequestCodec.toProto(submitted.plan()))
-                            .addAllNotes(submitted.plan().notes());
-                    submitted.operation().ifPresent(answer::setOperation);
-                    return answer.build();
-                },
-                (stub, to) -> stub.balance(request, to));
-    }
-
-    @Override
-    public void addVm(AddVmRequest request, StreamObserver<AddVmResponse> out) {
-        coordinate(
-                out,
-                () -> cluster.submit(RequestCodec.add(request))
-                        .thenCompose(submitted -> cluster.vm(request.getSpec().getName()))
-                        .thenApply(vm -> {
-                            AddVmResponse.Builder answer = AddVmResponse.newBuilder();
-                            vm.ifPresent(answer::setVm);
-                            return answer.build();
-                        }),
-                (stub, to) -> stub.addVm(request, to));
-    }
-
-    @Override
-    public void removeVm(RemoveVmRequest request, StreamObserver<RemoveVmResponse> out) {
-        decide(
-                out,
-                () -> RequestCodec.remove(request),
-                submitted -> RemoveVmResponse.getDefaultInstance(),
-                (stub, to) -> stub.removeVm(request, to));
-    }
-
-    @Override
-    public void startVm(StartVmRequest request, StreamObserver<StartVmResponse> out) {
-        decide(
-                out,
-                () -> RequestCodec.start(request),
-                submitted -> StartVmResponse.newBuilder()
-                        .setOperation(operationOf(submitted))
-                        .build(),
-                (stub, to) -> stub.startVm(request, to));
-    }
-
-    @Override
-    public void stopVm(StopVmRequest request, StreamObserver<StopVmResponse> out) {
-        decide(
-                out,
-                () -> RequestCodec.stop(request),
-                submitted -> StopVmResponse.newBuilder()
-                        .setOperation(operationOf(submitted))
-                        .build(),
-                (stub, to) -> stub.stopVm(request, to));
-    }
-
-    @Override
-    public void migrateVm(MigrateVmRequest request, StreamObserver<MigrateVmResponse> out) {
-        coordinate(out, () -> new VmMoves(cluster).migrate(request), (stub, to) -> stub.migrateVm(request, to));
-    }
-
-    @Override
-    public void cancelVm(CancelVmRequest request, StreamObserver<CancelVmResponse> out) {
-        decide(
-                out,
-                () -> RequestCodec.cancel(request),
-                submitted -> CancelVmResponse.newBuilder()
-                        .setOperation(operationOf(submitted))
-                        .build(),
-                (stub, to) -> stub.cancelVm(request, to));
-    }
-
-    @Override
-    public void cancelOperation(CancelOperationRequest request, StreamObserver<CancelOperationResponse> out) {
-        decide(
-                out,
-                () -> RequestCodec.cancel(request),
-                submitted -> CancelOperationResponse.newBuilder()
-                        .setOperation(operationOf(submitted))
-                        .build(),
-                (stub, to) -> stub.cancelOperation(request, to));
-    }
-
-    @Override
-    public void listOperations(ListOperationsRequest request, StreamObserver<ListOperationsResponse> out) {
+    private void status(GetStatusRequest request, StreamObserver<GetStatusResponse> out) {
         Paging paging = new Paging(request.getPageSize(), request.getPageToken());
-
-        coordinate(
-                out,
-                () -> cluster.operations()
-                        .thenApply(all -> ListOperationsResponse.newBuilder()
-                                .addAllOperations(all.stream()
-                                        .filter(operation -> !request.getRunningOnly()
-                                                || operation.getState() == OperationState.OPERATION_STATE_RUNNING)
-                                        .toList())
-                                .build())
-                        .thenApply(paging::of),
-                (stub, to) -> stub.listOperations(request, to));
+        StreamObserver<GetStatusResponse> orLastKnown = Observers.of(
+                out::onNext,
+                failure -> {
+                    if (Status.fromThrowable(failure).getCode() == Status.Code.INVALID_ARGUMENT) {
+                        out.onError(failure);
+                    } else {
+                        Observers.answer(cluster.lastKnown().thenApply(paging::of), out);
+                    }
+                },
+                out::onCompleted);
+        Forwarding.toCoordinator(
+                cluster,
+                ClusterServiceGrpc.getGetStatusMethod(),
+                request,
+                Optional.of(STATUS_LIMIT),
+                orLastKnown,
+                () -> Observers.answer(cluster.status().thenApply(paging::of), orLastKnown));
     }
 
-    @Override
-    public void getOperation(GetOperationRequest request, StreamObserver<GetOperationResponse> out) {
-        coordinate(
-                out,
-                () -> cluster.operation(RequestCodec.operation(request.getId()))
-                        .thenApply(found -> GetOperationResponse.newBuilder()
-                                .setOperation(found.orElseThrow(() -> unknownOperation(request.getId())))
-                                .build()),
-                (stub, to) -> stub.getOperation(request, to));
-    }
-
-    private static ProblemException unknownOperation(String id) {
-        return new ProblemException(Problem.of(
-                ProblemKind.USAGE,
-                "there is no operation '" + id + "'",
-                "it never existed, or it ended too long ago",
-                "drover op list"));
-    }
-
-    @Override
-    public void watchOperation(WatchOperationRequest request, StreamObserver<WatchOperationResponse> out) {
-        boolean isPassedOn = !cluster.coordinates()
-                && !Forwarding.isForwarded()
-                && cluster.coordinator().isPresent();
-        if (!cluster.coordinates() && !isPassedOn) {
-            out.onError(ProblemTrailer.toStatus(noCoordinator()));
-            return;
-        }
+    private void watch(WatchOperationRequest request, StreamObserver<WatchOperationResponse> out) {
         PacedStream<WatchOperationResponse> stream =
                 new PacedStream<>((ServerCallStreamObserver<WatchOperationResponse>) out, PacedStream.PATIENCE);
-        if (isPassedOn) {
-            stub(cluster.coordinator().get()).watchOperation(request, new PassingLatest<>(stream));
-            return;
-        }
-        ClusterAccess.Subscription subscription = cluster.watch(
+        Runnable here = () -> stream.onEnd(cluster.watch(
                 RequestCodec.operation(request.getId()),
                 stream::latest,
-                failure -> failure.ifPresentOrElse(stream::fail, stream::end));
-        stream.onEnd(subscription::close);
+                failure -> failure.ifPresentOrElse(stream::fail, stream::end))::close);
+        Forwarding.toCoordinator(
+                cluster,
+                ClusterServiceGrpc.getWatchOperationMethod(),
+                request,
+                Optional.empty(),
+                Observers.of(stream::latest, stream::fail, stream::end),
+                here);
     }
 
-    /** Relays another agent's updates on an operation until they end. */
-    private static final class PassingLatest<R> implements StreamObserver<R> {
-        private final PacedStream<R> out;
-
-        PassingLatest(PacedStream<R> out) {
-            this.out = out;
-        }
-
-        @Override
-        public void onNext(R value) {
-            out.latest(value);
-        }
-
-        @Override
-        public void onError(Throwable failure) {
-            out.fail(Forwarding.translated(failure));
-        }
-
-        @Override
-        public void onCompleted() {
-            out.end();
-        }
+    private CompletionStage<AddVmResponse> addVm(AddVmRequest request) {
+        return cluster.submit(RequestCodec.add(request))
+                .thenCompose(done -> cluster.vm(request.getSpec().getName()))
+                .thenApply(vm -> {
+                    AddVmResponse.Builder response = AddVmResponse.newBuilder();
+                    vm.ifPresent(response::setVm);
+                    return response.build();
+                });
     }
 
-    @Override
-    public void listEvents(ListEventsRequest request, StreamObserver<ListEventsResponse> out) {
+    private CompletionStage<SetVmResponse> setVm(SetVmRequest request) {
+        return cluster.submit(RequestCodec.setVm(request))
+                .thenCompose(done -> cluster.vm(request.getVm()).thenApply(vm -> {
+                    SetVmResponse.Builder response = SetVmResponse.newBuilder().addAllEffects(done.effects());
+                    vm.ifPresent(response::setVm);
+                    return response.build();
+                }));
+    }
+
+    private CompletionStage<GetQuorumResponse> quorum() {
+        return cluster.status()
+                .thenApply(status -> GetQuorumResponse.newBuilder()
+                        .setQuorum(status.getQuorum())
+                        .build());
+    }
+
+    private CompletionStage<ListOperationsResponse> operations(ListOperationsRequest request) {
         Paging paging = new Paging(request.getPageSize(), request.getPageToken());
-        answer(events.list(request, cluster.peers()).thenApply(paging::of), out);
+        return cluster.operations()
+                .thenApply(all -> ListOperationsResponse.newBuilder()
+                        .addAllOperations(all.stream()
+                                .filter(operation -> !request.getRunningOnly()
+                                        || operation.getState() == OperationState.OPERATION_STATE_RUNNING)
+                                .toList())
+                        .build())
+                .thenApply(paging::of);
     }
 
-    @Override
-    public void watchEvents(WatchEventsRequest request, StreamObserver<WatchEventsResponse> out) {
-        events.watch(request, cluster::peers, (ServerCallStreamObserver<WatchEventsResponse>) out);
-    }
-
-    private static OperationRecord operationOf(Submitted submitted) {
-        return submitted.operation().orElse(OperationRecord.getDefaultInstance());
+    private CompletionStage<GetOperationResponse> operation(String id) {
+        return cluster.operation(RequestCodec.operation(id))
+                .thenApply(found -> GetOperationResponse.newBuilder()
+                        .setOperation(found.orElseThrow(() -> new ProblemException(Problem.of(
+                                ProblemKind.USAGE,
+                                "there is no operation '" + id + "'",
+                                "it never existed, or it ended too long ago",
+                                "drover op list"))))
+                        .build());
     }
 }

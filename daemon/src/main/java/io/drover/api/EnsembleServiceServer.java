@@ -18,6 +18,6 @@ public final class EnsembleServiceServer extends EnsembleServiceGrpc.EnsembleSer
 
     @Override
     public void forceEnsemble(ForceEnsembleRequest request, StreamObserver<ForceEnsembleResponse> out) {
-        ClusterAdministration.answer(force.apply(request.getContext()), out);
+        Observers.answer(force.apply(request.getContext()), out);
     }
 }

@@ -1,11 +1,11 @@
 package io.drover.api;
 
 import io.drover.model.Problem;
+import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
-import io.grpc.ClientInterceptor;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
@@ -15,8 +15,12 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
+import io.grpc.stub.ClientCalls;
+import io.grpc.stub.StreamObserver;
+import java.time.Duration;
+import java.util.Optional;
 
-/** Marks calls that one agent forwards to another, so that no call is forwarded twice. */
+/** Takes a call to the coordinator. A forwarded call is marked, so that none is forwarded twice. */
 public final class Forwarding {
     private static final Metadata.Key<String> HEADER =
             Metadata.Key.of("drover-forwarded", Metadata.ASCII_STRING_MARSHALLER);
@@ -24,6 +28,39 @@ public final class Forwarding {
     private static final Context.Key<Boolean> FORWARDED = Context.keyWithDefault("forwarded", false);
 
     private Forwarding() {}
+
+    /**
+     * Runs {@code here} if this node coordinates, and otherwise relays the call and its answers.
+     *
+     * @param limit how long the coordinator may take; empty for a stream that lasts
+     */
+    static <Q, R> void toCoordinator(
+            ClusterAccess cluster,
+            MethodDescriptor<Q, R> method,
+            Q request,
+            Optional<Duration> limit,
+            StreamObserver<R> out,
+            Runnable here) {
+        Optional<Channel> coordinator = cluster.coordinator();
+        if (cluster.coordinates()) {
+            try {
+                here.run();
+            } catch (ProblemException e) {
+                out.onError(ProblemTrailer.toStatus(e));
+            }
+        } else if (isForwarded() || coordinator.isEmpty()) {
+            out.onError(
+                    noCoordinator(
+                            "no node coordinates the cluster: one is being elected, or the coordination service has no quorum"));
+        } else {
+            CallOptions options =
+                    limit.map(CallOptions.DEFAULT::withDeadlineAfter).orElse(CallOptions.DEFAULT);
+            ClientCalls.asyncServerStreamingCall(
+                    marked(coordinator.get().newCall(method, options)),
+                    request,
+                    Observers.of(out::onNext, failure -> out.onError(translated(failure)), out::onCompleted));
+        }
+    }
 
     /** Whether another agent forwarded the current call. */
     static boolean isForwarded() {
@@ -42,34 +79,28 @@ public final class Forwarding {
         };
     }
 
-    /** Returns a client interceptor that sets the mark. */
-    static ClientInterceptor marking() {
-        return new ClientInterceptor() {
+    private static <Q, R> ClientCall<Q, R> marked(ClientCall<Q, R> call) {
+        return new SimpleForwardingClientCall<>(call) {
             @Override
-            public <Q, R> ClientCall<Q, R> interceptCall(
-                    MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
-                return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
-                    @Override
-                    public void start(Listener<R> listener, Metadata headers) {
-                        headers.put(HEADER, "1");
-                        super.start(listener, headers);
-                    }
-                };
+            public void start(Listener<R> listener, Metadata headers) {
+                headers.put(HEADER, "1");
+                super.start(listener, headers);
             }
         };
     }
 
     /** Returns the error for a failed forwarded call: the coordinator's own problem, or "no coordinator". */
-    static Throwable translated(Throwable failure) {
+    private static Throwable translated(Throwable failure) {
         boolean gone = Status.fromThrowable(failure).getCode() == Status.Code.UNAVAILABLE
                 && ProblemTrailer.of(failure).isEmpty();
-        if (!gone) {
-            return failure;
-        }
+        return gone ? noCoordinator("the coordinator does not answer; another is elected within seconds") : failure;
+    }
+
+    private static Throwable noCoordinator(String why) {
         return ProblemTrailer.toStatus(Problem.of(
                 ProblemKind.NO_COORDINATOR,
                 "the cluster cannot take requests now",
-                "the coordinator does not answer; another is elected within seconds",
+                why,
                 "try again in a few seconds",
                 "drover status"));
     }

@@ -29,6 +29,7 @@ import io.drover.proto.v1.AddRuleRequest;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.AddVoterRequest;
 import io.drover.proto.v1.ArmRequest;
+import io.drover.proto.v1.BalanceRequest;
 import io.drover.proto.v1.BlockedMove;
 import io.drover.proto.v1.CancelOperationRequest;
 import io.drover.proto.v1.CancelVmRequest;
@@ -98,6 +99,10 @@ final class RequestCodec {
 
     static Request evacuate(EvacuateNodeRequest message) {
         return checked(() -> new Request.Evacuate(context(message.getContext()), NodeId.typed(message.getNode())));
+    }
+
+    static Request balance(BalanceRequest message) {
+        return new Request.Balance(context(message.getContext()));
     }
 
     static Request add(AddVmRequest message) {

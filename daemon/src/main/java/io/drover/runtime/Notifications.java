@@ -139,7 +139,8 @@ record Notifications(
         // Every page lists the problems, and the VMs are not needed.
         GetStatusRequest request = GetStatusRequest.newBuilder().setPageSize(1).build();
         try {
-            return Optional.of(StatusPages.call(service::getStatus, request).getProblemsList());
+            return Optional.of(StatusPages.call(service, ClusterServiceGrpc.getGetStatusMethod(), request)
+                    .getProblemsList());
         } catch (ProblemException | CompletionException | RejectedExecutionException e) {
             return Optional.empty();
         }

@@ -8,6 +8,7 @@ import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
 import io.drover.proto.v1.Backup;
+import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.GetConfigRequest;
 import io.drover.proto.v1.GetStatusRequest;
 import io.drover.proto.v1.GetStatusResponse;
@@ -41,12 +42,17 @@ record ScheduledBackups(
             return;
         }
         try {
-            GetStatusResponse status = StatusPages.call(service::getStatus, GetStatusRequest.getDefaultInstance());
+            GetStatusResponse status = StatusPages.call(
+                    service, ClusterServiceGrpc.getGetStatusMethod(), GetStatusRequest.getDefaultInstance());
             // A disarmed cluster may have lost its records, and the newest backup should be the one to restore.
             if (!status.getCoordinator().isEmpty()
                     && !status.getSettings().getFailover().getDisarmed()) {
                 Backup backup = BackupFile.of(
-                        status, StatusPages.call(service::getConfig, GetConfigRequest.getDefaultInstance()));
+                        status,
+                        StatusPages.call(
+                                service,
+                                ClusterServiceGrpc.getGetConfigMethod(),
+                                GetConfigRequest.getDefaultInstance()));
                 new BackupFolder(dataDirectory.resolve("backups")).add(backup, clock.instant());
             }
         } catch (IOException | ProblemException | CompletionException e) {

@@ -13,6 +13,7 @@ import io.drover.metrics.DroverMetrics;
 import io.drover.model.NodeId;
 import io.drover.model.Problem;
 import io.drover.model.ProblemException;
+import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.GetStatusRequest;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.ListEventsRequest;
@@ -21,6 +22,7 @@ import io.drover.runtime.process.EventLoop;
 import io.drover.tls.NodeTls;
 import io.drover.transport.Channels;
 import io.grpc.Channel;
+import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -28,7 +30,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /** Provides the content of the agent's HTTP pages. Thread-safe. */
@@ -80,7 +81,7 @@ final class StatusPages implements Pages {
                 node::notReady);
         // Only the coordinator has the data for cluster-wide gauges, so only it exports them.
         metrics.statusFrom(() -> access.coordinates()
-                ? call(service::getStatus, GetStatusRequest.getDefaultInstance())
+                ? call(service, ClusterServiceGrpc.getGetStatusMethod(), GetStatusRequest.getDefaultInstance())
                 : GetStatusResponse.getDefaultInstance());
         return PageServer.start(
                 new InetSocketAddress(
@@ -97,7 +98,7 @@ final class StatusPages implements Pages {
 
     @Override
     public GetStatusResponse status() {
-        return call(service::getStatus, GetStatusRequest.getDefaultInstance()).toBuilder()
+        return call(service, ClusterServiceGrpc.getGetStatusMethod(), GetStatusRequest.getDefaultInstance()).toBuilder()
                 .setAnsweredBy(self.value())
                 .build();
     }
@@ -110,7 +111,8 @@ final class StatusPages implements Pages {
     @Override
     public byte[] statusJson(Query query) {
         return ProtoJson.prettyBytes(call(
-                service::getStatus,
+                service,
+                ClusterServiceGrpc.getGetStatusMethod(),
                 GetStatusRequest.newBuilder()
                         .setPageSize(query.pageSize())
                         .setPageToken(query.pageToken())
@@ -120,7 +122,8 @@ final class StatusPages implements Pages {
     @Override
     public byte[] operationsJson(Query query) {
         return ProtoJson.prettyBytes(call(
-                service::listOperations,
+                service,
+                ClusterServiceGrpc.getListOperationsMethod(),
                 ListOperationsRequest.newBuilder()
                         .setPageSize(query.pageSize())
                         .setPageToken(query.pageToken())
@@ -130,7 +133,8 @@ final class StatusPages implements Pages {
     @Override
     public byte[] eventsJson(Query query) {
         return ProtoJson.prettyBytes(call(
-                service::listEvents,
+                service,
+                ClusterServiceGrpc.getListEventsMethod(),
                 ListEventsRequest.newBuilder()
                         .setLimit(query.limit())
                         .setPageSize(query.pageSize())
@@ -139,9 +143,9 @@ final class StatusPages implements Pages {
     }
 
     /** Calls the gRPC service in this process, so that HTTP and gRPC give the same answers. */
-    static <Q, R> R call(BiConsumer<Q, StreamObserver<R>> method, Q request) {
+    static <Q, R> R call(ClusterServiceServer service, MethodDescriptor<Q, R> method, Q request) {
         CompletableFuture<R> answer = new CompletableFuture<>();
-        method.accept(request, new StreamObserver<>() {
+        service.call(method, request, new StreamObserver<>() {
             @Override
             public void onNext(R value) {
                 answer.complete(value);
