@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.drover</groupId>
     <artifactId>drover</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.3.0-SNAPSHOT</version>
   </parent>
   <artifactId>drover-daemon</artifactId>
   <name>Drover daemon and command</name>
@@ -166,28 +166,6 @@
     <finalName>drover-daemon</finalName>
     <plugins>
       <plugin>
-        <!-- The demonstration guest is assembled from its source. -->
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.2</version>
-        <executions>
-          <execution>
-            <id>assemble-guest</id>
-            <phase>generate-resources</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>sh</executable>
-              <arguments>
-                <argument>${project.basedir}/src/main/guest/build</argument>
-                <argument>${project.build.outputDirectory}/guest/guest.bin</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
@@ -220,6 +198,47 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- After the plugins that make the jar and copy its libraries, since the class archive needs both. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <version>3.6.2</version>
+        <executions>
+          <execution>
+            <!-- The demonstration guest is assembled from its source. -->
+            <id>assemble-guest</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>sh</executable>
+              <arguments>
+                <argument>${project.basedir}/src/main/guest/build</argument>
+                <argument>${project.build.outputDirectory}/guest/guest.bin</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- With it, commands start several times faster. -->
+            <id>class-archive</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${archive.skip}</skip>
+              <executable>sh</executable>
+              <arguments>
+                <argument>${project.basedir}/../deploy/bin/drover-archive</argument>
+                <argument>--commands</argument>
+              </arguments>
+              <!-- It says why it has failed, and Drover works without an archive. -->
+              <successCodes>0,2</successCodes>
             </configuration>
           </execution>
         </executions>

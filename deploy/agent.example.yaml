@@ -42,7 +42,8 @@ zookeeper:
   # The cluster's own ensemble: host:port for each server.
   # connect: zk1:2181,zk2:2181,zk3:2181
 
-  # How long the other nodes consider this one alive after it goes silent: 2s to 60s. Default: 5s
+  # How long ZooKeeper keeps a silent node's session, and with it the coordinator's role: 2s to 60s. Default: 5s
+  # The cluster's setting failover.suspectAfter decides when a silent node is suspected.
   sessionTimeout: 5s
 
   # An ensemble server that this agent runs and supervises. connect is then derived from servers.

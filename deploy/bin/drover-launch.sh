@@ -179,17 +179,6 @@ launch() {
         memory='-Xms128m -Xmn48m -Xmx2g'
     fi
 
-    if [ "$program $*" = 'drover status' ] && [ -z "$training" ]; then
-        # An agent of this host answers sooner, with 100 added to the code. The boot class path opens no library.
-        set -f
-        # shellcheck disable=SC2086
-        "$java" $flags $memory ${DROVER_JAVA_OPTS:-} "-Xbootclasspath/a:$jar_file" io.drover.cli.QuickStatus "$jar_file"
-        code=$?
-        case $code in
-            10?) exit $((code - 100)) ;;
-        esac
-    fi
-
     # drover-sim measures drover.command, and drover finds drover-start beside it.
     set -- "-Ddrover.jvm.flags=$passed_on" "-Ddrover.command=$here/drover" -jar "$jar_file" "$@"
     if [ -z "$training" ] && has_archive "$service"; then

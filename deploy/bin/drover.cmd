@@ -71,14 +71,19 @@ if exist "%archives%-agent.jsa" if "%archives: =%"=="%archives%" set "passed_on=
 rem The simulator runs for minutes, so the optimizing compiler pays off.
 if "%DROVER_PROGRAM%"=="drover-sim" set "flags=%flags% -XX:TieredStopAtLevel=4"
 if "%DROVER_PROGRAM%"=="drover-sim" set "memory=-Xms128m -Xmn48m -Xmx2g"
-rem An agent of this host answers a plain status sooner, with 100 added to the code.
-if not "%DROVER_PROGRAM% %~1 %~2"=="drover status " goto ordinary
-"%java%" %flags% %memory% %DROVER_JAVA_OPTS% "-Xbootclasspath/a:%jar%" io.drover.cli.QuickStatus "%jar%"
-set /a "code=%ERRORLEVEL% - 100"
-if %code% GEQ 0 if %code% LEQ 9 exit /b %code%
-:ordinary
+if "%~1"=="--make-archive" goto make_archive
 "%java%" %flags% %memory% %DROVER_JAVA_OPTS% %use_archive% "-Ddrover.jvm.flags=%passed_on%" -jar "%jar%" %*
 exit /b %ERRORLEVEL%
+
+rem The installer makes the class archive of the commands, as drover-archive --commands does on Linux.
+:make_archive
+set "work=%archives%-rehearsal"
+mkdir "%work%" || exit /b 1
+"%java%" %flags% -Xshare:off "-XX:DumpLoadedClassList=%work%\classes" -cp "%jar%" io.drover.cli.Rehearsal "%work%" >nul
+"%java%" -XX:+UseSerialGC -Xshare:dump "-XX:SharedClassListFile=%work%\classes" "-XX:SharedArchiveFile=%archives%-command.jsa" -cp "%jar%" >nul
+set "code=%ERRORLEVEL%"
+rmdir /s /q "%work%"
+exit /b %code%
 
 :no_java
 >&2 echo %DROVER_PROGRAM%: Java was not found (JAVA_HOME is not set and there is no java on the PATH).

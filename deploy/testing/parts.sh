@@ -12,8 +12,8 @@ further_parts() {
     local clusters
     mapfile -t clusters < <(cluster_tests)
     # Two clusters run at a time. A slow one has the machine to itself.
-    grep -L '"drover.slow"' "${clusters[@]}" | class_names | xargs -n 4 | tr ' ' ,
-    grep -l '"drover.slow"' "${clusters[@]}" | class_names
+    grep -L '@Tag("slow")' "${clusters[@]}" | class_names | xargs -n 4 | tr ' ' ,
+    grep -l '@Tag("slow")' "${clusters[@]}" | class_names
 }
 
 # Prints the files of the tests with whole clusters, except the one that deploy/check-upgrade runs.
@@ -54,14 +54,14 @@ maven() { # ARGUMENT...
         -Dsurefire.rerunFailingTestsCount=1 -Dfuzz.fresh="$fresh" "$@" "${properties[@]}"
 }
 
-test_unchecked() { maven -Pquick -Dproto.reuse=true -DskipTests=false "$@" package; }
+test_unchecked() { maven -Pquick -Dproto.reuse=true -Darchive.skip -DskipTests=false "$@" package; }
 build() { maven -Pquick -Dproto.reuse=true --quiet package; }
 
 run_classes() { # CLASS[#METHOD],...
     local modules=proto,daemon
     [[ $(files_of "$1") != *cluster-sim/* ]] || modules+=,cluster-sim
     test_unchecked -pl "$modules" -Dmaven.compiler.useIncrementalCompilation=false \
-        -Dtest="$1" -Dsurefire.failIfNoSpecifiedTests=false -Ddrover.slow=true || return 1
+        -Dtest="$1" -Dsurefire.failIfNoSpecifiedTests=false || return 1
     # Maven cannot be told to insist on a test in one module only.
     grep -qs '<testcase ' {daemon,cluster-sim}/target/surefire-reports/TEST-*.xml ||
         ! echo "deploy/test: no test matches $1"

@@ -18,6 +18,7 @@ case $name$line in
         touch "$STAND_IN/service"
         echo 'install service' >>"$STAND_IN/changes"
         ;;
+    'drover.cmd --make-archive') ;;
     'prunsrv.exe //DS//drover-agent') rm "$STAND_IN/service" && echo 'delete service' >>"$STAND_IN/changes" ;;
     'secedit.exe /export /cfg '*' /areas USER_RIGHTS') cp "$STAND_IN/rights.inf" "$3" ;;
     'secedit.exe /configure /db '*' /cfg '*' /areas USER_RIGHTS')

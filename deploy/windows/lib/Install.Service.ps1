@@ -16,6 +16,10 @@ function Invoke-ServiceInstall {
         }
         # In a remote session, whatever a program writes to its error stream would otherwise end the script.
         $ErrorActionPreference = 'Continue'
+        if ($Option -notcontains '--dry-run') {
+            # Commands work without their class archive, only more slowly.
+            & $launcher '--make-archive' | Out-Null
+        }
         & $launcher @arguments @Option | Out-Null
     } catch {
         throw "$launcher could not be run. Unpack the whole zip, and run this script from its folder windows. $_"

@@ -73,12 +73,13 @@ class ArchitectureTest {
                 imports("engine..", "model.."),
                 imports("config..", "platform.files", "tls", "model.."),
                 imports("coordination", "model.."),
-                imports("coordination.codec..", "coordination", "model..", "proto.."),
+                imports("coordination.codec..", "coordination", "platform.messages", "model..", "proto.."),
                 imports(
                         "coordination.zookeeper..",
                         "tls",
                         "coordination",
                         "coordination.codec..",
+                        "platform.messages",
                         "model..",
                         "config",
                         "proto.."),
@@ -87,6 +88,7 @@ class ArchitectureTest {
                         "platform.files",
                         "engine.ensemble",
                         "coordination.codec..",
+                        "platform.messages",
                         "proto..",
                         "coordination.zookeeper",
                         "tls",
@@ -112,6 +114,7 @@ class ArchitectureTest {
                         "config",
                         "node..",
                         "coordination.codec..",
+                        "platform.messages",
                         "engine.guard..",
                         "engine.lease..",
                         "model..",
@@ -122,6 +125,7 @@ class ArchitectureTest {
                         "node..",
                         "coordination",
                         "coordination.codec..",
+                        "platform.messages",
                         "hypervisor",
                         "engine.migration..",
                         "engine.lease..",
@@ -144,6 +148,7 @@ class ArchitectureTest {
                         "node.port..",
                         "coordination",
                         "coordination.codec..",
+                        "platform.messages",
                         "engine.coordinator..",
                         "metrics..",
                         "model..",
@@ -151,7 +156,7 @@ class ArchitectureTest {
                         "proto.."),
                 imports("api.json..", "proto.."),
                 imports("api.backup..", "platform.files", "proto.."),
-                imports("cli..", "api.backup", "tls", "platform.files", "api.json..", "model.text", "proto.."));
+                imports("cli..", "api.backup", "api.json", "tls", "config", "platform..", "model..", "proto.."));
     }
 
     @ParameterizedTest(name = "{0} imports only {1}")

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.drover.api.backup.BackupFile;
 import io.drover.cli.client.AgentAddress;
-import io.drover.cli.client.YamlFile;
+import io.drover.cli.client.ClientFile;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.Durations;
 import io.drover.cli.shell.Sizes;
@@ -28,7 +28,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.NoSuchElementException;
-import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -118,8 +117,7 @@ class ParserPropertiesTest {
         passesOrIsRefused(
                 "agents: [hv1:7443, hv2]\ncredentials: \"me.pem\"\n",
                 CommandException.class,
-                text -> YamlFile.read(file(text), Set.of("agents", "credentials"))
-                        .value("credentials"));
+                text -> ClientFile.read(file(text)));
     }
 
     private static <T> void roundTrip(

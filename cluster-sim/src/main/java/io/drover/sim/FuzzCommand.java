@@ -1,13 +1,17 @@
 package io.drover.sim;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.drover.cli.output.Format;
 import io.drover.sim.fuzz.DefectHunt;
 import io.drover.sim.fuzz.Fuzz;
 import io.drover.sim.fuzz.Profile;
+import io.drover.sim.scenario.Scenario;
+import io.drover.sim.scenario.ScenarioWriter;
 import io.drover.sim.shell.Defect;
 import io.drover.sim.shell.Defects;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,6 +36,7 @@ public final class FuzzCommand implements Callable<Integer> {
     private static final double NANOS_PER_HOUR = 3.6e12;
     private static final int JOURNAL = 2_000;
     private static final int SHOWN = 60;
+    private static final int TRIALS = 150;
     private static final int MOST_FAILURES = 10;
     private static final String USUAL_SEEDS = "1..100";
     private static final String DEFECT_SEEDS = "1..500";
@@ -68,6 +73,12 @@ public final class FuzzCommand implements Callable<Integer> {
     @Option(names = "--no-shrink", description = "Do not look for a smaller history that fails.")
     private boolean noShrink;
 
+    @Option(
+            names = "--save",
+            paramLabel = "DIR",
+            description = "Write each history that fails to this folder as a scenario, also with --defect.")
+    private @Nullable Path folder;
+
     @Option(names = "--journal", description = "Print what happened in histories that fail.")
     private boolean isJournal;
 
@@ -89,7 +100,7 @@ public final class FuzzCommand implements Callable<Integer> {
     private record Range(long first, long last) {}
 
     @Override
-    public Integer call() throws JsonProcessingException {
+    public Integer call() throws IOException {
         Range range = range();
         Optional<Profile> chosen =
                 Optional.ofNullable(profile).map(name -> constant("--profile", name, Profile.values()));
@@ -145,7 +156,7 @@ public final class FuzzCommand implements Callable<Integer> {
         return spec.commandLine().getOut();
     }
 
-    private int search(Fuzz fuzz, Range range) throws JsonProcessingException {
+    private int search(Fuzz fuzz, Range range) throws IOException {
         long begun = System.nanoTime();
         long deadline = minutes == null ? Long.MAX_VALUE : minutes * 60_000_000_000L;
         long last = minutes == null ? range.last : Long.MAX_VALUE;
@@ -182,8 +193,21 @@ public final class FuzzCommand implements Callable<Integer> {
         return failures.isEmpty() ? 0 : 1;
     }
 
-    private void tell(Fuzz fuzz, Fuzz.Outcome outcome) {
+    /** Returns a failing seed's history, as small as it gets, and saves it if that was asked for. */
+    private Scenario smallest(Fuzz fuzz, long seed, String name) throws IOException {
+        Scenario history = noShrink ? fuzz.history(seed) : fuzz.shrink(seed, TRIALS);
+        if (folder != null) {
+            Files.write(Files.createDirectories(folder).resolve(name + ".yaml"), ScenarioWriter.lines(history));
+        }
+        return history;
+    }
+
+    private void tell(Fuzz fuzz, Fuzz.Outcome outcome) throws IOException {
+        String name = "seed-" + outcome.seed();
         if (output != Format.TABLE) {
+            if (folder != null) {
+                smallest(fuzz, outcome.seed(), name);
+            }
             return;
         }
         out().println("seed " + outcome.seed() + ": " + outcome.failure().orElse(""));
@@ -191,14 +215,14 @@ public final class FuzzCommand implements Callable<Integer> {
         if (isJournal) {
             fuzz.run(outcome.seed(), JOURNAL).journal().forEach(line -> out().println("  " + line));
         }
+        Scenario shrunk = smallest(fuzz, outcome.seed(), name);
         if (!noShrink) {
-            Fuzz.Shrunk shrunk = fuzz.shrink(outcome.seed(), 150);
-            out().println("  the smallest history found: " + shrunk.failure());
-            shrunk.lines().forEach(line -> out().println("    " + line));
-            List<String> journal = shrunk.journal();
+            Fuzz.Outcome smallest = Fuzz.play(shrunk, Defects.NONE, SHOWN);
+            out().println("  the smallest history found: " + smallest.failure().orElse(""));
+            out().println("  as a scenario for 'drover-sim run':");
+            ScenarioWriter.lines(shrunk).forEach(line -> out().println("    " + line));
             out().println("  the end of it:");
-            journal.subList(Math.max(0, journal.size() - SHOWN), journal.size())
-                    .forEach(line -> out().println("    " + line));
+            smallest.journal().forEach(line -> out().println("    " + line));
         }
         out().flush();
     }
@@ -225,7 +249,7 @@ public final class FuzzCommand implements Callable<Integer> {
         return tree;
     }
 
-    private int findDefects(OptionalInt count, Optional<Profile> chosen, Range range) throws JsonProcessingException {
+    private int findDefects(OptionalInt count, Optional<Profile> chosen, Range range) throws IOException {
         boolean isAll = "all".equals(defect);
         List<Defect> wanted = isAll
                 ? List.of(Defect.values())
@@ -242,6 +266,9 @@ public final class FuzzCommand implements Callable<Integer> {
             double seconds = (System.nanoTime() - begun) / 1e9;
             missed += came.found().isEmpty() ? 1 : 0;
             rows.add(row(each, hunt, came, seconds));
+            if (folder != null && came.found().isPresent()) {
+                smallest(hunt.fuzz(), came.found().get().seed(), word(each));
+            }
             if (output == Format.TABLE) {
                 out().printf(
                                 Locale.ROOT,

@@ -3,7 +3,6 @@ package io.drover.api;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.drover.api.ClusterAccess.Submitted;
-import io.drover.engine.coordinator.requests.Request;
 import io.drover.model.Problem;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
@@ -54,7 +53,12 @@ public final class ClusterServiceServer implements BindableService {
 
     public ClusterServiceServer(ClusterAccess cluster, EventFeed events) {
         this.cluster = cluster;
-        addChanges();
+        coordinate(ClusterServiceGrpc.getMigrateVmMethod(), new VmMoves(cluster)::migrate);
+        coordinate(ClusterServiceGrpc.getAddVmMethod(), this::addVm);
+        coordinate(ClusterServiceGrpc.getSetVmMethod(), this::setVm);
+        RequestCodec.methods().stream()
+                .filter(method -> !unary.containsKey(method))
+                .forEach(this::decide);
         addQueries();
         add(ClusterServiceGrpc.getGetStatusMethod(), this::status);
         add(ClusterServiceGrpc.getListEventsMethod(), (request, out) -> {
@@ -78,37 +82,6 @@ public final class ClusterServiceServer implements BindableService {
     @SuppressWarnings("unchecked") // add pairs each method with a handler of its types
     public <Q, R> void call(MethodDescriptor<Q, R> method, Q request, StreamObserver<R> out) {
         ((UnaryMethod<Q, R>) Objects.requireNonNull(unary.get(method))).invoke(request, out);
-    }
-
-    private void addChanges() {
-        decide(ClusterServiceGrpc.getDrainNodeMethod(), RequestCodec::drain);
-        decide(ClusterServiceGrpc.getResumeNodeMethod(), RequestCodec::resume);
-        decide(ClusterServiceGrpc.getEvacuateNodeMethod(), RequestCodec::evacuate);
-        decide(ClusterServiceGrpc.getBalanceMethod(), RequestCodec::balance);
-        decide(ClusterServiceGrpc.getRemoveVmMethod(), RequestCodec::remove);
-        decide(ClusterServiceGrpc.getStartVmMethod(), RequestCodec::start);
-        decide(ClusterServiceGrpc.getStopVmMethod(), RequestCodec::stop);
-        decide(ClusterServiceGrpc.getCancelVmMethod(), RequestCodec::cancel);
-        decide(ClusterServiceGrpc.getCancelOperationMethod(), RequestCodec::cancel);
-        decide(ClusterServiceGrpc.getFenceNodeMethod(), RequestCodec::fence);
-        decide(ClusterServiceGrpc.getConfirmNodeDeadMethod(), RequestCodec::confirmDead);
-        decide(ClusterServiceGrpc.getClearQuarantineMethod(), RequestCodec::clearQuarantine);
-        decide(ClusterServiceGrpc.getRemoveNodeMethod(), RequestCodec::removeNode);
-        decide(ClusterServiceGrpc.getAddVoterMethod(), RequestCodec::addVoter);
-        decide(ClusterServiceGrpc.getRemoveVoterMethod(), RequestCodec::removeVoter);
-        decide(ClusterServiceGrpc.getForceQuorumMethod(), RequestCodec::forceQuorum);
-        decide(ClusterServiceGrpc.getArmMethod(), RequestCodec::arm);
-        decide(ClusterServiceGrpc.getDisarmMethod(), RequestCodec::disarm);
-        decide(ClusterServiceGrpc.getCommitUpgradeMethod(), RequestCodec::commitUpgrade);
-        decide(ClusterServiceGrpc.getSetConfigMethod(), RequestCodec::setConfig);
-        decide(ClusterServiceGrpc.getAddRuleMethod(), RequestCodec::addRule);
-        decide(ClusterServiceGrpc.getRemoveRuleMethod(), RequestCodec::removeRule);
-        decide(ClusterServiceGrpc.getSetRackMethod(), RequestCodec::setRack);
-        decide(ClusterServiceGrpc.getRemoveRackMethod(), RequestCodec::removeRack);
-        decide(ClusterServiceGrpc.getSetMaintenanceMethod(), RequestCodec::setMaintenance);
-        coordinate(ClusterServiceGrpc.getMigrateVmMethod(), new VmMoves(cluster)::migrate);
-        coordinate(ClusterServiceGrpc.getAddVmMethod(), this::addVm);
-        coordinate(ClusterServiceGrpc.getSetVmMethod(), this::setVm);
     }
 
     private void addQueries() {
@@ -137,8 +110,11 @@ public final class ClusterServiceServer implements BindableService {
                         () -> Observers.answer(here.apply(request), out)));
     }
 
-    private <Q, R extends Message> void decide(MethodDescriptor<Q, R> method, Function<Q, Request> read) {
-        coordinate(method, request -> cluster.submit(read.apply(request)).thenApply(done -> response(method, done)));
+    private <Q, R extends Message> void decide(MethodDescriptor<Q, R> method) {
+        coordinate(
+                method,
+                request ->
+                        cluster.submit(RequestCodec.read(method, request)).thenApply(done -> response(method, done)));
     }
 
     /** Fills in those of the fields {@code effects}, {@code plan}, {@code notes} and {@code operation} that it has. */
@@ -187,7 +163,7 @@ public final class ClusterServiceServer implements BindableService {
 
     private void watch(WatchOperationRequest request, StreamObserver<WatchOperationResponse> out) {
         PacedStream<WatchOperationResponse> stream =
-                new PacedStream<>((ServerCallStreamObserver<WatchOperationResponse>) out, PacedStream.PATIENCE);
+                new PacedStream<>((ServerCallStreamObserver<WatchOperationResponse>) out, PacedStream.STALL_TIMEOUT);
         Runnable here = () -> stream.onEnd(cluster.watch(
                 RequestCodec.operation(request.getId()),
                 stream::latest,
@@ -202,7 +178,7 @@ public final class ClusterServiceServer implements BindableService {
     }
 
     private CompletionStage<AddVmResponse> addVm(AddVmRequest request) {
-        return cluster.submit(RequestCodec.add(request))
+        return cluster.submit(RequestCodec.read(ClusterServiceGrpc.getAddVmMethod(), request))
                 .thenCompose(done -> cluster.vm(request.getSpec().getName()))
                 .thenApply(vm -> {
                     AddVmResponse.Builder response = AddVmResponse.newBuilder();
@@ -212,7 +188,7 @@ public final class ClusterServiceServer implements BindableService {
     }
 
     private CompletionStage<SetVmResponse> setVm(SetVmRequest request) {
-        return cluster.submit(RequestCodec.setVm(request))
+        return cluster.submit(RequestCodec.read(ClusterServiceGrpc.getSetVmMethod(), request))
                 .thenCompose(done -> cluster.vm(request.getVm()).thenApply(vm -> {
                     SetVmResponse.Builder response = SetVmResponse.newBuilder().addAllEffects(done.effects());
                     vm.ifPresent(response::setVm);

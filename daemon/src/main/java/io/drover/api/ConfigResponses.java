@@ -5,9 +5,15 @@ import io.drover.coordination.codec.PolicyCodec;
 import io.drover.engine.coordinator.status.RuleStates;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.AffinityRule;
+import io.drover.model.ClusterSettings;
+import io.drover.model.SettingTable;
+import io.drover.model.VmSpec;
 import io.drover.proto.v1.GetConfigResponse;
 import io.drover.proto.v1.RuleStatus;
+import io.drover.proto.v1.Setting;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -19,7 +25,8 @@ public final class ConfigResponses {
         Map<String, RuleStates.Broken> broken = RuleStates.broken(view).stream()
                 .collect(Collectors.toMap(each -> each.rule().name(), Function.identity(), (one, same) -> one));
         GetConfigResponse.Builder answer = GetConfigResponse.newBuilder()
-                .addAllSettings(SettingNames.of(view.settings()))
+                .addAllSettings(described(ClusterSettings.SETTINGS, ClusterSettings.SETTINGS.values(view.settings())))
+                .addAllVmSettings(described(VmSpec.SETTINGS, Map.of()))
                 .addAllRacks(PlacementCodec.toProto(view.settings().placement().racks()));
         view.settings().maintenance().map(PlacementCodec::toProto).ifPresent(answer::setMaintenance);
         for (AffinityRule rule : view.settings().rules()) {
@@ -33,5 +40,18 @@ public final class ConfigResponses {
             answer.addRules(status);
         }
         return answer.build();
+    }
+
+    private static List<Setting> described(SettingTable<?> table, Map<String, Object> values) {
+        return table.all().stream()
+                .map(setting -> Setting.newBuilder()
+                        .setName(setting.name())
+                        .setValue(Optional.ofNullable(values.get(setting.name()))
+                                .map(setting::format)
+                                .orElse(""))
+                        .setDefaultValue(setting.defaultText())
+                        .setMeaning(setting.meaning())
+                        .build())
+                .toList();
     }
 }

@@ -1,10 +1,10 @@
 package io.drover.api;
 
 import io.drover.coordination.codec.Enums;
-import io.drover.coordination.codec.Times;
 import io.drover.model.Event;
 import io.drover.model.OperationId;
 import io.drover.model.Reason;
+import io.drover.platform.messages.Times;
 import java.util.Locale;
 
 /** Turns events into messages. */

@@ -1,8 +1,8 @@
 package io.drover.api;
 
 import io.drover.api.events.EventJournal;
-import io.drover.coordination.codec.Times;
 import io.drover.model.NodeId;
+import io.drover.platform.messages.Times;
 import io.drover.proto.client.EventFilter;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.Event;
@@ -47,20 +47,20 @@ public final class EventFeed {
     private final NodeId self;
     private final EventJournal journal;
     private final InstantSource clock;
-    private final Duration patience;
+    private final Duration timeout;
     private final Turns longOwn = new Turns();
     private final Turns longGathered = new Turns();
 
     public EventFeed(NodeId self, EventJournal journal, InstantSource clock) {
-        this(self, journal, clock, PacedStream.PATIENCE);
+        this(self, journal, clock, PacedStream.STALL_TIMEOUT);
     }
 
     /** Takes a custom timeout for watchers that stop reading. */
-    EventFeed(NodeId self, EventJournal journal, InstantSource clock, Duration patience) {
+    EventFeed(NodeId self, EventJournal journal, InstantSource clock, Duration timeout) {
         this.self = self;
         this.journal = journal;
         this.clock = clock;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /** Returns the newest events that pass the filters, from all nodes that respond. */
@@ -152,7 +152,7 @@ public final class EventFeed {
             WatchEventsRequest request,
             Supplier<Map<NodeId, Channel>> peers,
             ServerCallStreamObserver<WatchEventsResponse> out) {
-        EventWatch watch = new EventWatch(new PacedStream<>(out, patience), this::missing);
+        EventWatch watch = new EventWatch(new PacedStream<>(out, timeout), this::missing);
         int backlog = Math.min(LIMIT_MOST, Math.max(0, request.getBacklog()));
         if (!request.getLocalOnly() && !Forwarding.isForwarded()) {
             peers.get().values().forEach(peer -> watch.add(peer, backlog));

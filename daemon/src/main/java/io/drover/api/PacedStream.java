@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A stream to a client that may be slow or stalled. Almost nothing is buffered: a writer either waits until the client
- * is ready or sends only the latest message. A client that reads nothing for {@link #PATIENCE} is dropped. Thread-safe.
+ * is ready or sends only the latest message. A client that reads nothing for {@link #STALL_TIMEOUT} is dropped. Thread-safe.
  */
 final class PacedStream<T> {
     /** The CLI reopens its streams more often than this, so it is not dropped while a user pages through output. */
-    static final Duration PATIENCE = Duration.ofMinutes(1);
+    static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
 
     private final ServerCallStreamObserver<T> out;
-    private final Duration patience;
+    private final Duration timeout;
     private Runnable onReady = () -> {};
     private Runnable onEnd = () -> {};
 
@@ -32,9 +32,9 @@ final class PacedStream<T> {
     private boolean isOver;
 
     /** Must be called before the service method returns. */
-    PacedStream(ServerCallStreamObserver<T> out, Duration patience) {
+    PacedStream(ServerCallStreamObserver<T> out, Duration timeout) {
         this.out = out;
-        this.patience = patience;
+        this.timeout = timeout;
         out.setOnReadyHandler(this::ready);
         out.setOnCancelHandler(this::over);
     }
@@ -119,7 +119,7 @@ final class PacedStream<T> {
         }
         isWatched = true;
         long before = taken;
-        CompletableFuture.delayedExecutor(patience.toNanos(), TimeUnit.NANOSECONDS)
+        CompletableFuture.delayedExecutor(timeout.toNanos(), TimeUnit.NANOSECONDS)
                 .execute(() -> look(before));
     }
 
@@ -133,7 +133,7 @@ final class PacedStream<T> {
             fail(new ProblemException(Problem.of(
                     ProblemKind.REFUSED,
                     "the stream was closed",
-                    "the client read nothing for " + patience.toSeconds() + " s",
+                    "the client read nothing for " + timeout.toSeconds() + " s",
                     "read it as it comes, or ask again")));
         }
         over();

@@ -2,7 +2,6 @@ package io.drover.api;
 
 import io.drover.coordination.codec.Enums;
 import io.drover.coordination.codec.PolicyCodec;
-import io.drover.coordination.codec.Times;
 import io.drover.coordination.codec.VmCodec;
 import io.drover.engine.coordinator.CancelOrder;
 import io.drover.engine.coordinator.NodeOrders;
@@ -17,6 +16,7 @@ import io.drover.model.ProbeStatus;
 import io.drover.model.RenewalSeen;
 import io.drover.model.VmId;
 import io.drover.model.VoterSet;
+import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Cancellation;
 import io.drover.proto.v1.ReportRequest;
 import io.drover.proto.v1.ReportResponse;

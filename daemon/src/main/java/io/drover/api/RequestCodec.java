@@ -1,10 +1,10 @@
 package io.drover.api;
 
+import com.google.protobuf.Message;
 import io.drover.coordination.codec.Enums;
 import io.drover.coordination.codec.PlacementCodec;
 import io.drover.coordination.codec.PolicyCodec;
 import io.drover.coordination.codec.StorageCodec;
-import io.drover.coordination.codec.Times;
 import io.drover.coordination.codec.VmCodec;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
@@ -25,6 +25,7 @@ import io.drover.model.text.NameMatch;
 import io.drover.model.text.NearMiss;
 import io.drover.model.text.Printable;
 import io.drover.model.text.SizeText;
+import io.drover.platform.messages.Times;
 import io.drover.proto.v1.AddRuleRequest;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.AddVoterRequest;
@@ -34,6 +35,7 @@ import io.drover.proto.v1.BlockedMove;
 import io.drover.proto.v1.CancelOperationRequest;
 import io.drover.proto.v1.CancelVmRequest;
 import io.drover.proto.v1.ClearQuarantineRequest;
+import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.CommitUpgradeRequest;
 import io.drover.proto.v1.ConfirmNodeDeadRequest;
 import io.drover.proto.v1.DisarmRequest;
@@ -57,63 +59,119 @@ import io.drover.proto.v1.SetVmRequest;
 import io.drover.proto.v1.StartVmRequest;
 import io.drover.proto.v1.StopVmRequest;
 import io.drover.proto.v1.VmSpec;
+import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Converts operator messages to requests, and rejects invalid ones before any decision is made. */
-final class RequestCodec {
-    private RequestCodec() {}
+public final class RequestCodec {
+    private static final Map<MethodDescriptor<?, ? extends Message>, Function<Object, Request>> READERS =
+            new LinkedHashMap<>();
 
-    static Request drain(DrainNodeRequest message) {
-        return checked(() -> {
-            Optional<Duration> deadline =
-                    message.hasDeadline() ? Optional.of(Times.fromProto(message.getDeadline())) : Optional.empty();
-            deadline.filter(length -> length.isNegative() || length.isZero()).ifPresent(length -> {
-                throw new IllegalArgumentException("drain deadline: " + length + " (expected: > PT0S)");
-            });
-            return new Request.Drain(
-                    context(message.getContext()),
-                    NodeId.typed(message.getNode()),
-                    optionalNode(message.getTarget()),
-                    deadline,
-                    message.getForce());
-        });
+    static {
+        reader(ClusterServiceGrpc.getDrainNodeMethod(), RequestCodec::drain);
+        reader(ClusterServiceGrpc.getResumeNodeMethod(), RequestCodec::resume);
+        reader(ClusterServiceGrpc.getEvacuateNodeMethod(), RequestCodec::evacuate);
+        reader(ClusterServiceGrpc.getBalanceMethod(), RequestCodec::balance);
+        reader(ClusterServiceGrpc.getRemoveVmMethod(), RequestCodec::remove);
+        reader(ClusterServiceGrpc.getStartVmMethod(), RequestCodec::start);
+        reader(ClusterServiceGrpc.getStopVmMethod(), RequestCodec::stop);
+        reader(ClusterServiceGrpc.getCancelVmMethod(), RequestCodec::cancel);
+        reader(ClusterServiceGrpc.getCancelOperationMethod(), RequestCodec::cancel);
+        reader(ClusterServiceGrpc.getFenceNodeMethod(), RequestCodec::fence);
+        reader(ClusterServiceGrpc.getConfirmNodeDeadMethod(), RequestCodec::confirmDead);
+        reader(ClusterServiceGrpc.getClearQuarantineMethod(), RequestCodec::clearQuarantine);
+        reader(ClusterServiceGrpc.getRemoveNodeMethod(), RequestCodec::removeNode);
+        reader(ClusterServiceGrpc.getAddVoterMethod(), RequestCodec::addVoter);
+        reader(ClusterServiceGrpc.getRemoveVoterMethod(), RequestCodec::removeVoter);
+        reader(ClusterServiceGrpc.getForceQuorumMethod(), RequestCodec::forceQuorum);
+        reader(ClusterServiceGrpc.getArmMethod(), RequestCodec::arm);
+        reader(ClusterServiceGrpc.getDisarmMethod(), RequestCodec::disarm);
+        reader(ClusterServiceGrpc.getCommitUpgradeMethod(), RequestCodec::commitUpgrade);
+        reader(ClusterServiceGrpc.getSetConfigMethod(), RequestCodec::setConfig);
+        reader(ClusterServiceGrpc.getAddRuleMethod(), RequestCodec::addRule);
+        reader(ClusterServiceGrpc.getRemoveRuleMethod(), RequestCodec::removeRule);
+        reader(ClusterServiceGrpc.getSetRackMethod(), RequestCodec::setRack);
+        reader(ClusterServiceGrpc.getRemoveRackMethod(), RequestCodec::removeRack);
+        reader(ClusterServiceGrpc.getSetMaintenanceMethod(), RequestCodec::setMaintenance);
+        reader(ClusterServiceGrpc.getMigrateVmMethod(), RequestCodec::migrate);
+        reader(ClusterServiceGrpc.getAddVmMethod(), RequestCodec::add);
+        reader(ClusterServiceGrpc.getSetVmMethod(), RequestCodec::setVm);
     }
 
-    static Request resume(ResumeNodeRequest message) {
-        return checked(() -> new Request.Resume(
+    private RequestCodec() {}
+
+    @SuppressWarnings("unchecked") // read takes only the method's own kind of message
+    private static <Q> void reader(MethodDescriptor<Q, ? extends Message> method, Function<Q, Request> read) {
+        READERS.put(method, message -> read.apply((Q) message));
+    }
+
+    /** Returns the calls that ask the coordinator for a change. */
+    public static List<MethodDescriptor<?, ? extends Message>> methods() {
+        return List.copyOf(READERS.keySet());
+    }
+
+    /**
+     * Reads the message of one of the {@link #methods}.
+     *
+     * @throws ProblemException if it is invalid
+     */
+    public static <Q> Request read(MethodDescriptor<Q, ?> method, Q message) {
+        return checked(() -> Objects.requireNonNull(READERS.get(method)).apply(message));
+    }
+
+    private static Request drain(DrainNodeRequest message) {
+
+        Optional<Duration> deadline =
+                message.hasDeadline() ? Optional.of(Times.fromProto(message.getDeadline())) : Optional.empty();
+        deadline.filter(length -> length.isNegative() || length.isZero()).ifPresent(length -> {
+            throw new IllegalArgumentException("drain deadline: " + length + " (expected: > PT0S)");
+        });
+        return new Request.Drain(
+                context(message.getContext()),
+                NodeId.typed(message.getNode()),
+                optionalNode(message.getTarget()),
+                deadline,
+                message.getForce());
+    }
+
+    private static Request resume(ResumeNodeRequest message) {
+        return new Request.Resume(
                 context(message.getContext()),
                 NodeId.typed(message.getNode()),
                 message.getFailback() == io.drover.proto.v1.FailbackMode.FAILBACK_MODE_UNSPECIFIED
                         ? FailbackMode.POLICY
-                        : Enums.FAILBACK_MODE.fromProto(message.getFailback())));
+                        : Enums.FAILBACK_MODE.fromProto(message.getFailback()));
     }
 
-    static Request evacuate(EvacuateNodeRequest message) {
-        return checked(() -> new Request.Evacuate(context(message.getContext()), NodeId.typed(message.getNode())));
+    private static Request evacuate(EvacuateNodeRequest message) {
+        return new Request.Evacuate(context(message.getContext()), NodeId.typed(message.getNode()));
     }
 
-    static Request balance(BalanceRequest message) {
+    private static Request balance(BalanceRequest message) {
         return new Request.Balance(context(message.getContext()));
     }
 
-    static Request add(AddVmRequest message) {
-        return checked(() -> new Request.AddVm(
+    private static Request add(AddVmRequest message) {
+        return new Request.AddVm(
                 context(message.getContext()),
                 VmCodec.fromProto(withTypedOwners(message.getSpec())),
                 optionalNode(message.getNode()),
                 message.getDesired() == io.drover.proto.v1.DesiredState.DESIRED_STATE_UNSPECIFIED
                         ? DesiredState.RUNNING
                         : Enums.DESIRED_STATE.fromProto(message.getDesired()),
-                message.getConfirmedOff()));
+                message.getConfirmedOff());
     }
 
     private static VmSpec withTypedOwners(VmSpec spec) {
@@ -127,115 +185,109 @@ final class RequestCodec {
                 .build();
     }
 
-    static Request remove(RemoveVmRequest message) {
-        return checked(() -> new Request.RemoveVm(context(message.getContext()), new VmId(message.getVm())));
+    private static Request remove(RemoveVmRequest message) {
+        return new Request.RemoveVm(context(message.getContext()), new VmId(message.getVm()));
     }
 
-    static Request start(StartVmRequest message) {
-        return checked(() -> new Request.StartVm(context(message.getContext()), new VmId(message.getVm())));
+    private static Request start(StartVmRequest message) {
+        return new Request.StartVm(context(message.getContext()), new VmId(message.getVm()));
     }
 
-    static Request stop(StopVmRequest message) {
-        return checked(() ->
-                new Request.StopVm(context(message.getContext()), new VmId(message.getVm()), message.getTurnOff()));
+    private static Request stop(StopVmRequest message) {
+        return new Request.StopVm(context(message.getContext()), new VmId(message.getVm()), message.getTurnOff());
     }
 
-    static Request migrate(MigrateVmRequest message) {
-        return checked(() -> new Request.MigrateVm(
+    private static Request migrate(MigrateVmRequest message) {
+        return new Request.MigrateVm(
                 context(message.getContext()),
                 new VmId(message.getVm()),
                 optionalNode(message.getTarget()),
                 message.getKind() == io.drover.proto.v1.MoveKind.MOVE_KIND_UNSPECIFIED
                         ? MoveKind.LIVE
                         : Enums.MOVE_KIND.fromProto(message.getKind()),
-                StorageCodec.fromProto(message.getStorage())));
+                StorageCodec.fromProto(message.getStorage()));
     }
 
-    static Request fence(FenceNodeRequest message) {
-        return checked(() -> new Request.Fence(context(message.getContext()), NodeId.typed(message.getNode())));
+    private static Request fence(FenceNodeRequest message) {
+        return new Request.Fence(context(message.getContext()), NodeId.typed(message.getNode()));
     }
 
-    static Request confirmDead(ConfirmNodeDeadRequest message) {
-        return checked(() -> new Request.ConfirmDead(
-                context(message.getContext()), NodeId.typed(message.getNode()), message.getForce()));
+    private static Request confirmDead(ConfirmNodeDeadRequest message) {
+        return new Request.ConfirmDead(
+                context(message.getContext()), NodeId.typed(message.getNode()), message.getForce());
     }
 
-    static Request forceQuorum(ForceQuorumRequest message) {
-        return checked(() ->
-                new Request.ForceQuorum(context(message.getContext()), NodeId.setOf(message.getFormerServersList())));
+    private static Request forceQuorum(ForceQuorumRequest message) {
+        return new Request.ForceQuorum(context(message.getContext()), NodeId.setOf(message.getFormerServersList()));
     }
 
-    static Request clearQuarantine(ClearQuarantineRequest message) {
-        return checked(
-                () -> new Request.ClearQuarantine(context(message.getContext()), NodeId.typed(message.getNode())));
+    private static Request clearQuarantine(ClearQuarantineRequest message) {
+        return new Request.ClearQuarantine(context(message.getContext()), NodeId.typed(message.getNode()));
     }
 
-    static Request removeNode(RemoveNodeRequest message) {
-        return checked(() -> new Request.RemoveNode(
-                context(message.getContext()), NodeId.typed(message.getNode()), message.getForce()));
+    private static Request removeNode(RemoveNodeRequest message) {
+        return new Request.RemoveNode(
+                context(message.getContext()), NodeId.typed(message.getNode()), message.getForce());
     }
 
-    static Request addVoter(AddVoterRequest message) {
-        return checked(() -> new Request.AddVoter(context(message.getContext()), NodeId.typed(message.getNode())));
+    private static Request addVoter(AddVoterRequest message) {
+        return new Request.AddVoter(context(message.getContext()), NodeId.typed(message.getNode()));
     }
 
-    static Request removeVoter(RemoveVoterRequest message) {
-        return checked(() -> new Request.RemoveVoter(
-                context(message.getContext()), NodeId.typed(message.getNode()), message.getForce()));
+    private static Request removeVoter(RemoveVoterRequest message) {
+        return new Request.RemoveVoter(
+                context(message.getContext()), NodeId.typed(message.getNode()), message.getForce());
     }
 
-    static Request arm(ArmRequest message) {
-        return checked(() -> new Request.Arm(context(message.getContext())));
+    private static Request arm(ArmRequest message) {
+        return new Request.Arm(context(message.getContext()));
     }
 
-    static Request commitUpgrade(CommitUpgradeRequest message) {
-        return checked(() -> new Request.CommitUpgrade(context(message.getContext())));
+    private static Request commitUpgrade(CommitUpgradeRequest message) {
+        return new Request.CommitUpgrade(context(message.getContext()));
     }
 
-    static Request disarm(DisarmRequest message) {
-        return checked(() -> new Request.Disarm(
+    private static Request disarm(DisarmRequest message) {
+        return new Request.Disarm(
                 context(message.getContext()),
-                message.hasLength() ? Optional.of(Times.fromProto(message.getLength())) : Optional.empty()));
+                message.hasLength() ? Optional.of(Times.fromProto(message.getLength())) : Optional.empty());
     }
 
-    static Request setVm(SetVmRequest message) {
-        return checked(() -> new Request.SetVm(
-                context(message.getContext()), new VmId(message.getVm()), new TreeMap<>(message.getValuesMap())));
+    private static Request setVm(SetVmRequest message) {
+        return new Request.SetVm(
+                context(message.getContext()), new VmId(message.getVm()), new TreeMap<>(message.getValuesMap()));
     }
 
-    static Request setConfig(SetConfigRequest message) {
-        return checked(() -> {
-            if (message.getValuesCount() == 0) {
-                throw new IllegalArgumentException("settings: none (expected: at least one KEY=VALUE)");
-            }
-            Map<String, String> values = new TreeMap<>(message.getValuesMap());
-            String what = values.entrySet().stream()
-                    .map(value -> value.getValue().isBlank()
-                            ? value.getKey() + " as by default"
-                            : value.getKey() + "=" + value.getValue()
-                                    + SizeText.warning(value.getValue(), SizeText.Gb.DECIMAL)
-                                            .map(text -> " (" + text + ")")
-                                            .orElse(""))
-                    .collect(Collectors.joining(", "));
-            return new Request.Configure(
-                    context(message.getContext()), settings -> SettingNames.with(settings, values), what);
-        });
+    private static Request setConfig(SetConfigRequest message) {
+
+        if (message.getValuesCount() == 0) {
+            throw new IllegalArgumentException("settings: none (expected: at least one KEY=VALUE)");
+        }
+        Map<String, String> values = new TreeMap<>(message.getValuesMap());
+        String what = values.entrySet().stream()
+                .map(value -> value.getValue().isBlank()
+                        ? value.getKey() + " as by default"
+                        : value.getKey() + "=" + value.getValue()
+                                + SizeText.warning(value.getValue(), SizeText.Gb.DECIMAL)
+                                        .map(text -> " (" + text + ")")
+                                        .orElse(""))
+                .collect(Collectors.joining(", "));
+        return new Request.Configure(context(message.getContext()), settings -> settings.with(values), what);
     }
 
-    static Request addRule(AddRuleRequest message) {
-        return checked(() -> {
-            AffinityRule rule = PolicyCodec.fromProto(message.getRule());
-            if (!rule.name().matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}")) {
-                throw new IllegalArgumentException(
-                        "rule: '" + rule.name() + "' (expected: 1 to 63 letters, digits, '.', '_' or '-')");
-            }
-            String kind = rule.kind().name().toLowerCase(Locale.ROOT);
-            return new Request.Configure(
-                    context(message.getContext()),
-                    settings -> settings.withRules(replaced(settings.rules(), rule)),
-                    "rule " + rule.name() + ": " + kind + " " + rule.vms() + rule.scopeText()
-                            + (rule.enforced() ? ", enforced" : ""));
-        });
+    private static Request addRule(AddRuleRequest message) {
+
+        AffinityRule rule = PolicyCodec.fromProto(message.getRule());
+        if (!rule.name().matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}")) {
+            throw new IllegalArgumentException(
+                    "rule: '" + rule.name() + "' (expected: 1 to 63 letters, digits, '.', '_' or '-')");
+        }
+        String kind = rule.kind().name().toLowerCase(Locale.ROOT);
+        return new Request.Configure(
+                context(message.getContext()),
+                settings -> settings.withRules(replaced(settings.rules(), rule)),
+                "rule " + rule.name() + ": " + kind + " " + rule.vms() + rule.scopeText()
+                        + (rule.enforced() ? ", enforced" : ""));
     }
 
     private static List<AffinityRule> replaced(List<AffinityRule> rules, AffinityRule rule) {
@@ -245,9 +297,9 @@ final class RequestCodec {
         return next;
     }
 
-    static Request removeRule(RemoveRuleRequest message) {
+    private static Request removeRule(RemoveRuleRequest message) {
         String name = message.getName();
-        return checked(() -> new Request.Configure(
+        return new Request.Configure(
                 context(message.getContext()),
                 settings -> {
                     String found = existing(
@@ -258,17 +310,16 @@ final class RequestCodec {
                             .filter(rule -> !rule.name().equals(found))
                             .toList());
                 },
-                "rule " + name + " is removed"));
+                "rule " + name + " is removed");
     }
 
-    static Request setRack(SetRackRequest message) {
-        return checked(() -> {
-            Rack rack = PlacementCodec.fromProto(message.getRack());
-            return racks(message.getContext(), racks -> racks.with(rack), "rack " + rack.name() + ": " + rack.nodes());
-        });
+    private static Request setRack(SetRackRequest message) {
+
+        Rack rack = PlacementCodec.fromProto(message.getRack());
+        return racks(message.getContext(), racks -> racks.with(rack), "rack " + rack.name() + ": " + rack.nodes());
     }
 
-    static Request removeRack(RemoveRackRequest message) {
+    private static Request removeRack(RemoveRackRequest message) {
         String name = message.getName();
         return racks(
                 message.getContext(),
@@ -291,18 +342,17 @@ final class RequestCodec {
                         + NearMiss.hint(name, known) + " (expected: one of " + known + ")"));
     }
 
-    static Request setMaintenance(SetMaintenanceRequest message) {
-        return checked(() -> new Request.SetMaintenance(
-                context(message.getContext()), PlacementCodec.fromProto(message.getMaintenance())));
+    private static Request setMaintenance(SetMaintenanceRequest message) {
+        return new Request.SetMaintenance(
+                context(message.getContext()), PlacementCodec.fromProto(message.getMaintenance()));
     }
 
-    static Request cancel(CancelVmRequest message) {
-        return checked(() -> new Request.CancelVm(context(message.getContext()), new VmId(message.getVm())));
+    private static Request cancel(CancelVmRequest message) {
+        return new Request.CancelVm(context(message.getContext()), new VmId(message.getVm()));
     }
 
-    static Request cancel(CancelOperationRequest message) {
-        return checked(
-                () -> new Request.CancelOperation(context(message.getContext()), new OperationId(message.getId())));
+    private static Request cancel(CancelOperationRequest message) {
+        return new Request.CancelOperation(context(message.getContext()), new OperationId(message.getId()));
     }
 
     /** Parses an operation ID from a message that is not a request. */

@@ -3,7 +3,6 @@ package io.drover.api;
 import io.drover.coordination.codec.Enums;
 import io.drover.coordination.codec.OperationCodec;
 import io.drover.coordination.codec.SettingsCodec;
-import io.drover.coordination.codec.Times;
 import io.drover.coordination.codec.VmCodec;
 import io.drover.engine.coordinator.status.Arrivals;
 import io.drover.engine.coordinator.status.Explanation;
@@ -33,6 +32,7 @@ import io.drover.model.StorageMove;
 import io.drover.model.VmRecord;
 import io.drover.model.VmState;
 import io.drover.model.text.DurationText;
+import io.drover.platform.messages.Times;
 import io.drover.proto.v1.CandidateNode;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.ExplainVmResponse;
@@ -273,7 +273,7 @@ public final class StatusResponses {
         NodeStates.worstProbe(node)
                 .ifPresent(probe -> parts.add("probe " + probe.name() + " "
                         + probe.level().name().toLowerCase(java.util.Locale.ROOT) + ": " + probe.evidence()));
-        NodeStates.byItsOwnWord(node).ifPresent(why -> parts.add(why + ", so it is given no VMs"));
+        NodeStates.byItsReport(node).ifPresent(why -> parts.add(why + ", so it is given no VMs"));
         view.operations().values().stream()
                 .filter(operation -> operation.state() == OperationState.RUNNING
                         && operation.node().equals(Optional.of(node.id())))

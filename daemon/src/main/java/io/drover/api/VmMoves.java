@@ -4,6 +4,7 @@ import io.drover.api.ClusterAccess.Submitted;
 import io.drover.model.Problem;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
+import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.CompatibilityReport;
 import io.drover.proto.v1.MigrateVmRequest;
 import io.drover.proto.v1.MigrateVmResponse;
@@ -43,7 +44,8 @@ final class VmMoves {
         if (request.getAutomatic()) {
             return automatic(request);
         }
-        CompletionStage<Submitted> submitted = cluster.submit(RequestCodec.migrate(request));
+        CompletionStage<Submitted> submitted =
+                cluster.submit(RequestCodec.read(ClusterServiceGrpc.getMigrateVmMethod(), request));
         if (!request.getContext().getDryRun()) {
             return submitted.thenApply(VmMoves::answer);
         }
@@ -70,7 +72,7 @@ final class VmMoves {
         MigrateVmRequest.Builder live = as(request, MoveKind.MOVE_KIND_LIVE);
         live.getContextBuilder().setDryRun(true);
         MigrateVmRequest question = live.build();
-        return cluster.submit(RequestCodec.migrate(question))
+        return cluster.submit(RequestCodec.read(ClusterServiceGrpc.getMigrateVmMethod(), question))
                 .<CompletionStage<MigrateVmResponse>>handle((planned, failure) ->
                         failure == null ? planned(request, question, planned) : unplanned(request, failure))
                 .thenCompose(Function.identity());
@@ -119,7 +121,8 @@ final class VmMoves {
         live.getContextBuilder().setDryRun(false);
         // The hosts were asked about this target.
         targetOf(request.getVm(), said.getPlan()).ifPresent(live::setTarget);
-        return cluster.submit(RequestCodec.migrate(live.build())).thenApply(VmMoves::answer);
+        return cluster.submit(RequestCodec.read(ClusterServiceGrpc.getMigrateVmMethod(), live.build()))
+                .thenApply(VmMoves::answer);
     }
 
     /** Returns the objections that would make a VM's move fail, in the order reported. */
@@ -152,12 +155,13 @@ final class VmMoves {
     /** Uses the operator's fallback kind of move, and notes in the plan why it is not live. */
     private CompletionStage<MigrateVmResponse> otherwise(MigrateVmRequest request, String why) {
         MigrateVmRequest next = as(request, request.getOtherwise()).build();
-        return cluster.submit(RequestCodec.migrate(next)).thenApply(submitted -> {
-            MigrateVmResponse.Builder answer = answer(submitted).toBuilder();
-            answer.getPlanBuilder().getMovesBuilderList().stream()
-                    .filter(move -> move.getVm().equals(request.getVm()))
-                    .forEach(move -> move.setReason(move.getReason() + "; not live: " + why));
-            return answer.build();
-        });
+        return cluster.submit(RequestCodec.read(ClusterServiceGrpc.getMigrateVmMethod(), next))
+                .thenApply(submitted -> {
+                    MigrateVmResponse.Builder answer = answer(submitted).toBuilder();
+                    answer.getPlanBuilder().getMovesBuilderList().stream()
+                            .filter(move -> move.getVm().equals(request.getVm()))
+                            .forEach(move -> move.setReason(move.getReason() + "; not live: " + why));
+                    return answer.build();
+                });
     }
 }

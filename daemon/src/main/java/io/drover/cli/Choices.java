@@ -7,7 +7,6 @@ import io.drover.proto.v1.DiskPlace;
 import io.drover.proto.v1.FailbackMode;
 import io.drover.proto.v1.MoveKind;
 import io.drover.proto.v1.RuleScope;
-import io.drover.proto.v1.VmPriority;
 import java.io.File;
 import java.util.Iterator;
 import java.util.List;
@@ -37,22 +36,6 @@ final class Choices {
                 case "none" -> FailbackMode.FAILBACK_MODE_NONE;
                 default ->
                     throw new TypeConversionException("failback '" + text + "' (expected: immediate, policy or none)");
-            };
-        }
-    }
-
-    /** Priority of a VM. */
-    static final class Priority implements ITypeConverter<VmPriority> {
-        @Override
-        public VmPriority convert(String text) {
-            return switch (word(text, "high", "medium", "low", "noautostart")) {
-                case "high" -> VmPriority.VM_PRIORITY_HIGH;
-                case "medium" -> VmPriority.VM_PRIORITY_MEDIUM;
-                case "low" -> VmPriority.VM_PRIORITY_LOW;
-                case "noautostart" -> VmPriority.VM_PRIORITY_NO_AUTO_START;
-                default ->
-                    throw new TypeConversionException(
-                            "priority '" + text + "' (expected: high, medium, low or noautostart)");
             };
         }
     }

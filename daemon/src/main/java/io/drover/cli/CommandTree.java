@@ -2,8 +2,11 @@ package io.drover.cli;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** Loads commands on demand, because reading all their annotations takes longer than most of them run. */
 final class CommandTree {
@@ -17,8 +20,22 @@ final class CommandTree {
             return whole(program);
         }
         CommandLine root = new CommandLine(program);
-        root.addSubcommand(first, commands.get(first).get());
+        root.addSubcommand(first, narrowed(commands.get(first).get(), args.length > 1 ? args[1] : ""));
         return root;
+    }
+
+    /** Returns a group of commands with only the one that is named, if it is no command itself. */
+    private static Object narrowed(Object group, String name) {
+        Command annotation = group.getClass().getAnnotation(Command.class);
+        for (Class<?> command : annotation.subcommands()) {
+            if (!(group instanceof Callable)
+                    && command.getAnnotation(Command.class).name().equals(name)) {
+                return CommandSpec.wrapWithoutInspection(group)
+                        .name(annotation.name())
+                        .addSubcommand(name, new CommandLine(command));
+            }
+        }
+        return group;
     }
 
     /** Builds a parser for all commands. */

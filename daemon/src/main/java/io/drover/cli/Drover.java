@@ -94,9 +94,7 @@ public final class Drover {
 
     /** Runs a command and exits with its code. */
     public static void main(String[] args) {
-        System.exit(ServiceLine.of(args)
-                .map(service -> service.applyAsInt(services()))
-                .orElseGet(() -> run(Surroundings.ofProcess(), ProcessText.arguments(args))));
+        System.exit(run(Surroundings.ofProcess(), ProcessText.arguments(args)));
     }
 
     /** Runs a command in the given environment and returns its exit code. */

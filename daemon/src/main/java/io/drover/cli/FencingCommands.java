@@ -118,7 +118,7 @@ final class FencingCommands {
                 "It rejoins if its agent is started again."
             })
     static final class Remove extends WriteCommand.OfNode {
-        @Option(names = "--force", description = "Remove it although it may still run unclustered guests.")
+        @Option(names = "--force", description = "Remove it although it may still run unmanaged guests.")
         private boolean force;
 
         @Override

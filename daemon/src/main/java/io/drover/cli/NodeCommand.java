@@ -98,10 +98,10 @@ final class NodeCommand {
                 names = "--deadline",
                 paramLabel = "DURATION",
                 converter = Durations.class,
-                description = "Give up what is left after this time, such as 10m. Default: no limit.")
+                description = "Give up on the remaining VMs after this time, such as 10m. Default: no limit.")
         private @Nullable Duration deadline;
 
-        @Option(names = "--force", description = "Stop and restart elsewhere what cannot move live.")
+        @Option(names = "--force", description = "Restart VMs elsewhere if they cannot migrate live.")
         private boolean force;
 
         @Override

@@ -173,7 +173,7 @@ final class NodeRemoval {
     }
 
     void planRemoval() {
-        plan("remove node " + name + " and forget its unclustered guests", () -> {
+        plan("remove node " + name + " and forget its unmanaged guests", () -> {
             awaitDown("its agent is running");
             RemoveNodeRequest request = RemoveNodeRequest.newBuilder()
                     .setContext(context(false))

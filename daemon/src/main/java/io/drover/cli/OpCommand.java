@@ -17,7 +17,8 @@ import picocli.CommandLine.Parameters;
 /** {@code drover op}. */
 @Command(
         name = "op",
-        description = "Lists, watches and cancels operations: what was asked of the cluster, and how far it is.",
+        description =
+                "Lists, watches and cancels operations: the requests that the cluster carries out, and their progress.",
         subcommands = {
             OpCommand.ListOperations.class,
             OpCommand.Show.class,

@@ -25,7 +25,7 @@ import picocli.CommandLine.TypeConversionException;
 /** {@code drover rack}. */
 @Command(
         name = "rack",
-        description = "Says where the nodes stand, for rules and for the schedule of migrations.",
+        description = "Assigns nodes to racks and sites, which rules and the schedule of migrations use.",
         subcommands = {RackCommand.ListRacks.class, RackCommand.SetRack.class, RackCommand.Remove.class})
 final class RackCommand {
 

@@ -40,8 +40,7 @@ final class StatusCommand extends BaseCommand.Client {
         return watch == null ? once(client, program().printer()) : watch(client, watch);
     }
 
-    /** Prints the status and returns its exit code. */
-    static ExitCode once(ClusterClient client, Printer printer) {
+    private static ExitCode once(ClusterClient client, Printer printer) {
         GetStatusResponse status = client.status();
         printer.print(() -> ProtoJson.tree(status), () -> new StatusView(status, printer.colours()).lines());
         return verdict(status);

@@ -1,35 +1,38 @@
 package io.drover.cli;
 
+import static io.drover.model.VmSpec.SETTINGS;
+
 import io.drover.cli.client.ClusterClient;
-import io.drover.cli.client.YamlFile;
 import io.drover.cli.output.Quantities;
 import io.drover.cli.output.StateLabels;
 import io.drover.cli.output.VmDetails;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
-import io.drover.cli.shell.Sizes;
+import io.drover.cli.shell.InputFile;
+import io.drover.config.Section;
+import io.drover.config.ValueKind;
 import io.drover.model.FeatureLevel;
+import io.drover.model.SettingDefinition;
 import io.drover.model.text.NameMatch;
 import io.drover.model.text.NearMiss;
 import io.drover.model.text.SizeText;
-import io.drover.model.text.Words;
+import io.drover.platform.messages.SettingFields;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.Disk;
-import io.drover.proto.v1.FailbackMode;
 import io.drover.proto.v1.MachineSpec;
-import io.drover.proto.v1.VmPriority;
 import io.drover.proto.v1.VmSpec;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
@@ -38,112 +41,91 @@ import picocli.CommandLine.TypeConversionException;
         name = "add",
         description = {
             "Makes a VM clustered.",
-            "What is not given as an option is taken from the file, whose keys are the names of the options."
+            "What is not given as an option is taken from the file, whose keys are the names of the options and of the settings."
         })
 final class VmAddCommand extends WriteCommand.OfVm {
-    static final Set<String> KEYS = Set.of(
-            "memory",
-            "cpus",
-            "disk",
-            "network",
-            "mac",
-            "machine",
-            "processor",
-            "firmware",
-            "disk-bus",
-            "priority",
-            "preferred",
-            "possible",
-            "boot-image",
-            "hypervisor-id",
-            "failback",
-            "node",
-            "state",
-            "max-restarts",
-            "no-live");
+    private static final ValueKind<Disk> DISK = new ValueKind<>(
+            "PATH or PATH:FORMAT, where FORMAT is raw, qcow2 or vhdx", Disk.getDefaultInstance(), VmAddCommand::disk);
 
-    private static final int DEFAULT_RESTARTS = 3;
-
-    @Option(names = "-f", paramLabel = "FILE", description = "YAML file with the same keys as these options.")
+    @Option(names = "-f", paramLabel = "FILE", description = "YAML file with options and settings.")
     private @Nullable Path file;
 
     @Option(names = "--memory", paramLabel = "SIZE", description = "Memory, such as 4GiB; at least 1MiB. Required.")
-    private @Nullable String memory;
+    private String memory = "";
 
-    @Option(names = "--cpus", paramLabel = "N", description = "Virtual processors. Default: 1.")
-    private @Nullable String cpus;
+    @Option(names = "--cpus", paramLabel = "N", description = "The setting cpus.")
+    private String cpus = "";
 
     @Option(
             names = "--disk",
             paramLabel = "PATH[:FORMAT]",
+            converter = Choices.DiskOption.class,
             description = "A disk as the hosts see it, raw, qcow2 or vhdx; may be repeated.")
-    private @Nullable List<String> disks;
+    private List<Disk> disks = List.of();
 
     @Option(
             names = "--network",
             paramLabel = "SWITCH",
             description = "A virtual switch, on QEMU a Linux bridge; may be repeated.")
-    private @Nullable List<String> networks;
+    private List<String> networks = List.of();
 
     @Option(
             names = "--mac",
             paramLabel = "ADDRESS",
             description = "QEMU: the MAC address for each --network, in their order. Default: a new one.")
-    private @Nullable List<String> macAddresses;
+    private List<String> macAddresses = List.of();
 
     @Option(
             names = "--machine",
             paramLabel = "TYPE",
             description = "QEMU: a versioned machine type, such as pc-q35-7.2. Default: pc-i440fx-7.2.")
-    private @Nullable String machineType;
+    private String machineType = "";
 
     @Option(
             names = "--processor",
             paramLabel = "MODEL",
             description = "QEMU: a processor model that all its hosts have. Default: Nehalem, which is x86-64-v2.")
-    private @Nullable String processor;
+    private String processor = "";
 
     @Option(names = "--firmware", paramLabel = "KIND", description = "QEMU: bios or uefi. Default: bios.")
-    private @Nullable String firmware;
+    private String firmware = "";
 
     @Option(
             names = "--disk-bus",
             paramLabel = "BUS",
             description = "QEMU: virtio, or ide for a guest without virtio drivers. Default: virtio.")
-    private @Nullable String diskBus;
+    private String diskBus = "";
 
-    @Option(
-            names = "--priority",
-            paramLabel = "PRIORITY",
-            description = "high, medium, low or noautostart. Default: medium.")
-    private @Nullable String priority;
+    @Option(names = "--priority", paramLabel = "PRIORITY", description = "The setting priority.")
+    private String priority = "";
 
     @Option(names = "--preferred", paramLabel = "NODE", description = "A preferred owner, best first; may be repeated.")
-    private @Nullable List<String> preferred;
+    private List<String> preferred = List.of();
 
     @Option(
             names = "--possible",
             paramLabel = "NODE",
             description = "A possible owner; may be repeated. Default: any node.")
-    private @Nullable List<String> possible;
+    private List<String> possible = List.of();
 
     @Option(names = "--boot-image", paramLabel = "PATH", description = "Floppy image that a QEMU guest boots from.")
-    private @Nullable String bootImage;
+    private String bootImage = "";
 
     @Option(names = "--hypervisor-id", paramLabel = "ID", description = "The VM's GUID in Hyper-V.")
-    private @Nullable String hypervisorId;
+    private String hypervisorId = "";
 
-    @Option(
-            names = "--failback",
-            paramLabel = "MODE",
-            description = "How it returns to a node that is resumed: immediate, policy or none. Default: policy.")
-    private @Nullable String failback;
+    @Option(names = "--failback", paramLabel = "MODE", description = "The setting failback.")
+    private String failback = "";
 
     @Option(names = "--node", paramLabel = "NODE", description = "Where to start it. Default: wherever it fits best.")
-    private @Nullable String node;
+    private String node = "";
 
-    @Option(names = "--state", paramLabel = "STATE", description = "running or off. Default: running.")
-    private @Nullable String state;
+    @Option(
+            names = "--state",
+            paramLabel = "STATE",
+            converter = Choices.State.class,
+            description = "running or off. Default: running.")
+    private @Nullable DesiredState state;
 
     @Option(
             names = "--confirmed-off",
@@ -153,31 +135,33 @@ final class VmAddCommand extends WriteCommand.OfVm {
             })
     private boolean confirmedOff;
 
-    @Option(
-            names = "--max-restarts",
-            paramLabel = "N",
-            description = "Restarts in place within an hour before it counts as failed. Default: 3.")
-    private @Nullable String maxRestarts;
+    @Option(names = "--max-restarts", paramLabel = "N", description = "The setting maxRestarts.")
+    private String maxRestarts = "";
 
     @Option(names = "--no-live", description = "It cannot move without being stopped.")
     private boolean noLive;
 
-    private Optional<YamlFile> yaml = Optional.empty();
+    @Option(
+            names = "--set",
+            paramLabel = "NAME=VALUE",
+            completionCandidates = VmSetCommand.Completions.class,
+            description = "Any setting that 'drover vm set --help' lists; may be repeated.")
+    private List<String> assignments = List.of();
+
+    /** The settings that are given, as text by name. */
+    private final Map<String, String> settings = new LinkedHashMap<>();
 
     @Override
     ExitCode run(ClusterClient client) {
-        yaml = Optional.ofNullable(file).map(path -> YamlFile.read(path, KEYS));
         VmSpec spec = specification();
-        String owner = one("node", node).orElse("");
-        DesiredState desired =
-                converted("state", state, new Choices.State()).orElse(DesiredState.DESIRED_STATE_RUNNING);
+        DesiredState desired = state == null ? DesiredState.DESIRED_STATE_RUNNING : state;
         AddVmRequest.Builder request = AddVmRequest.newBuilder()
                 .setSpec(withMachine(spec, client))
-                .setNode(owner)
+                .setNode(node)
                 .setDesired(desired)
                 .setConfirmedOff(confirmedOff);
         String title = "add VM " + name + " with " + Quantities.bytes(spec.getMemory()) + " and "
-                + Quantities.count(spec.getCpus(), "processor") + (owner.isEmpty() ? "" : " on " + owner) + ", "
+                + Quantities.count(spec.getCpus(), "processor") + (node.isEmpty() ? "" : " on " + node) + ", "
                 + StateLabels.lower(desired);
         warn(client, spec);
         return carryOutAtOnce(
@@ -194,8 +178,7 @@ final class VmAddCommand extends WriteCommand.OfVm {
 
     /** The answer has no room for warnings, which other callers find in the events. */
     private void warn(ClusterClient client, VmSpec spec) {
-        one("memory", memory)
-                .flatMap(text -> SizeText.warning(text, SizeText.Gb.BINARY))
+        SizeText.warning(settings.getOrDefault("memory", ""), SizeText.Gb.BINARY)
                 .ifPresent(program()::warn);
         Set<String> owners = new TreeSet<>(spec.getPossibleOwnersList());
         owners.addAll(spec.getPreferredOwnersList());
@@ -207,36 +190,115 @@ final class VmAddCommand extends WriteCommand.OfVm {
                         program().warn("owner '" + owner + "' is not in the cluster" + NearMiss.hint(owner, nodes)));
     }
 
+    /** Takes from the file whatever no option has given. */
+    private Section fillIn(Section root) {
+        for (SettingDefinition setting : SETTINGS.all()) {
+            fillIn(root, setting.name(), setting);
+        }
+        fillIn(root, "preferred", SETTINGS.named("preferredOwners"));
+        fillIn(root, "possible", SETTINGS.named("possibleOwners"));
+        if (root.optional("no-live", ValueKind.TRUTH, false)) {
+            settings.putIfAbsent("liveMigratable", "false");
+        }
+        disks = or(disks, root.oneOrMore("disk", DISK));
+        networks = or(networks, root.oneOrMore("network", ValueKind.TEXT));
+        macAddresses = or(macAddresses, root.oneOrMore("mac", ValueKind.TEXT));
+        machineType = or(machineType, root, "machine");
+        processor = or(processor, root, "processor");
+        firmware = or(firmware, root, "firmware");
+        diskBus = or(diskBus, root, "disk-bus");
+        bootImage = or(bootImage, root, "boot-image");
+        hypervisorId = or(hypervisorId, root, "hypervisor-id");
+        node = or(node, root, "node");
+        Optional<DesiredState> desired =
+                root.optional("state", ValueKind.oneOf("running", "off")).map(new Choices.State()::convert);
+        state = state != null ? state : desired.orElse(null);
+        root.finish();
+        return root;
+    }
+
+    private void fillIn(Section root, String key, SettingDefinition setting) {
+        List<String> texts = setting.isList()
+                ? root.oneOrMore(key, ValueKind.of(setting))
+                : root.optional(key, ValueKind.of(setting)).stream().toList();
+        if (!texts.isEmpty()) {
+            settings.putIfAbsent(setting.name(), String.join(",", texts));
+        }
+    }
+
+    private static <T> List<T> or(List<T> option, List<T> inFile) {
+        return option.isEmpty() ? inFile : option;
+    }
+
+    private static String or(String option, Section root, String key) {
+        String inFile = root.optional(key, ValueKind.TEXT, "");
+        return option.isEmpty() ? inFile : option;
+    }
+
+    private void collectSettings() {
+        SettingArguments.of(assignments)
+                .forEach((written, text) -> settings.put(SETTINGS.named(written).name(), text));
+        Map.of(
+                        "memory",
+                        memory,
+                        "cpus",
+                        cpus,
+                        "priority",
+                        priority,
+                        "failback",
+                        failback,
+                        "maxRestarts",
+                        maxRestarts,
+                        "preferredOwners",
+                        String.join(",", new LinkedHashSet<>(preferred)),
+                        "possibleOwners",
+                        String.join(",", new LinkedHashSet<>(possible)),
+                        "liveMigratable",
+                        noLive ? "false" : "")
+                .forEach((setting, text) -> {
+                    if (!text.isEmpty() && settings.put(setting, text) != null) {
+                        throw new IllegalArgumentException(setting + " is given twice (expected: its option or --set)");
+                    }
+                });
+    }
+
     private VmSpec specification() {
-        return VmSpec.newBuilder()
+        Map<String, Object> values = new HashMap<>();
+        SETTINGS.all().forEach(setting -> setting.byDefault().ifPresent(value -> values.put(setting.name(), value)));
+        try {
+            collectSettings();
+            if (file != null) {
+                InputFile.read(file, "the options of a VM", this::fillIn);
+            }
+            values.putAll(SETTINGS.parse(settings));
+        } catch (IllegalArgumentException e) {
+            throw CommandException.of(ExitCode.USAGE, String.valueOf(e.getMessage()), "", "see: drover vm add --help");
+        }
+        if (!values.containsKey("memory")) {
+            throw CommandException.of(
+                    ExitCode.USAGE,
+                    "memory of the VM is missing",
+                    "it has no default",
+                    "add --memory SIZE, such as 4GiB");
+        }
+        return new SettingFields(SETTINGS, VmSpec.getDescriptor())
+                .write(values, VmSpec.newBuilder())
                 .setName(name)
-                .setMemory(converted("memory", memory, new Sizes()).orElseThrow(VmAddCommand::noMemory))
-                .setCpus(converted("cpus", cpus, number("cpus", 1)).orElse(1))
-                .addAllDisks(disks())
-                .addAllNetworks(many("network", networks))
-                .setPriority(
-                        converted("priority", priority, new Choices.Priority()).orElse(VmPriority.VM_PRIORITY_MEDIUM))
-                .addAllPreferredOwners(nodes("preferred", preferred))
-                .addAllPossibleOwners(nodes("possible", possible))
-                .setLiveMigratable(
-                        !noLive && !converted("no-live", null, new Flag()).orElse(false))
-                .setFailback(converted("failback", failback, new Choices.Failback())
-                        .orElse(FailbackMode.FAILBACK_MODE_POLICY))
-                .setMaxRestarts(converted("max-restarts", maxRestarts, number("max-restarts", 0))
-                        .orElse(DEFAULT_RESTARTS))
-                .setBootImage(one("boot-image", bootImage).orElse(""))
-                .setHypervisorId(one("hypervisor-id", hypervisorId).orElse(""))
+                .addAllDisks(disks)
+                .addAllNetworks(networks)
+                .setBootImage(bootImage)
+                .setHypervisorId(hypervisorId)
                 .build();
     }
 
     /** Without options, a guest that boots from a disk gets the default machine as soon as the cluster can store it. */
     private VmSpec withMachine(VmSpec spec, ClusterClient client) {
         MachineSpec machine = MachineSpec.newBuilder()
-                .setType(one("machine", machineType).orElse(""))
-                .setProcessor(one("processor", processor).orElse(""))
-                .setFirmware(one("firmware", firmware).orElse(""))
-                .setDiskBus(one("disk-bus", diskBus).orElse(""))
-                .addAllMacAddresses(many("mac", macAddresses))
+                .setType(machineType)
+                .setProcessor(processor)
+                .setFirmware(firmware)
+                .setDiskBus(diskBus)
+                .addAllMacAddresses(macAddresses)
                 .build();
         boolean bootsFromDisk = spec.getDisksCount() > 0 && spec.getBootImage().isEmpty();
         boolean isSent = !machine.equals(MachineSpec.getDefaultInstance())
@@ -244,73 +306,11 @@ final class VmAddCommand extends WriteCommand.OfVm {
         return isSent ? spec.toBuilder().setMachine(machine).build() : spec;
     }
 
-    private List<Disk> disks() {
-        List<Disk> converted = new ArrayList<>();
-        for (String text : many("disk", disks)) {
-            converted.add(convert("disk", disks != null, text, new Choices.DiskOption()));
-        }
-        return converted;
-    }
-
-    private Optional<String> one(String key, @Nullable String option) {
-        return option != null ? Optional.of(option) : yaml.flatMap(entries -> entries.value(key));
-    }
-
-    private List<String> many(String key, @Nullable List<String> option) {
-        return option != null ? option : yaml.map(entries -> entries.list(key)).orElse(List.of());
-    }
-
-    /** Nodes may also be separated by commas, as in {@code vm set}. */
-    private List<String> nodes(String key, @Nullable List<String> option) {
-        return many(key, option).stream()
-                .flatMap(text -> Stream.of(text.split(",", -1)))
-                .map(String::strip)
-                .toList();
-    }
-
-    private <T> Optional<T> converted(String key, @Nullable String option, ITypeConverter<T> converter) {
-        return one(key, option).map(text -> convert(key, option != null, text, converter));
-    }
-
-    private <T> T convert(String key, boolean fromOption, String text, ITypeConverter<T> converter) {
+    private static Disk disk(String text) {
         try {
-            return converter.convert(text);
+            return new Choices.DiskOption().convert(text);
         } catch (TypeConversionException e) {
-            String what = String.valueOf(e.getMessage());
-            throw fromOption || yaml.isEmpty()
-                    ? usage("--" + key + ": " + what)
-                    : yaml.get().wrong(key, what);
-        } catch (Exception e) {
-            throw new IllegalStateException("converter of '" + key + "' broke", e);
-        }
-    }
-
-    private static CommandException noMemory() {
-        return CommandException.of(
-                ExitCode.USAGE, "memory of the VM is missing", "it has no default", "add --memory SIZE, such as 4GiB");
-    }
-
-    private static CommandException usage(String what) {
-        return CommandException.of(ExitCode.USAGE, what, "", "see: drover vm add --help");
-    }
-
-    private static ITypeConverter<Integer> number(String key, int least) {
-        return text -> {
-            if (!text.matches("\\d{1,6}") || Integer.parseInt(text) < least) {
-                throw new TypeConversionException(key + " '" + text + "' (expected: a number, at least " + least + ")");
-            }
-            return Integer.parseInt(text);
-        };
-    }
-
-    private static final class Flag implements ITypeConverter<Boolean> {
-        @Override
-        public Boolean convert(String text) {
-            try {
-                return Words.truth(text);
-            } catch (IllegalArgumentException e) {
-                throw new TypeConversionException("no-live '" + text + "' (expected: true or false)");
-            }
+            throw new IllegalArgumentException("'" + text + "' is not a disk", e);
         }
     }
 }

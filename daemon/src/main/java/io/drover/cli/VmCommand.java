@@ -166,8 +166,7 @@ final class VmCommand {
                 converter = Choices.OtherwiseType.class,
                 completionCandidates = Choices.OtherwiseTypes.class,
                 description =
-                        "quick or restart: how it moves with --type auto where it does not move live. Default: not"
-                                + " at all.")
+                        "With --type auto, how to move a VM that cannot migrate live: quick or restart. Default: leave it.")
         private MoveKind otherwise = MoveKind.MOVE_KIND_UNSPECIFIED;
 
         @Option(
@@ -192,7 +191,7 @@ final class VmCommand {
                 throw CommandException.of(
                         ExitCode.USAGE,
                         "VM '" + name + "' is not migrated",
-                        "--otherwise says how it moves where --type auto finds that it does not move live",
+                        "--otherwise applies only to --type auto",
                         "add --type auto, or omit --otherwise");
             }
             return carryOut(

@@ -2,46 +2,26 @@ package io.drover.cli;
 
 import io.drover.cli.client.ClusterClient;
 import io.drover.cli.shell.ExitCode;
+import io.drover.model.SettingDefinition;
+import io.drover.model.VmSpec;
 import io.drover.proto.v1.SetVmRequest;
 import io.drover.proto.v1.SetVmResponse;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 
 /** {@code drover vm set}. */
 @Command(
         name = "set",
-        description = {
-            "Changes a VM's settings, all of them or none.",
-            "cpus, memory: only while it is off. After a change in the hypervisor, set memory to what it runs with.",
-            "failback: immediate, policy or none.",
-            "liveMigratable: true or false.",
-            "maxRelocates, maxRestarts: restarts elsewhere and in place within failover.restartWindow, from 0.",
-            "possibleOwners: comma-separated nodes, empty for any.",
-            "preferredOwners: comma-separated nodes, best first.",
-            "priority: high, medium, low or no-auto-start.",
-            "readyAfter: how long it must have run before the VMs that start after it do; at most 1h.",
-            "restartAfterShutdown: true or false. Unless it is true, a VM that is shut down from inside stays off.",
-            "startAfter: comma-separated VMs that must be ready first, if they are starting too."
-        })
+        description = "Changes a VM's settings, all of them or none. An empty value, 'NAME=', stands for the default.",
+        modelTransformer = VmSetCommand.Help.class)
 final class VmSetCommand extends WriteCommand {
-    /** The supported settings. */
-    static final List<String> NAMES = List.of(
-            "cpus",
-            "failback",
-            "liveMigratable",
-            "maxRelocates",
-            "maxRestarts",
-            "memory",
-            "possibleOwners",
-            "preferredOwners",
-            "priority",
-            "readyAfter",
-            "restartAfterShutdown",
-            "startAfter");
-
     @Parameters(index = "0", paramLabel = "VM", description = "Name of the VM.")
     private String name = "";
 
@@ -53,10 +33,30 @@ final class VmSetCommand extends WriteCommand {
             description = "A setting and its new value.")
     private List<String> assignments = List.of();
 
+    /** Adds the settings to the help. */
+    static final class Help implements IModelTransformer {
+        @Override
+        public CommandSpec transform(CommandSpec command) {
+            Stream<String> settings = VmSpec.SETTINGS.all().stream()
+                    .map(setting -> setting.name() + ": " + setting.meaning() + "." + byDefault(setting));
+            command.usageMessage()
+                    .description(Stream.concat(Stream.of(command.usageMessage().description()), settings)
+                            .toArray(String[]::new));
+            return command;
+        }
+
+        private static String byDefault(SettingDefinition setting) {
+            return setting.defaultText().isEmpty() ? "" : " Default: " + setting.defaultText() + ".";
+        }
+    }
+
     /** Shell completions. */
-    static final class Completions extends Choices.Words {
-        Completions() {
-            super(NAMES.stream().map(each -> each + "=").toArray(String[]::new));
+    static final class Completions implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return VmSpec.SETTINGS.all().stream()
+                    .map(setting -> setting.name() + "=")
+                    .iterator();
         }
     }
 

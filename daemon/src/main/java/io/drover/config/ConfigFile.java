@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -46,16 +47,32 @@ public final class ConfigFile {
     }
 
     private static AgentConfig read(Path file, Supplier<Optional<String>> hostName, Consumer<String> warnings) {
-        ConfigProblems problems = new ConfigProblems(file);
-        YamlNode root = YamlReader.read(text(file, "a configuration file"), problems);
-        // A malformed file has no usable keys, and reporting them as missing would bury the real error.
-        problems.throwIfAny();
         Path folder = Optional.ofNullable(file.toAbsolutePath().normalize().getParent())
                 .orElseGet(file::toAbsolutePath);
-        AgentConfig config = new AgentReader(Section.root(root, problems), folder, hostName).read();
+        return read(file, "a configuration file", root -> new AgentReader(root, folder, hostName).read(), warnings);
+    }
+
+    /**
+     * Reads any YAML file whose top level is a mapping.
+     *
+     * @param kind what the file should be, such as "a scenario"
+     * @param warnings told of each valid value that has two meanings
+     * @throws ConfigException with all errors that the reader has found, or the reason that the file is unreadable
+     */
+    public static <T> T read(Path file, String kind, Function<Section, T> reader, Consumer<String> warnings) {
+        return parse(text(file, kind), file, reader, warnings);
+    }
+
+    /** Reads the text of a file like {@link #read(Path, String, Function, Consumer)}. */
+    public static <T> T parse(String text, Path file, Function<Section, T> reader, Consumer<String> warnings) {
+        ConfigProblems problems = new ConfigProblems(file);
+        YamlNode root = YamlReader.read(text, problems);
+        // A malformed file has no usable keys, and reporting them as missing would bury the real error.
+        problems.throwIfAny();
+        T content = reader.apply(Section.root(root, problems));
         problems.throwIfAny();
         problems.warnings().forEach(warnings);
-        return config;
+        return content;
     }
 
     /**

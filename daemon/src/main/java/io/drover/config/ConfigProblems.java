@@ -5,13 +5,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Collects a file's errors, so that they can be reported together. */
 public final class ConfigProblems {
     private final Path file;
-    private final List<ConfigProblem> found = new ArrayList<>();
+    // A reader may come by the same key twice.
+    private final Set<ConfigProblem> found = new LinkedHashSet<>();
     private final List<String> warnings = new ArrayList<>();
     private final Map<String, String> expected = new LinkedHashMap<>();
 

@@ -217,6 +217,13 @@ public final class Section {
         }
     }
 
+    /** Reports an error if the key is there without a value, which otherwise counts as absent. */
+    public void rejectIfEmpty(String key, String expected) {
+        if (written(key).isPresent() && !has(key)) {
+            missing(key, expected);
+        }
+    }
+
     /** Warns about a key's value, which is used all the same. */
     void warn(String key, String what) {
         problems.warn(value(key).map(YamlNode::place).orElse(node.place()), keyPath(key), what);

@@ -1,6 +1,7 @@
 package io.drover.config;
 
 import io.drover.model.NodeId;
+import io.drover.model.SettingDefinition;
 import io.drover.model.text.DurationText;
 import io.drover.model.text.SizeText;
 import io.drover.model.text.Words;
@@ -67,6 +68,14 @@ public record ValueKind<T>(
             int number = parseInteger(text);
             checkRange(number >= least && number <= most, text);
             return number;
+        });
+    }
+
+    /** A value of a setting. It stays text, as the cluster takes it. */
+    public static ValueKind<String> of(SettingDefinition setting) {
+        return new ValueKind<>(setting.expected(), "", text -> {
+            Object unused = setting.parse(text);
+            return text;
         });
     }
 

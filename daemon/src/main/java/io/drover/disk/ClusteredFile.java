@@ -58,7 +58,7 @@ public final class ClusteredFile {
     private static Optional<SortedSet<VmId>> read(Path from) {
         List<String> lines;
         try {
-            lines = SharedFiles.patiently(() -> Files.readAllLines(from, StandardCharsets.UTF_8));
+            lines = SharedFiles.retrying(() -> Files.readAllLines(from, StandardCharsets.UTF_8));
         } catch (NoSuchFileException | CharacterCodingException e) {
             return Optional.empty();
         } catch (IOException e) {

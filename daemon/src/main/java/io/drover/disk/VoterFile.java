@@ -1,11 +1,11 @@
 package io.drover.disk;
 
 import io.drover.coordination.codec.PolicyCodec;
-import io.drover.coordination.codec.Times;
 import io.drover.engine.lease.LongPromise;
 import io.drover.engine.lease.VoterMemory;
 import io.drover.model.NodeId;
 import io.drover.node.port.Disk;
+import io.drover.platform.messages.Times;
 import io.drover.proto.v1.NodePromise;
 import io.drover.proto.v1.Revocation;
 import io.drover.proto.v1.VoterMemoryFile;

@@ -97,7 +97,7 @@ final class NodeDevices implements AutoCloseable {
             if (!answering.isEmpty()) {
                 refused = onceMore(refused, answering);
             }
-            reading = untilOff(patience(refused, answering));
+            reading = untilOff(timeout(refused, answering));
             if (closed.getCount() == 0) {
                 return PowerReading.unknown("fencing of " + node + " was stopped");
             }
@@ -134,7 +134,7 @@ final class NodeDevices implements AutoCloseable {
     }
 
     /** Returns how long to poll a level before trying the next, or zero if one of its devices is dead. */
-    private Duration patience(List<Failure> refused, List<PlacedDevice> answering) {
+    private Duration timeout(List<Failure> refused, List<PlacedDevice> answering) {
         if (refused.isEmpty()) {
             return offTimeout;
         }

@@ -102,7 +102,7 @@ final class ProbeSchedule {
             try {
                 listener.changed(before, after);
             } catch (RuntimeException e) {
-                LOG.error("probe {}: {} -> {} could not be told", before.name(), before.level(), after.level(), e);
+                LOG.error("probe {}: {} -> {} could not be reported", before.name(), before.level(), after.level(), e);
             }
         }
     }

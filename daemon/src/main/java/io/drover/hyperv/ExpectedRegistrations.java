@@ -24,7 +24,7 @@ final class ExpectedRegistrations {
     private static final Duration COMING = Duration.ofMinutes(3);
 
     /** How long to wait for a running import; shorter than the source's response timeout. */
-    private static final Duration PATIENCE = Duration.ofSeconds(4);
+    private static final Duration IMPORT_WAIT = Duration.ofSeconds(4);
 
     private final LongSupplier nanoTime;
 
@@ -46,7 +46,7 @@ final class ExpectedRegistrations {
     void expect(VmId vm) {
         ReentrantLock lock = lock(vm);
         try {
-            if (!lock.tryLock(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!lock.tryLock(IMPORT_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw locked("cannot await the registration of VM '" + vm + "': it is being imported here just now");
             }
         } catch (InterruptedException e) {

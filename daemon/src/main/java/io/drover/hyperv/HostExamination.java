@@ -159,7 +159,7 @@ final class HostExamination {
             return Optional.of("folder " + folder + ": " + e.getMessage());
         }
         if (verdict.failure().isEmpty()) {
-            return Optional.of("folder " + folder + ": it holds " + NOBODY + ", which nobody should have put there");
+            return Optional.of("folder " + folder + ": it holds " + NOBODY + ", which should not be there");
         }
         HypervisorException failure = verdict.failure().get();
         boolean isFileMissing = failure.kind() == Kind.STORAGE_UNREACHABLE

@@ -25,7 +25,7 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
     static final int KILL = 5;
 
     /** How long to wait for a job to stop cleanly. */
-    static final Duration PATIENCE = Duration.ofSeconds(10);
+    static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
     private static final Logger LOG = LoggerFactory.getLogger(HostMove.class);
     private static final Duration CHECK = Duration.ofMinutes(2);
@@ -199,7 +199,7 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
 
     /** Waits for the job to appear after a lost response, since the host may still start the move. */
     private Runnable followWithoutJob() {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + STOP_TIMEOUT.toNanos();
         while (System.nanoTime() < end && !hasLeft()) {
             Optional<CimReference> job = ownJob();
             if (job.isPresent()) {
@@ -271,7 +271,7 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
         if ((!isCancelled && !isTooLate) || !view.isCancellable()) {
             return;
         }
-        boolean isKill = isEndAsked && now - endAskedAt > PATIENCE.toNanos();
+        boolean isKill = isEndAsked && now - endAskedAt > STOP_TIMEOUT.toNanos();
         if (isKill) {
             boolean unused = source.calls().endJob(job, KILL);
         } else if (!isEndAsked) {

@@ -262,7 +262,7 @@ final class HypervMigration implements LiveMigration {
             return;
         }
         long end = System.nanoTime() + ENDING.toNanos();
-        long killAt = System.nanoTime() + HostMove.PATIENCE.toNanos();
+        long killAt = System.nanoTime() + HostMove.STOP_TIMEOUT.toNanos();
         while (true) {
             List<CimReference> jobs = jobs(now.get().guid());
             boolean isMoving = host.find(vm, now.get().guid())

@@ -147,7 +147,7 @@ final class SwitchHealth {
                         + ": no link at " + String.join(", ", loss.adapters());
             }
             String figures = " (HealthState " + health + ", OperationalStatus " + status + ")";
-            return "switch '" + name + "' " + (isFailed() ? "has failed" : "is not well") + figures;
+            return "switch '" + name + "' " + (isFailed() ? "has failed" : "is unhealthy") + figures;
         }
     }
 }

@@ -3,22 +3,12 @@ package io.drover.model;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * Cluster-wide settings, stored in ZooKeeper.
  *
- * @param migrationsPerNode concurrent migrations per node, incoming plus outgoing; 1 to 100
- * @param migrationsPerCluster concurrent migrations in the cluster; 1 to 1000
- * @param attemptsPerStep attempts before an operation's step fails; 1 to 100
- * @param retryDelay the delay before the second attempt; doubles with each further one, up to 60 s
- * @param operationsKept how long a finished operation is kept
- * @param migrationBandwidth the limit per migration in bytes per second; 0 for unlimited
- * @param downtimeLimit the longest blackout a live migration may aim for
- * @param migrationTimeout the time limit for one live migration
- * @param shutdownTimeout how long a guest has to shut down before it is turned off
- * @param lease the timing of leases and self-fencing
- * @param failover the policy for automatic actions
  * @param rules which VMs belong together or apart
  * @param longestLease the longest terms that a node or voter unaware of {@code lease} may still be using; never shorter
  *     than {@code lease}
@@ -28,90 +18,77 @@ import java.util.Optional;
  */
 @RecordBuilder
 public record ClusterSettings(
+        @Setting(
+                byDefault = "2",
+                least = "1",
+                most = "100",
+                help = "migrations that one node takes part in at a time, in and out")
         int migrationsPerNode,
+
+        @Setting(byDefault = "8", least = "1", most = "1000", help = "migrations in the whole cluster at a time")
         int migrationsPerCluster,
+
+        @Setting(byDefault = "3", least = "1", most = "100", help = "tries of a move before it counts as failed")
         int attemptsPerStep,
+
+        @Setting(byDefault = "1s", help = "wait before the second try; doubles, up to 60s")
         Duration retryDelay,
+
+        @Setting(byDefault = "7d", help = "how long a finished operation is kept")
         Duration operationsKept,
+
+        @Setting(
+                byDefault = "0",
+                isRate = true,
+                help = "limit of one migration, bytes a second, such as 100MiB; 0: none")
         long migrationBandwidth,
+
+        @Setting(byDefault = "50ms", help = "longest blackout that a live migration may aim at")
         Duration downtimeLimit,
+
+        @Setting(byDefault = "30m", help = "longest time that one live migration may take")
         Duration migrationTimeout,
+
+        @Setting(byDefault = "2m", help = "how long a guest has to shut down before it is turned off")
         Duration shutdownTimeout,
-        LeaseTerms lease,
-        FailoverPolicy failover,
+
+        @Setting.Group LeaseTerms lease,
+        @Setting.Group FailoverPolicy failover,
         List<AffinityRule> rules,
         LeaseTerms longestLease,
         int featureLevel,
         Optional<ForcedQuorum> forcedQuorum,
-        PlacementPolicy placement,
+        @Setting.Group PlacementPolicy placement,
         Optional<Maintenance> maintenance) {
+
+    public static final SettingTable<ClusterSettings> SETTINGS = new SettingTable<>(ClusterSettings.class, "");
 
     /**
      * The defaults. Two migrations per host is Hyper-V's own default (Set-VMHost, MaximumVirtualMachineMigrations);
      * the cluster-wide limit of one that Windows introduced in 2022 makes drains slow and is not followed.
      */
-    public static final ClusterSettings DEFAULTS = new ClusterSettings(
-            2,
-            8,
-            3,
-            Duration.ofSeconds(1),
-            Duration.ofDays(7),
-            0,
-            Duration.ofMillis(50),
-            Duration.ofMinutes(30),
-            Duration.ofMinutes(2),
+    public static final ClusterSettings DEFAULTS = SETTINGS.defaults(
             LeaseTerms.DEFAULTS,
             FailoverPolicy.DEFAULTS,
-            List.of());
+            List.of(),
+            LeaseTerms.DEFAULTS,
+            FeatureLevel.FIRST,
+            Optional.empty(),
+            PlacementPolicy.DEFAULTS,
+            Optional.empty());
 
-    /** Creates settings whose lease terms all nodes know. */
-    public ClusterSettings(
-            int migrationsPerNode,
-            int migrationsPerCluster,
-            int attemptsPerStep,
-            Duration retryDelay,
-            Duration operationsKept,
-            long migrationBandwidth,
-            Duration downtimeLimit,
-            Duration migrationTimeout,
-            Duration shutdownTimeout,
-            LeaseTerms lease,
-            FailoverPolicy failover,
-            List<AffinityRule> rules) {
-        this(
-                migrationsPerNode,
-                migrationsPerCluster,
-                attemptsPerStep,
-                retryDelay,
-                operationsKept,
-                migrationBandwidth,
-                downtimeLimit,
-                migrationTimeout,
-                shutdownTimeout,
-                lease,
-                failover,
-                rules,
-                lease,
-                FeatureLevel.FIRST,
-                Optional.empty(),
-                PlacementPolicy.DEFAULTS,
-                Optional.empty());
-    }
-
-    /**
-     * Checks the ranges.
-     *
-     * @throws IllegalArgumentException if a value is out of its range
-     */
     public ClusterSettings {
         rules = List.copyOf(rules);
         longestLease = lease.orLonger(longestLease);
-        Limits.check("migrationsPerNode", migrationsPerNode, 1, 100);
-        Limits.check("migrationsPerCluster", migrationsPerCluster, 1, 1000);
-        Limits.check("attemptsPerStep", attemptsPerStep, 1, 100);
-        if (migrationBandwidth < 0) {
-            throw new IllegalArgumentException("migrationBandwidth: " + migrationBandwidth + " (expected: >= 0)");
-        }
+    }
+
+    /**
+     * Returns a copy with the settings that an operator has typed, by name. A blank value means the default.
+     *
+     * @throws IllegalArgumentException if a name is unknown, or a value is wrong
+     */
+    public ClusterSettings with(Map<String, String> texts) {
+        return SETTINGS.with(this, SETTINGS.parse(texts));
     }
 
     public ClusterSettings withLease(LeaseTerms lease) {

@@ -12,15 +12,8 @@ import java.util.Optional;
  *     anything unless asked
  * @param armedAgainAt when a disarmed cluster rearms itself; if empty, only on request
  * @param disarmReason why it was disarmed; empty while armed
- * @param failback what VMs set to {@link FailbackMode#POLICY} do when a more preferred owner comes up:
- *     {@code IMMEDIATE} returns them at once, {@code POLICY} and {@code NONE} only when a node is resumed
- * @param shutdownPolicy what happens to a node's VMs when its host shuts down
- * @param suspectAfter a node is suspected after this long with no report or renewal; less than the lease
- * @param startsPerNode concurrent VM starts per node; 1 to 100
- * @param restartWindow how long a VM's failures count against its limits
- * @param quarantineAfter departures within {@code quarantineWindow} that quarantine a node; 0 for never
- * @param quarantineWindow how far back departures count
- * @param quarantineDuration how long a quarantine lasts
+ * @param failback applies to VMs that are set to {@link FailbackMode#POLICY}. {@code IMMEDIATE} returns them at once,
+ *     the others only when a node is resumed
  * @param acceptedEpoch records older than this epoch have been explicitly accepted; 0 if never needed
  */
 @RecordBuilder
@@ -28,50 +21,43 @@ public record FailoverPolicy(
         boolean armed,
         Optional<Instant> armedAgainAt,
         String disarmReason,
+
+        @Setting(byDefault = "policy", help = "whether VMs return to a node that they prefer")
         FailbackMode failback,
+
+        @Setting(byDefault = "drain", help = "what happens to a node's VMs when its host shuts down")
         ShutdownPolicy shutdownPolicy,
+
+        @Setting(
+                byDefault = "2s",
+                least = "500ms",
+                help = "a node is suspected after this long without a report or a renewal")
         Duration suspectAfter,
+
+        @Setting(byDefault = "4", least = "1", most = "100", help = "VMs that are starting on one node at a time")
         int startsPerNode,
+
+        @Setting(byDefault = "1h", help = "how long a failure counts against a VM's restart limits")
         Duration restartWindow,
+
+        @Setting(byDefault = "3", help = "departures within the window that put a node into quarantine; 0: never")
         int quarantineAfter,
+
+        @Setting(byDefault = "1h", help = "how far back departures count")
         Duration quarantineWindow,
+
+        @Setting(byDefault = "2h", help = "how long a quarantine lasts")
         Duration quarantineDuration,
+
         long acceptedEpoch) {
 
     /** A start that takes longer loses its slot, so that a hung start cannot block others forever. */
-    public static final Duration START_PATIENCE = Duration.ofSeconds(60);
+    public static final Duration START_TIMEOUT = Duration.ofSeconds(60);
+
+    public static final SettingTable<FailoverPolicy> SETTINGS = new SettingTable<>(FailoverPolicy.class, "failover.");
 
     /** The defaults. Three departures in an hour and two hours of quarantine are those of Windows Server. */
-    public static final FailoverPolicy DEFAULTS = new FailoverPolicy(
-            true,
-            Optional.empty(),
-            "",
-            FailbackMode.POLICY,
-            ShutdownPolicy.DRAIN,
-            Duration.ofSeconds(2),
-            4,
-            Duration.ofHours(1),
-            3,
-            Duration.ofHours(1),
-            Duration.ofHours(2),
-            0);
-
-    /**
-     * Checks the ranges.
-     *
-     * @throws IllegalArgumentException if a value is out of its range
-     */
-    public FailoverPolicy {
-        if (suspectAfter.compareTo(Duration.ofMillis(500)) < 0) {
-            throw new IllegalArgumentException("suspectAfter: " + suspectAfter + " (expected: >= PT0.5S)");
-        }
-        if (startsPerNode < 1 || startsPerNode > 100) {
-            throw new IllegalArgumentException("startsPerNode: " + startsPerNode + " (expected: 1 to 100)");
-        }
-        if (quarantineAfter < 0) {
-            throw new IllegalArgumentException("quarantineAfter: " + quarantineAfter + " (expected: >= 0)");
-        }
-    }
+    public static final FailoverPolicy DEFAULTS = SETTINGS.defaults(true, Optional.empty(), "", 0L);
 
     /** Returns whether automatic actions are enabled at the given time. */
     public boolean isArmed(Instant now) {

@@ -11,6 +11,6 @@ public enum LeaseState {
     /** The node has no lease, so nothing may run. */
     NONE,
 
-    /** The node has had no lease for so long that its paused copies are turned off. */
+    /** The node has had no lease for so long that it saves its paused copies, and turns them off. */
     GIVEN_UP
 }

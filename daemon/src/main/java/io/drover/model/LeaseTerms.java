@@ -1,6 +1,9 @@
 package io.drover.model;
 
+import io.drover.model.text.DurationText;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
 
 /**
  * How long a node may run without its voters, and how it self-fences. The same on all nodes.
@@ -9,63 +12,76 @@ import java.time.Duration;
  * VMs, so that all are paused by {@code duration}. The rest of the cluster may take them over once {@code killTime} and
  * the margins have also passed. At {@code duration + keepPaused} a node that is still isolated turns off its paused
  * copies, freeing their storage for the new owners.
- *
- * @param duration what a voter promises with each renewal; at least four times {@code renewEvery}, at most an hour
- * @param renewEvery the renewal interval; 10 ms to a minute
- * @param pauseBefore how long before expiry pausing starts; it must be complete by expiry
- * @param keepPaused how long after expiry a paused copy is kept so it can resume without a restart; at most a week
- * @param killTime the longest time the most forceful stop of a guest takes, counted from expiry; at most an hour
- * @param granularity added once to every wait to allow for late timers and schedulers; at most a minute
- * @param driftPpm how fast or slow a node's monotonic clock may run, in parts per million; 0 to 100,000
  */
 public record LeaseTerms(
+        @Setting(
+                byDefault = "3500ms",
+                least = "1ms",
+                most = "1h",
+                help =
+                        "length of the lease that a voter grants with each renewal, at least four times lease.renewEvery")
         Duration duration,
+
+        @Setting(byDefault = "500ms", least = "10ms", most = "1m", help = "time between two renewals")
         Duration renewEvery,
+
+        @Setting(
+                byDefault = "1s",
+                least = "1ms",
+                most = "1h",
+                help = "how long before its lease expires a node begins to pause its VMs")
         Duration pauseBefore,
+
+        @Setting(
+                byDefault = "6s",
+                most = "7d",
+                help = "how long after the end a paused VM is kept for a resume without a restart")
         Duration keepPaused,
+
+        @Setting(
+                byDefault = "1s",
+                least = "1ms",
+                most = "1h",
+                help = "the longest that turning a VM off by force may take")
         Duration killTime,
+
+        @Setting(byDefault = "100ms", most = "1m", help = "added to every wait, for timers that fire late")
         Duration granularity,
+
+        @Setting(
+                byDefault = "500",
+                most = "100000",
+                help = "how far a monotonic clock may run from real time, in millionths")
         int driftPpm) {
 
-    private static final Duration MILLISECOND = Duration.ofMillis(1);
-    private static final Duration MOST_OFTEN = Duration.ofMillis(10);
-    private static final Duration MINUTE = Duration.ofMinutes(1);
-    private static final Duration HOUR = Duration.ofHours(1);
-    private static final Duration WEEK = Duration.ofDays(7);
+    public static final SettingTable<LeaseTerms> SETTINGS = new SettingTable<>(LeaseTerms.class, "lease.");
 
-    public static final LeaseTerms DEFAULTS = new LeaseTerms(
-            Duration.ofMillis(3500),
-            Duration.ofMillis(500),
-            Duration.ofSeconds(1),
-            Duration.ofSeconds(6),
-            Duration.ofSeconds(1),
-            Duration.ofMillis(100),
-            500);
+    public static final LeaseTerms DEFAULTS = SETTINGS.defaults();
 
     /**
-     * Checks the ranges and the constraints between values.
+     * Checks that the values fit each other.
      *
-     * @throws IllegalArgumentException if a value is out of range
+     * @throws IllegalArgumentException if they do not
      */
     public LeaseTerms {
-        check("lease.duration", duration, MILLISECOND, HOUR);
-        check("lease.renewEvery", renewEvery, MOST_OFTEN, MINUTE);
-        check("lease.pauseBefore", pauseBefore, MILLISECOND, HOUR);
-        check("lease.keepPaused", keepPaused, Duration.ZERO, WEEK);
-        check("lease.killTime", killTime, MILLISECOND, HOUR);
-        check("lease.granularity", granularity, Duration.ZERO, MINUTE);
-        if (driftPpm < 0 || driftPpm > 100_000) {
-            throw new IllegalArgumentException("lease.driftPpm: " + driftPpm + " (expected: 0 to 100000)");
+        if (duration.compareTo(shortest(renewEvery)) < 0) {
+            throw new IllegalArgumentException("lease.duration: " + DurationText.format(duration)
+                    + " (expected: at least four times lease.renewEvery, so "
+                    + DurationText.format(shortest(renewEvery)) + ")");
         }
-        if (duration.compareTo(renewEvery.multipliedBy(4)) < 0) {
-            throw new IllegalArgumentException("lease.duration: " + duration
-                    + " (expected: at least four times lease.renewEvery, " + renewEvery.multipliedBy(4) + ")");
-        }
-        if (duration.minus(pauseBefore).compareTo(renewEvery.multipliedBy(2)) < 0) {
-            throw new IllegalArgumentException("lease.pauseBefore: " + pauseBefore
+        if (pauseBefore.compareTo(earliestPause(duration, renewEvery)) > 0) {
+            throw new IllegalArgumentException("lease.pauseBefore: " + DurationText.format(pauseBefore)
                     + " (expected: to leave at least two renewals, so at most "
-                    + duration.minus(renewEvery.multipliedBy(2)) + ")");
+                    + DurationText.format(earliestPause(duration, renewEvery)) + ")");
         }
+    }
+
+    private static Duration shortest(Duration renewEvery) {
+        return renewEvery.multipliedBy(4);
+    }
+
+    private static Duration earliestPause(Duration duration, Duration renewEvery) {
+        return duration.minus(renewEvery.multipliedBy(2));
     }
 
     /** Returns the time after which a renewal counts as missed rather than late. */
@@ -86,39 +102,24 @@ public record LeaseTerms(
     }
 
     /**
-     * Returns the valid terms nearest to stored values, which may predate the upper limits. They may be shorter than
-     * what voters still promise; a node uses the shorter of the two.
+     * Returns the valid terms nearest to stored values, which may predate the limits. They may be shorter than what
+     * voters still promise; a node uses the shorter of the two.
+     *
+     * @param stored by name; an absent value means the default
      */
-    public static LeaseTerms stored(
-            Duration duration,
-            Duration renewEvery,
-            Duration pauseBefore,
-            Duration keepPaused,
-            Duration killTime,
-            Duration granularity,
-            int driftPpm) {
-        Duration often = nearest(renewEvery, MOST_OFTEN, MINUTE);
-        Duration lease = nearest(duration, often.multipliedBy(4), HOUR);
-        return new LeaseTerms(
-                lease,
-                often,
-                nearest(pauseBefore, MILLISECOND, lease.minus(often.multipliedBy(2))),
-                nearest(keepPaused, Duration.ZERO, WEEK),
-                nearest(killTime, MILLISECOND, HOUR),
-                nearest(granularity, Duration.ZERO, MINUTE),
-                driftPpm);
+    public static LeaseTerms stored(Map<String, Object> stored) {
+        Map<String, Object> values = SETTINGS.values(DEFAULTS);
+        values.putAll(SETTINGS.nearest(stored));
+        Duration renewEvery = time(values, "lease.renewEvery");
+        Duration duration = TimeOrder.longer(time(values, "lease.duration"), shortest(renewEvery));
+        values.put("lease.duration", duration);
+        values.put(
+                "lease.pauseBefore",
+                TimeOrder.shorter(time(values, "lease.pauseBefore"), earliestPause(duration, renewEvery)));
+        return SETTINGS.with(DEFAULTS, values);
     }
 
-    private static Duration nearest(Duration value, Duration least, Duration most) {
-        if (value.compareTo(least) < 0) {
-            return least;
-        }
-        return TimeOrder.shorter(value, most);
-    }
-
-    private static void check(String name, Duration value, Duration least, Duration most) {
-        if (value.compareTo(least) < 0 || value.compareTo(most) > 0) {
-            throw new IllegalArgumentException(name + ": " + value + " (expected: " + least + " to " + most + ")");
-        }
+    private static Duration time(Map<String, Object> values, String name) {
+        return (Duration) Objects.requireNonNull(values.get(name));
     }
 }

@@ -17,12 +17,8 @@ public final class Limits {
     /** Names of VMs in all rules together. They share one record. */
     public static final int NAMES_IN_RULES = 8_000;
 
-    private Limits() {}
+    /** Host failures for which room can be kept. */
+    public static final int SPARE_HOSTS = 4;
 
-    /** Throws {@link IllegalArgumentException} if a setting is out of its range. */
-    static void check(String name, int value, int least, int most) {
-        if (value < least || value > most) {
-            throw new IllegalArgumentException(name + ": " + value + " (expected: " + least + " to " + most + ")");
-        }
-    }
+    private Limits() {}
 }

@@ -23,7 +23,7 @@ import java.util.Optional;
  * @param departures when it was recently lost, oldest first; at most {@link #DEPARTURES_KEPT}
  * @param quarantinedUntil until when it may own no VMs because it was flapping
  * @param witness whether it only votes and runs no VMs
- * @param strangers the guests it runs that have no owner in the records
+ * @param unmanaged the guests it runs that have no owner in the records
  * @param home identifies the agent behind the name
  * @param expectedBack when the next agent is due, during or after a clean stop; empty if not announced
  * @param mayHoldEarlierLease whether it may hold a longer lease that the current voters do not know of; outlasts a join
@@ -44,7 +44,7 @@ public record NodeRecord(
         List<Instant> departures,
         Optional<Instant> quarantinedUntil,
         boolean witness,
-        UnmanagedGuests strangers,
+        UnmanagedGuests unmanaged,
         NodeHome home,
         Optional<Instant> expectedBack,
         boolean mayHoldEarlierLease) {
@@ -162,8 +162,8 @@ public record NodeRecord(
     }
 
     /** Returns a copy with the given unmanaged guests. */
-    public NodeRecord withStrangers(UnmanagedGuests strangers) {
-        return NodeRecordBuilder.builder(this).strangers(strangers).build();
+    public NodeRecord withUnmanaged(UnmanagedGuests unmanaged) {
+        return NodeRecordBuilder.builder(this).unmanaged(unmanaged).build();
     }
 
     /** Returns a copy that records whether the node wants to vote. */

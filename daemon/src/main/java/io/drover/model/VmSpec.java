@@ -7,86 +7,82 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A VM's hardware and policies.
+ * A VM's hardware and settings.
  *
- * @param memory in bytes; at least 1 MiB
- * @param cpus virtual processors; at least 1
+ * @param memory in bytes
  * @param disks in attachment order
  * @param networks names of its virtual switches
- * @param priority the order of starting and moving
- * @param preferredOwners best first
- * @param possibleOwners empty means any node
- * @param liveMigratable whether it can move without stopping
- * @param failback how it returns to a node that is back in service
- * @param maxRestarts restarts in place within the restart window before it counts as failed; at least 0
- * @param maxRelocates restarts on another node within the restart window after those in place have failed; at least 0
  * @param bootImage the floppy image a QEMU guest boots from; if empty, it boots from its first disk
  * @param hypervisorId its identifier in the hypervisor; empty if that is its name
  * @param definition the host path of the file to import it from after its host is lost; empty if unknown or not needed
- * @param restartAfterShutdown whether it is restarted after a shutdown from inside, rather than left off
  * @param isResizePending whether it has not run yet with the memory and processors that an operator set
- * @param startAfter the VMs that must be ready before it starts, if they are starting or waiting to start
- * @param readyAfter how long it must have run to count as ready; up to an hour
  * @param machine what a QEMU guest sees; empty for the basic machine, and for other hypervisors
  */
 @RecordBuilder
 public record VmSpec(
         VmId id,
+
+        @Setting(least = "1MiB", help = "its memory, which changes only while it is off, or to what it runs with")
         long memory,
+
+        @Setting(byDefault = "1", least = "1", help = "its virtual processors, which change only while it is off")
         int cpus,
+
         List<DiskSpec> disks,
         List<String> networks,
+
+        @Setting(byDefault = "medium", help = "the order of starting and moving")
         Priority priority,
-        List<NodeId> preferredOwners,
+
+        @Setting(help = "where it should run, best first") List<NodeId> preferredOwners,
+
+        @Setting(help = "where it may run, or anywhere if there are none")
         List<NodeId> possibleOwners,
+
+        @Setting(byDefault = "true", help = "whether it can move without being stopped")
         boolean liveMigratable,
+
+        @Setting(byDefault = "policy", help = "whether it returns to a node that is back in service")
         FailbackMode failback,
+
+        @Setting(byDefault = "3", help = "restarts in place within failover.restartWindow")
         int maxRestarts,
+
+        @Setting(byDefault = "3", help = "restarts on other nodes within failover.restartWindow, after those in place")
         int maxRelocates,
+
         String bootImage,
         String hypervisorId,
         String definition,
+
+        @Setting(byDefault = "false", help = "whether it starts again after a shutdown from inside")
         boolean restartAfterShutdown,
+
         boolean isResizePending,
+
+        @Setting(help = "what must be ready before it starts, if that is starting too")
         List<VmId> startAfter,
+
+        @Setting(
+                byDefault = "0s",
+                most = "1h",
+                help = "how long it must have run before the VMs that start after it do")
         Duration readyAfter,
-        Optional<MachineSpec> machine) {
+
+        Optional<MachineSpec> machine)
+        implements VmSpecBuilder.With {
 
     /** Orders VMs by priority, then largest memory first, then by name. */
     public static final Comparator<VmSpec> MOST_IMPORTANT_FIRST = Comparator.comparing(VmSpec::priority)
             .thenComparing(VmSpec::memory, Comparator.reverseOrder())
             .thenComparing(VmSpec::id);
 
-    /** The default limit for restarts on other nodes. */
-    public static final int DEFAULT_RELOCATES = 3;
+    public static final SettingTable<VmSpec> SETTINGS = new SettingTable<>(VmSpec.class, "");
 
-    private static final long LEAST_MEMORY = 1L << 20;
+    private static final VmSpec DEFAULTS =
+            SETTINGS.defaults(new VmId("none"), 0L, List.of(), List.of(), "", "", "", false, Optional.empty());
 
-    /**
-     * Copies the lists and checks the ranges.
-     *
-     * @throws IllegalArgumentException if a value is out of its range
-     */
     public VmSpec {
-        if (memory < LEAST_MEMORY) {
-            throw new IllegalArgumentException(
-                    "memory of VM '" + id + "': " + memory + " bytes (expected: at least 1 MiB)");
-        }
-        if (cpus < 1) {
-            throw new IllegalArgumentException("cpus of VM '" + id + "': " + cpus + " (expected: at least 1)");
-        }
-        if (maxRestarts < 0) {
-            throw new IllegalArgumentException(
-                    "maxRestarts of VM '" + id + "': " + maxRestarts + " (expected: at least 0)");
-        }
-        if (maxRelocates < 0) {
-            throw new IllegalArgumentException(
-                    "maxRelocates of VM '" + id + "': " + maxRelocates + " (expected: at least 0)");
-        }
-        if (readyAfter.isNegative() || readyAfter.compareTo(Duration.ofHours(1)) > 0) {
-            throw new IllegalArgumentException(
-                    "readyAfter of VM '" + id + "': " + readyAfter.toSeconds() + " s (expected: 0s to 1h)");
-        }
         disks = List.copyOf(disks);
         startAfter = List.copyOf(startAfter);
         networks = List.copyOf(networks);
@@ -94,66 +90,9 @@ public record VmSpec(
         possibleOwners = List.copyOf(possibleOwners);
     }
 
-    /** Creates a specification whose definition file is not known yet. */
-    public VmSpec(
-            VmId id,
-            long memory,
-            int cpus,
-            List<DiskSpec> disks,
-            List<String> networks,
-            Priority priority,
-            List<NodeId> preferredOwners,
-            List<NodeId> possibleOwners,
-            boolean liveMigratable,
-            FailbackMode failback,
-            int maxRestarts,
-            int maxRelocates,
-            String bootImage,
-            String hypervisorId) {
-        this(
-                id,
-                memory,
-                cpus,
-                disks,
-                networks,
-                priority,
-                preferredOwners,
-                possibleOwners,
-                liveMigratable,
-                failback,
-                maxRestarts,
-                maxRelocates,
-                bootImage,
-                hypervisorId,
-                "",
-                false,
-                false,
-                List.of(),
-                Duration.ZERO,
-                Optional.empty());
-    }
-
-    /** A VM with one processor, no disks and the default policies. */
+    /** Returns a VM without disks, whose other settings have their defaults. */
     public static VmSpec of(VmId id, long memory) {
-        return new VmSpec(
-                id,
-                memory,
-                1,
-                List.of(),
-                List.of(),
-                Priority.MEDIUM,
-                List.of(),
-                List.of(),
-                true,
-                FailbackMode.POLICY,
-                3,
-                DEFAULT_RELOCATES,
-                "",
-                "");
-    }
-
-    public VmSpec withPriority(Priority priority) {
-        return VmSpecBuilder.builder(this).priority(priority).build();
+        return VmSpecBuilder.builder(DEFAULTS).id(id).memory(memory).build();
     }
 
     public VmSpec withOwners(List<NodeId> preferredOwners, List<NodeId> possibleOwners) {
@@ -163,25 +102,11 @@ public record VmSpec(
                 .build();
     }
 
-    public VmSpec withLiveMigratable(boolean liveMigratable) {
-        return VmSpecBuilder.builder(this).liveMigratable(liveMigratable).build();
-    }
-
-    public VmSpec withFailback(FailbackMode failback) {
-        return VmSpecBuilder.builder(this).failback(failback).build();
-    }
-
     /** Returns a copy with the given restart limits. */
     public VmSpec withLimits(int maxRestarts, int maxRelocates) {
         return VmSpecBuilder.builder(this)
                 .maxRestarts(maxRestarts)
                 .maxRelocates(maxRelocates)
-                .build();
-    }
-
-    public VmSpec withRestartAfterShutdown(boolean restartAfterShutdown) {
-        return VmSpecBuilder.builder(this)
-                .restartAfterShutdown(restartAfterShutdown)
                 .build();
     }
 

@@ -25,7 +25,7 @@ final class CoordinatorWatch {
     private final LeaseParts lease;
     private final Neighbours neighbours;
     private final CoordinatorSeat seat;
-    private final Supplier<Duration> patience;
+    private final Supplier<Duration> timeout;
     private Optional<NodeId> watched = Optional.empty();
 
     /** Empty until the coordinator first answers; it may not be reachable or know this node yet. */
@@ -34,7 +34,7 @@ final class CoordinatorWatch {
     /**
      * Creates the watch for a node that can be the coordinator.
      *
-     * @param patience how long the coordinator may be silent
+     * @param timeout how long the coordinator may be silent
      */
     CoordinatorWatch(
             NodeId self,
@@ -42,13 +42,13 @@ final class CoordinatorWatch {
             LeaseParts lease,
             Neighbours neighbours,
             CoordinatorSeat seat,
-            Supplier<Duration> patience) {
+            Supplier<Duration> timeout) {
         this.self = self;
         this.loop = loop;
         this.lease = lease;
         this.neighbours = neighbours;
         this.seat = seat;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     void start() {
@@ -68,7 +68,7 @@ final class CoordinatorWatch {
             return;
         }
         boolean isSilent = answeredAt
-                .filter(at -> at.plus(patience.get()).isBefore(loop.instant()))
+                .filter(at -> at.plus(timeout.get()).isBefore(loop.instant()))
                 .isPresent();
         // A node without a lease is more likely to be the one that is cut off.
         if (isSilent && lease.keeper().state() == LeaseState.HELD) {
@@ -81,10 +81,10 @@ final class CoordinatorWatch {
 
     /** Only a voter that has seen an earlier renewal can tell. */
     private boolean renewsNoMore(NodeId node) {
-        return lease.desk().voters().members().contains(self)
-                && lease.desk().renewals().stream()
+        return lease.localVoter().voters().members().contains(self)
+                && lease.localVoter().renewals().stream()
                         .filter(seen -> seen.node().equals(node))
                         .map(RenewalSeen::age)
-                        .anyMatch(age -> age.compareTo(patience.get()) > 0);
+                        .anyMatch(age -> age.compareTo(timeout.get()) > 0);
     }
 }

@@ -24,7 +24,7 @@ final class Joining {
     private static final Duration AGAIN = Duration.ofSeconds(1);
 
     /** How long to wait for pending hypervisor calls before rejoining. */
-    private static final Duration IDLE_PATIENCE = Duration.ofSeconds(10);
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
 
     /** A dead agent's announcement expires with its session; one that outlasts this belongs to a live agent. */
     private static final Duration OTHER_ENDS_WITHIN = Duration.ofSeconds(30);
@@ -158,17 +158,17 @@ final class Joining {
         }
         lastAgain = now;
         if (pause.isZero()) {
-            joinOnceIdle(isIdle, now.plus(IDLE_PATIENCE));
+            joinOnceIdle(isIdle, now.plus(IDLE_TIMEOUT));
         } else {
-            loop.after(pause, () -> joinOnceIdle(isIdle, loop.instant().plus(IDLE_PATIENCE)));
+            loop.after(pause, () -> joinOnceIdle(isIdle, loop.instant().plus(IDLE_TIMEOUT)));
         }
     }
 
-    private void joinOnceIdle(BooleanSupplier isIdle, Instant patienceEnds) {
-        if (isIdle.getAsBoolean() || !loop.instant().isBefore(patienceEnds)) {
+    private void joinOnceIdle(BooleanSupplier isIdle, Instant timesOutAt) {
+        if (isIdle.getAsBoolean() || !loop.instant().isBefore(timesOutAt)) {
             join();
         } else {
-            loop.after(LOOK_IDLE, () -> joinOnceIdle(isIdle, patienceEnds));
+            loop.after(LOOK_IDLE, () -> joinOnceIdle(isIdle, timesOutAt));
         }
     }
 

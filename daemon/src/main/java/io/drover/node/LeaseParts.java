@@ -8,9 +8,9 @@ import io.drover.node.port.Disk;
 /**
  * A node's lease components. They start before the rest of the node and keep running while it is busy.
  *
- * @param desk this node's voter
+ * @param localVoter this node's voter
  * @param access reaches all voters
  * @param keeper renews this node's own lease
  * @param disk persists their state
  */
-public record LeaseParts(LocalVoter desk, VoterAccess access, LeaseKeeper keeper, Disk disk) {}
+public record LeaseParts(LocalVoter localVoter, VoterAccess access, LeaseKeeper keeper, Disk disk) {}

@@ -106,7 +106,7 @@ public final class Node {
                 new FencingRunner(self.id(), loop, lease.access(), ports.power(), ports.log()),
                 ports.observer(),
                 lease.keeper()::clockAhead);
-        this.neighbours = new Neighbours(loop, store, ports.log(), lease.desk()::epochIs);
+        this.neighbours = new Neighbours(loop, store, ports.log(), lease.localVoter()::epochIs);
         MovePorts movePorts = new MovePorts(
                 self.id(),
                 loop,
@@ -127,7 +127,7 @@ public final class Node {
                 () -> loop.instant().minus(lease.keeper().clockAhead()),
                 lease.keeper()::isVoteNeeded);
         this.reporting = new Reporting(self, ports, lease, probes, seat, neighbours, moves, storageMoves, leave);
-        closedFor(lease.keeper()::tooSlowToLetGo);
+        closedFor(lease.keeper()::tooSlowToStop);
     }
 
     /**

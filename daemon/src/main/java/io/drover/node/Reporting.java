@@ -125,7 +125,8 @@ final class Reporting {
     }
 
     private void reportWhoIsMissed() {
-        if (RenewalSeen.isAnyMissed(lease.desk().renewals(), lease.keeper().terms())) {
+        if (RenewalSeen.isAnyMissed(
+                lease.localVoter().renewals(), lease.keeper().terms())) {
             report();
         }
     }
@@ -216,15 +217,15 @@ final class Reporting {
                 self.grpcAddress(),
                 self.httpAddress(),
                 lease.keeper().state(),
-                lease.desk().votersOnDisk(),
-                lease.desk().renewals(),
+                lease.localVoter().votersOnDisk(),
+                lease.localVoter().renewals(),
                 leave.isLeaving(),
                 closedFor.stream().map(Supplier::get).flatMap(Optional::stream).toList(),
                 Optional.of(lease.keeper().terms()),
                 keeper.mayStart().stream().map(this::reported).toList(),
                 lease.keeper().clockAhead(),
-                lease.desk().highestEpoch(),
-                lease.desk().remembersOtherRecords(),
+                lease.localVoter().highestEpoch(),
+                lease.localVoter().remembersOtherRecords(),
                 true,
                 FeatureLevel.NEWEST,
                 lease.keeper().voters(),

@@ -6,7 +6,6 @@ import io.drover.api.EventFeed;
 import io.drover.api.HostServer;
 import io.drover.api.ReportServer;
 import io.drover.api.events.EventJournal;
-import io.drover.cli.StatusMailbox;
 import io.drover.cli.setup.LeaveMarks;
 import io.drover.config.AgentConfig;
 import io.drover.config.HypervisorConfig;
@@ -51,7 +50,6 @@ import io.drover.tls.NodeTls;
 import io.drover.transport.Channels;
 import io.drover.transport.lease.LeaseServer;
 import io.grpc.BindableService;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -180,7 +178,7 @@ final class Agent implements AutoCloseable {
         List<BindableService> services = new ArrayList<>(List.of(
                 service,
                 new ReportServer(node),
-                new LeaseServer(lease.desk(), InstantSource.system()),
+                new LeaseServer(lease.localVoter(), InstantSource.system()),
                 new EnsembleServiceServer(context -> ensemble.thenCompose(own -> own.force(context))),
                 new HostServer(node)));
         if (!config.isWitness()) {
@@ -189,9 +187,6 @@ final class Agent implements AutoCloseable {
         security.ifPresent(own -> services.add(own.start(access, coordination)));
         closing.add("grpc", GrpcPort.open(config.grpc(), tls, services));
         closing.add("http", StatusPages.open(config, tls, access, service, channels, metrics, loop, node));
-        closing.add(
-                "status mailbox",
-                new StatusMailbox(data.path(), new File(System.getProperty("java.class.path"))).start());
         OwnServer server = closing.add("zookeeper", supervise(config, configFile, data, clock, node, hypervisor));
         LeaveForGood leave = new LeaveForGood(
                 new LeaveMarks(data.path()),
@@ -200,7 +195,7 @@ final class Agent implements AutoCloseable {
                 () -> ended.complete(AgentProcess.LEFT));
         ensemble.complete(closing.add(
                 "ensemble", new AgentEnsemble(config, folder.id(), server, tls, coordination, leave, clock, reasons)));
-        BooleanSupplier isVoter = () -> lease.desk().voters().members().contains(config.node());
+        BooleanSupplier isVoter = () -> lease.localVoter().voters().members().contains(config.node());
         closing.add("backups", new ScheduledBackups(data.path(), isVoter, service, clock, reasons).start());
         coordination.start();
         closing.add("node", node);

@@ -63,7 +63,7 @@ final class AgentAccess implements ClusterAccess {
     private static final long READ_SECONDS = 2;
 
     /** How long a status waits for a busy loop or ZooKeeper before falling back on the last round. */
-    private static final Duration PATIENCE = Duration.ofMillis(10);
+    private static final Duration STATUS_WAIT = Duration.ofMillis(10);
 
     /** Rounds run twice a second. An older view means the loop is stuck, and is not shown. */
     private static final Duration VIEW_AGE_MAX = Duration.ofSeconds(1);
@@ -149,7 +149,7 @@ final class AgentAccess implements ClusterAccess {
         CompletableFuture<ClusterView> view = fresh.toCompletableFuture();
         return published
                 .filter(last -> last.at.plus(maxAge).isAfter(loop.instant()))
-                .map(last -> view.completeOnTimeout(last.view, PATIENCE.toNanos(), TimeUnit.NANOSECONDS))
+                .map(last -> view.completeOnTimeout(last.view, STATUS_WAIT.toNanos(), TimeUnit.NANOSECONDS))
                 .orElse(view);
     }
 

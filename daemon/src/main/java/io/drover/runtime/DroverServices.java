@@ -1,6 +1,5 @@
 package io.drover.runtime;
 
-import io.drover.api.SettingNames;
 import io.drover.cli.Services;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
@@ -60,7 +59,7 @@ public final class DroverServices implements Services {
 
     @Override
     public void checkSettings(Map<String, String> values) {
-        SettingNames.with(ClusterSettings.DEFAULTS, values);
+        ClusterSettings.DEFAULTS.with(values);
     }
 
     @Override

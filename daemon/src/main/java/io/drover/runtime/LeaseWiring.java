@@ -57,14 +57,14 @@ final class LeaseWiring {
             NodeDisk disk = closing.add("disk", new NodeDisk(data, GuardProcess.folder(data), boot));
             Disk.LeaseRecord kept = disk.lease();
             HostTime time = new HostTime();
-            LocalVoter desk = new LocalVoter(config.node(), kept.terms(), disk.voter(), disk, time);
-            desk.open().toCompletableFuture().join();
+            LocalVoter localVoter = new LocalVoter(config.node(), kept.terms(), disk.voter(), disk, time);
+            localVoter.open().toCompletableFuture().join();
             LeaseClient client = closing.add("lease channels", new LeaseClient(channels));
-            VoterAccess access = new VoterAccess(config.node(), desk, client, kept.addresses());
+            VoterAccess access = new VoterAccess(config.node(), localVoter, client, kept.addresses());
             EventLoop loop = closing.add("lease loop", new EventLoop("drover-lease", clock, time, Thread.MAX_PRIORITY));
             LeaseKeeper keeper = new LeaseKeeper(
                     loop,
-                    desk,
+                    localVoter,
                     access,
                     page,
                     disk,
@@ -73,11 +73,11 @@ final class LeaseWiring {
                     observer,
                     () -> ThreadLocalRandom.current().nextDouble());
             metrics.leftFrom(keeper::left);
-            metrics.voterFrom(desk::granted, desk::refused);
+            metrics.voterFrom(localVoter::granted, localVoter::refused);
             closing.add("lease", () -> page.setStopped(true));
             keeper.start();
             CodeInMemory.ofLease();
-            return new LeaseParts(desk, access, keeper, disk);
+            return new LeaseParts(localVoter, access, keeper, disk);
         } catch (IOException | CompletionException e) {
             Throwable cause = Failures.cause(e);
             throw new ProblemException(Problem.of(

@@ -95,7 +95,7 @@ final class StateWatch {
                         .map(heard -> "no report for "
                                 + Duration.between(heard.at(), view.now()).toSeconds() + " s; its VMs are left alone")
                         .orElse("no report; its VMs are left alone");
-            case QUARANTINED -> "came and went too often";
+            case QUARANTINED -> "was lost too often";
             case DOWN -> "proved to run no VMs";
         };
         return Reason.of(

@@ -84,7 +84,7 @@ public final class CertificateLedger {
     /** Reads a file; a missing one is empty. A damaged one fails, because it may hide a revocation. */
     public static CertificateLedger read(Path file) throws IOException {
         try {
-            return parse(SharedFiles.patiently(() -> Files.readString(file)));
+            return parse(SharedFiles.retrying(() -> Files.readString(file)));
         } catch (NoSuchFileException e) {
             return EMPTY;
         } catch (IllegalArgumentException | CharacterCodingException e) {

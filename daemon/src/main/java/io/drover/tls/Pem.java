@@ -33,7 +33,7 @@ public final class Pem {
 
     /** Reads a file of at most 1 MiB. UTF-16, as Windows PowerShell writes it, works too. */
     public static String read(Path file) throws IOException {
-        try (InputStream in = SharedFiles.patiently(() -> Files.newInputStream(file))) {
+        try (InputStream in = SharedFiles.retrying(() -> Files.newInputStream(file))) {
             byte[] bytes = in.readNBytes(BYTES_MAX + 1);
             if (bytes.length > BYTES_MAX) {
                 throw new IOException(file + " is larger than 1 MiB (expected: PEM text)");

@@ -1,7 +1,6 @@
 package io.drover.transport;
 
 import io.drover.coordination.codec.EnumMapping;
-import io.drover.coordination.codec.Times;
 import io.drover.coordination.codec.VmCodec;
 import io.drover.engine.migration.Attempt;
 import io.drover.engine.migration.MigrationAction;
@@ -9,6 +8,7 @@ import io.drover.engine.migration.MigrationEvent;
 import io.drover.engine.migration.Refusal;
 import io.drover.engine.migration.RefusalCause;
 import io.drover.model.MoveProgress;
+import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Accept;
 import io.drover.proto.v1.Cancel;
 import io.drover.proto.v1.Committed;

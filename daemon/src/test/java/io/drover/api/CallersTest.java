@@ -25,7 +25,7 @@ class CallersTest {
     }
 
     @Test
-    void whoHasNoAddressIsSomebodyElse() {
+    void aCallerWithoutAnAddressIsNotLocal() {
         assertThat(Callers.isSameHost(null, new InetSocketAddress(InetAddress.getLoopbackAddress(), 7443)))
                 .isFalse();
     }

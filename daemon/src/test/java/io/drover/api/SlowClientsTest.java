@@ -55,7 +55,7 @@ class SlowClientsTest {
     }
 
     @Test
-    void watcherOfEventsThatReadsNothingIsLetGoAndMakesRoomForAnother() throws Exception {
+    void aWatcherThatReadsNothingIsDroppedToMakeRoom() throws Exception {
         try (EventJournal journal = EventJournal.open(folder, SELF, CLOCK)) {
             append(journal, 1, 30);
             for (int i = 0; i < EventJournal.FOLLOWERS_MAX; i++) {
@@ -108,8 +108,8 @@ class SlowClientsTest {
         assertThat(client.asked()).isEqualTo(2);
     }
 
-    private static void watch(EventJournal journal, Duration patience, SlowClient<WatchEventsResponse> client) {
-        new EventFeed(SELF, journal, CLOCK, patience)
+    private static void watch(EventJournal journal, Duration timeout, SlowClient<WatchEventsResponse> client) {
+        new EventFeed(SELF, journal, CLOCK, timeout)
                 .watch(WatchEventsRequest.newBuilder().setBacklog(20).build(), Map::of, client);
     }
 

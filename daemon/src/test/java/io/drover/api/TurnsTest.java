@@ -28,7 +28,7 @@ class TurnsTest {
     }
 
     @Test
-    void whoeverHasGivenUpWaitingLosesTheTurn() {
+    void aCallerThatStopsWaitingLosesItsTurn() {
         AtomicInteger begun = new AtomicInteger();
         Context.CancellableContext call = Context.current().withCancellation();
         call.cancel(null);

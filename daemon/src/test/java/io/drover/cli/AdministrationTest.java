@@ -3,7 +3,6 @@ package io.drover.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
-import io.drover.engine.coordinator.requests.VmSettings;
 import io.drover.proto.v1.AddRuleRequest;
 import io.drover.proto.v1.AddVoterRequest;
 import io.drover.proto.v1.AffinityKind;
@@ -65,7 +64,7 @@ class AdministrationTest {
         commands.forEach((command, request) -> {
             Run.Result result = drover(command);
             assertThat(result.exit()).as(command + "\n" + result.err()).isZero();
-            assertThat(result.out()).as(command).isEqualTo(FakeAdministration.EFFECT + "\n");
+            assertThat(result.out()).as(command).isEqualTo(FakeCluster.EFFECT + "\n");
             assertThat(cluster.requests(request)).as(command).isNotEmpty();
         });
     }
@@ -108,7 +107,7 @@ class AdministrationTest {
     }
 
     @Test
-    void whatEndsVmsIsNotDoneUnaskedWithoutATerminal() {
+    void aCommandThatStopsVmsNeedsConfirmationWithoutATerminal() {
         for (String command : List.of(
                 "node fence node1", "node confirm-dead node3 --reason off", "quorum remove-voter node1 --force")) {
             Run.Result result = drover(command);
@@ -235,12 +234,11 @@ class AdministrationTest {
     }
 
     @Test
-    void aVmIsSetByTheNamesThatTheCoordinatorKnows() {
+    void aVmsSettingsAreSentAsTheyWereTyped() {
         Run.Result result = drover("vm set web1 priority=high possibleOwners=");
         assertThat(result.exit()).isZero();
         assertThat(cluster.requests(SetVmRequest.class).get(0).getValuesMap())
                 .isEqualTo(Map.of("priority", "high", "possibleOwners", ""));
-        assertThat(VmSetCommand.NAMES).isEqualTo(VmSettings.NAMES);
         assertThat(drover("vm set web1").exit()).isEqualTo(2);
     }
 

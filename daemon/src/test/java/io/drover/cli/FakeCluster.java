@@ -1,19 +1,40 @@
 package io.drover.cli;
 
+import io.drover.proto.v1.AddRuleRequest;
+import io.drover.proto.v1.AddRuleResponse;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.AddVmResponse;
+import io.drover.proto.v1.AddVoterRequest;
+import io.drover.proto.v1.AddVoterResponse;
+import io.drover.proto.v1.ArmRequest;
+import io.drover.proto.v1.ArmResponse;
 import io.drover.proto.v1.CancelOperationRequest;
 import io.drover.proto.v1.CancelOperationResponse;
 import io.drover.proto.v1.CancelVmRequest;
 import io.drover.proto.v1.CancelVmResponse;
+import io.drover.proto.v1.ClearQuarantineRequest;
+import io.drover.proto.v1.ClearQuarantineResponse;
+import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.CompatibilityReport;
+import io.drover.proto.v1.ConfirmNodeDeadRequest;
+import io.drover.proto.v1.ConfirmNodeDeadResponse;
+import io.drover.proto.v1.DisarmRequest;
+import io.drover.proto.v1.DisarmResponse;
 import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.DrainNodeResponse;
 import io.drover.proto.v1.EvacuateNodeRequest;
 import io.drover.proto.v1.EvacuateNodeResponse;
 import io.drover.proto.v1.Event;
+import io.drover.proto.v1.ExplainVmRequest;
+import io.drover.proto.v1.ExplainVmResponse;
+import io.drover.proto.v1.FenceNodeRequest;
+import io.drover.proto.v1.FenceNodeResponse;
+import io.drover.proto.v1.GetConfigRequest;
+import io.drover.proto.v1.GetConfigResponse;
 import io.drover.proto.v1.GetOperationRequest;
 import io.drover.proto.v1.GetOperationResponse;
+import io.drover.proto.v1.GetQuorumRequest;
+import io.drover.proto.v1.GetQuorumResponse;
 import io.drover.proto.v1.GetStatusRequest;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.ListEventsRequest;
@@ -26,10 +47,21 @@ import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.Plan;
 import io.drover.proto.v1.Problem;
 import io.drover.proto.v1.ProblemKind;
+import io.drover.proto.v1.QuorumStatus;
+import io.drover.proto.v1.RemoveNodeRequest;
+import io.drover.proto.v1.RemoveNodeResponse;
+import io.drover.proto.v1.RemoveRuleRequest;
+import io.drover.proto.v1.RemoveRuleResponse;
 import io.drover.proto.v1.RemoveVmRequest;
 import io.drover.proto.v1.RemoveVmResponse;
+import io.drover.proto.v1.RemoveVoterRequest;
+import io.drover.proto.v1.RemoveVoterResponse;
 import io.drover.proto.v1.ResumeNodeRequest;
 import io.drover.proto.v1.ResumeNodeResponse;
+import io.drover.proto.v1.SetConfigRequest;
+import io.drover.proto.v1.SetConfigResponse;
+import io.drover.proto.v1.SetVmRequest;
+import io.drover.proto.v1.SetVmResponse;
 import io.drover.proto.v1.StartVmRequest;
 import io.drover.proto.v1.StartVmResponse;
 import io.drover.proto.v1.StopVmRequest;
@@ -58,7 +90,7 @@ import java.util.Queue;
 import java.util.function.Supplier;
 
 /** An agent that answers what a test wants, over real gRPC on the loopback address. */
-public final class FakeCluster extends FakeAdministration implements AutoCloseable {
+public final class FakeCluster extends ClusterServiceGrpc.ClusterServiceImplBase implements AutoCloseable {
     private final Server server;
     private final String address;
     private final List<Object> requests = new ArrayList<>();
@@ -71,6 +103,10 @@ public final class FakeCluster extends FakeAdministration implements AutoCloseab
     private List<Event> events = List.of();
     private boolean breakWatch;
     private boolean holdWatch;
+
+    static final String EFFECT = "it is changed as requested";
+
+    private QuorumStatus quorum = AdministrationSamples.quorum();
 
     public FakeCluster() throws IOException {
         this(0);
@@ -337,7 +373,6 @@ public final class FakeCluster extends FakeAdministration implements AutoCloseab
         return dryRun ? OperationRecord.getDefaultInstance() : operation;
     }
 
-    @Override
     synchronized <T> void answer(Object request, StreamObserver<T> observer, Supplier<T> answer) {
         requests.add(request);
         if (!refusals.isEmpty()) {
@@ -346,5 +381,143 @@ public final class FakeCluster extends FakeAdministration implements AutoCloseab
         }
         observer.onNext(answer.get());
         observer.onCompleted();
+    }
+
+    synchronized void quorum(QuorumStatus quorum) {
+        this.quorum = quorum;
+    }
+
+    private static List<String> effects(boolean dryRun) {
+        return dryRun ? List.of() : List.of(EFFECT);
+    }
+
+    @Override
+    public void fenceNode(FenceNodeRequest request, StreamObserver<FenceNodeResponse> observer) {
+        List<String> effects = effects(request.getContext().getDryRun());
+        answer(
+                request,
+                observer,
+                () -> FenceNodeResponse.newBuilder().addAllEffects(effects).build());
+    }
+
+    @Override
+    public void confirmNodeDead(ConfirmNodeDeadRequest request, StreamObserver<ConfirmNodeDeadResponse> observer) {
+        List<String> effects = effects(request.getContext().getDryRun());
+        answer(
+                request,
+                observer,
+                () -> ConfirmNodeDeadResponse.newBuilder()
+                        .addAllEffects(effects)
+                        .build());
+    }
+
+    @Override
+    public void clearQuarantine(ClearQuarantineRequest request, StreamObserver<ClearQuarantineResponse> observer) {
+        List<String> effects = effects(request.getContext().getDryRun());
+        answer(
+                request,
+                observer,
+                () -> ClearQuarantineResponse.newBuilder()
+                        .addAllEffects(effects)
+                        .build());
+    }
+
+    @Override
+    public void removeNode(RemoveNodeRequest request, StreamObserver<RemoveNodeResponse> observer) {
+        List<String> effects = effects(request.getContext().getDryRun());
+        answer(
+                request,
+                observer,
+                () -> RemoveNodeResponse.newBuilder().addAllEffects(effects).build());
+    }
+
+    @Override
+    public void addVoter(AddVoterRequest request, StreamObserver<AddVoterResponse> observer) {
+        List<String> effects = effects(request.getContext().getDryRun());
+        answer(
+                request,
+                observer,
+                () -> AddVoterResponse.newBuilder().addAllEffects(effects).build());
+    }
+
+    @Override
+    public void removeVoter(RemoveVoterRequest request, StreamObserver<RemoveVoterResponse> observer) {
+        List<String> effects = effects(request.getContext().getDryRun());
+        answer(
+                request,
+                observer,
+                () -> RemoveVoterResponse.newBuilder().addAllEffects(effects).build());
+    }
+
+    @Override
+    public void arm(ArmRequest request, StreamObserver<ArmResponse> observer) {
+        List<String> effects = effects(request.getContext().getDryRun());
+        answer(
+                request,
+                observer,
+                () -> ArmResponse.newBuilder().addAllEffects(effects).build());
+    }
+
+    @Override
+    public void disarm(DisarmRequest request, StreamObserver<DisarmResponse> observer) {
+        List<String> effects = effects(request.getContext().getDryRun());
+        answer(
+                request,
+                observer,
+                () -> DisarmResponse.newBuilder().addAllEffects(effects).build());
+    }
+
+    @Override
+    public void setConfig(SetConfigRequest request, StreamObserver<SetConfigResponse> observer) {
+        List<String> effects = effects(request.getContext().getDryRun());
+        answer(
+                request,
+                observer,
+                () -> SetConfigResponse.newBuilder().addAllEffects(effects).build());
+    }
+
+    @Override
+    public void addRule(AddRuleRequest request, StreamObserver<AddRuleResponse> observer) {
+        List<String> effects = effects(request.getContext().getDryRun());
+        answer(
+                request,
+                observer,
+                () -> AddRuleResponse.newBuilder().addAllEffects(effects).build());
+    }
+
+    @Override
+    public void removeRule(RemoveRuleRequest request, StreamObserver<RemoveRuleResponse> observer) {
+        List<String> effects = effects(request.getContext().getDryRun());
+        answer(
+                request,
+                observer,
+                () -> RemoveRuleResponse.newBuilder().addAllEffects(effects).build());
+    }
+
+    @Override
+    public void setVm(SetVmRequest request, StreamObserver<SetVmResponse> observer) {
+        List<String> effects = effects(request.getContext().getDryRun());
+        answer(
+                request,
+                observer,
+                () -> SetVmResponse.newBuilder().addAllEffects(effects).build());
+    }
+
+    @Override
+    public void getQuorum(GetQuorumRequest request, StreamObserver<GetQuorumResponse> observer) {
+        answer(
+                request,
+                observer,
+                () -> GetQuorumResponse.newBuilder().setQuorum(quorum).build());
+    }
+
+    @Override
+    public void getConfig(GetConfigRequest request, StreamObserver<GetConfigResponse> observer) {
+        answer(request, observer, AdministrationSamples::config);
+    }
+
+    @Override
+    public void explainVm(ExplainVmRequest request, StreamObserver<ExplainVmResponse> observer) {
+        answer(request, observer, AdministrationSamples::explanation);
     }
 }

@@ -160,7 +160,7 @@ class LocalCommandTest {
 
     @Test
     @Tag("integration")
-    void whatWasStartedIsEndedWhenItDoesNotComeUp() {
+    void aClusterThatDoesNotComeUpIsStopped() {
         Run.Result up = up("--nodes", "3", "--start-timeout", "2s");
         assertThat(up.exit()).isEqualTo(1);
         assertThat(up.err()).contains("was not ready within 2 s", "ending what was started");
@@ -173,7 +173,7 @@ class LocalCommandTest {
     @Test
     @Tag("integration")
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a process cannot be sent Ctrl-C there by another")
-    void whatWasStartedIsEndedWhenItIsInterrupted() throws Exception {
+    void anInterruptedStartStopsItsProcesses() throws Exception {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",

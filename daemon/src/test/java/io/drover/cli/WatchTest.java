@@ -48,7 +48,7 @@ class WatchTest {
     }
 
     @Test
-    void withoutATerminalItPrintsOneLineForEachChangeAndNoneForWhatStaysTheSame() {
+    void withoutATerminalItPrintsOneLineForEachChange() {
         cluster.pictures(RUNNING, RUNNING, COMPLETED);
         Run.Result result = run().drover("op", "watch", "op-7");
         assertThat(result.exit()).isZero();
@@ -100,7 +100,7 @@ class WatchTest {
     }
 
     @Test
-    void followedEventsAreShownOnceEvenWhenTheStreamIsOpenedAnew() throws InterruptedException {
+    void followedEventsAreShownOnceEvenWhenTheStreamIsOpenedAgain() throws InterruptedException {
         cluster.events(
                 Samples.event(1, Severity.SEVERITY_INFO, "drain has begun"),
                 Samples.event(2, Severity.SEVERITY_WARNING, "web2 waits"));

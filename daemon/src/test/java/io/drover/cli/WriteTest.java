@@ -112,7 +112,7 @@ class WriteTest {
     }
 
     @Test
-    void whatTheHostsSayStandsBelowThePlanAndAnObjectionExitsWithThree() {
+    void findingsOfTheHostsFollowThePlanAndAnObjectionExitsWithThree() {
         cluster.report(CompatibilityReport.newBuilder()
                 .addObjections(objection("INCOMPATIBLE_SWITCH", Severity.SEVERITY_ERROR))
                 .addObjections(objection("NOT_KNOWN", Severity.SEVERITY_WARNING))
@@ -131,7 +131,7 @@ class WriteTest {
     }
 
     @Test
-    void whatIsNotKnownAndHostsThatAgreeDoNotBlock() {
+    void unknownFindingsDoNotBlockAMove() {
         cluster.report(CompatibilityReport.newBuilder()
                 .addObjections(objection("NOT_KNOWN", Severity.SEVERITY_WARNING))
                 .build());
@@ -227,7 +227,7 @@ class WriteTest {
                         ("vm add sql9 --memory 4GiB --cpus 4 --disk /vms/a.qcow2 --disk /vms/b:vhdx --network lan"
                                         + " --priority high --preferred node1 --preferred node2 --possible node1"
                                         + " --boot-image /vms/boot.img --node node1 --state off --max-restarts 0 --no-live"
-                                        + " --failback none")
+                                        + " --failback none --set maxRelocates=1 --set ready-after=30s")
                                 .split(" ", -1));
         assertThat(result.exit()).as(result.err()).isZero();
         AddVmRequest request = cluster.requests(AddVmRequest.class).get(0);
@@ -247,6 +247,8 @@ class WriteTest {
                         .addPossibleOwners("node1")
                         .setFailback(FailbackMode.FAILBACK_MODE_NONE)
                         .setBootImage("/vms/boot.img")
+                        .setMaxRelocates(1)
+                        .setReadyAfter(com.google.protobuf.Duration.newBuilder().setSeconds(30))
                         .build());
     }
 
@@ -254,7 +256,7 @@ class WriteTest {
     void addTakesAFileWhoseValuesOptionsReplace() throws IOException {
         Path file = Files.writeString(
                 home.resolve("vm.yaml"),
-                "memory: 2GiB\ncpus: 2\ndisk: ['C:\\vms\\a.vhdx', /vms/b]\nno-live: true\nstate: off\n");
+                "memory: 2GiB\ncpus: 2\ndisk: ['C:\\vms\\a.vhdx', /vms/b]\nno-live: true\nstate: off\nstart-after: [dc1, dc2]\n");
         Run.Result result = run().drover("vm", "add", "sql9", "-f", file.toString(), "--cpus", "8");
         assertThat(result.exit()).as(result.err()).isZero();
         AddVmRequest request = cluster.requests(AddVmRequest.class).get(0);
@@ -264,6 +266,7 @@ class WriteTest {
         assertThat(request.getSpec().getDisks(0).getFormat()).isEqualTo("vhdx");
         assertThat(request.getSpec().getDisks(1).getFormat()).isEqualTo("raw");
         assertThat(request.getSpec().getLiveMigratable()).isFalse();
+        assertThat(request.getSpec().getStartAfterList()).containsExactly("dc1", "dc2");
         assertThat(request.getDesired()).isEqualTo(DesiredState.DESIRED_STATE_OFF);
     }
 
@@ -288,11 +291,12 @@ class WriteTest {
     void aMistakeInTheFileIsNamedWithLineAndColumnAndChangesNothing() throws IOException {
         Path file = home.resolve("vm.yaml");
         assertThat(addFrom(file, "memory: 2GiB\nmemmory: 3GiB\n"))
-                .contains("vm.yaml:2:1: unknown key 'memmory', did you mean 'memory'? (known: boot-image, cpus,");
-        assertThat(addFrom(file, "cpus: 1\nmemory: 2XiB\n")).contains("vm.yaml:2:1: size '2XiB'");
-        assertThat(addFrom(file, "memory: {a: b}\n")).contains("vm.yaml:1:9: the value of 'memory' is not a text");
+                .contains(
+                        "vm.yaml:2:1: memmory: unknown key, did you mean 'memory'? (expected: one of boot-image, cpus,");
+        assertThat(addFrom(file, "cpus: 1\nmemory: 2XiB\n")).contains("vm.yaml:2:9: memory: ", "'2XiB'");
+        assertThat(addFrom(file, "memory: {a: b}\n")).contains("vm.yaml:1:9: memory: is a mapping");
         assertThat(addFrom(file, "memory: 1GiB\nmemory: 2GiB\n")).contains("vm.yaml:2:", "memory");
-        assertThat(addFrom(file, "- a\n")).contains("vm.yaml:1:1: expected: keys with values");
+        assertThat(addFrom(file, "- a\n")).contains("vm.yaml:1:1: is a list (expected: a mapping of keys to values)");
         assertThat(addFrom(file, "cpus: 1\n")).contains("memory of the VM is missing");
         assertThat(cluster.requests()).isEmpty();
     }
@@ -300,9 +304,9 @@ class WriteTest {
     @Test
     void addRefusesValuesThatMakeNoSense() {
         assertThat(refused("vm add x --memory 1GiB --cpus 0"))
-                .contains("--cpus: cpus '0' (expected: a number, at least 1)");
+                .contains("cpus: '0' is out of range (expected: at least 1)");
         assertThat(refused("vm add x --memory 1GiB --disk a:vmdk")).contains("disk 'a:vmdk'", "raw, qcow2 or vhdx");
-        assertThat(refused("vm add x --memory 1GiB --priority urgent")).contains("priority 'urgent'");
+        assertThat(refused("vm add x --memory 1GiB --priority urgent")).contains("priority: 'urgent'");
         assertThat(refused("vm add x --memory 1GiB --state paused")).contains("state 'paused'");
         assertThat(refused("vm add x")).contains("memory of the VM is missing");
         assertThat(cluster.requests()).isEmpty();

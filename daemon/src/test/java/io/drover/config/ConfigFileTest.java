@@ -168,7 +168,7 @@ class ConfigFileTest {
     }
 
     @Test
-    void addressThatIsNotAWildcardIsAdvertisedAsItIsWithoutAskingForTheMachinesName() throws IOException {
+    void aSpecificAddressIsAdvertisedWithoutANameLookup() throws IOException {
         Path file = Files.writeString(folder.resolve("agent.yaml"), MINIMAL + "grpc: 10.0.0.1:0\n");
 
         AgentConfig config = ConfigFile.read(file, () -> {

@@ -121,7 +121,7 @@ class ConfigMistakesTest {
     }
 
     @Test
-    void whatIsAnnouncedToOtherMachinesIsNotLoopback() throws IOException {
+    void loopbackIsNotAdvertisedToOtherMachines() throws IOException {
         String text = GOOD.replace("{connect: 'zk1:2181'}", """
                 {embedded: {id: 1, servers: {
                   1: {host: hv1.example, quorumPort: 1, electionPort: 2, clientPort: 3},

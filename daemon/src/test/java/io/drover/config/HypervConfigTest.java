@@ -53,7 +53,7 @@ class HypervConfigTest {
     }
 
     @Test
-    void hostIsLookedAtFromAllSidesAndItsFoldersAreWhereTheAgentsOwnSystemHasThem() throws IOException {
+    void aHostGetsAllProbesWithTheFoldersOfItsOwnSystem() throws IOException {
         Path own = folder.resolve("vms").toAbsolutePath();
 
         AgentConfig config = agent("folders: ['no/folder/of/this/system', '" + own + "']", "");

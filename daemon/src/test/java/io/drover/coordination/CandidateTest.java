@@ -128,7 +128,7 @@ class CandidateTest {
     }
 
     @Test
-    void hostThatWasInstalledAnewTakesItsOwnPlace() {
+    void hostThatWasReinstalledTakesItsOwnPlace() {
         NodeHome anew = home("folder-2", "10.0.0.1:7443", "a1", "a2", "a3");
 
         assertJoins(afterBoot(anew).enter(joined(FIRST), live(FIRST), HIGHEST), anew, 2);
@@ -171,7 +171,7 @@ class CandidateTest {
     }
 
     @Test
-    void nodeThatIsCalledOtherwiseByNowIsNotMadeAnew() {
+    void aRenamedNodeIsNotCreatedAgain() {
         Candidate renamed = new Candidate(of(FIRST), true, Optional.empty(), true);
 
         assertThat(renamed.enter(Optional.empty(), Optional.empty(), HIGHEST))

@@ -2,11 +2,11 @@ package io.drover.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.coordination.codec.Times;
 import io.drover.engine.lease.LongPromise;
 import io.drover.engine.lease.VoterMemory;
 import io.drover.model.NodeId;
 import io.drover.node.port.Disk;
+import io.drover.platform.messages.Times;
 import io.drover.proto.v1.VoterMemoryFile;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -31,7 +31,7 @@ public abstract class FencingDeviceContract {
     /** The node of {@link #fencing}. */
     protected static final NodeId NODE = new NodeId("node2");
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @TempDir
     protected Path folder;
@@ -59,7 +59,7 @@ public abstract class FencingDeviceContract {
 
         device.requestOff(limit());
 
-        await().atMost(PATIENCE).until(() -> device.read(limit()).isOff());
+        await().atMost(TIMEOUT).until(() -> device.read(limit()).isOff());
         assertThat(hasPower()).isFalse();
     }
 
@@ -79,7 +79,7 @@ public abstract class FencingDeviceContract {
 
         device.requestOn(limit());
 
-        await().atMost(PATIENCE).until(() -> device.read(limit()).power() == PowerState.ON);
+        await().atMost(TIMEOUT).until(() -> device.read(limit()).power() == PowerState.ON);
         assertThat(hasPower()).isTrue();
     }
 
@@ -115,7 +115,7 @@ public abstract class FencingDeviceContract {
         PowerReading reading = device.read(FencingDeadline.after(Duration.ofMillis(300)));
 
         assertThat(reading.power()).isEqualTo(PowerState.UNKNOWN);
-        assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(PATIENCE);
+        assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(TIMEOUT);
         assertThatExceptionOfType(FencingException.class)
                 .isThrownBy(() -> device.requestOff(FencingDeadline.after(Duration.ofMillis(300))));
     }
@@ -137,7 +137,7 @@ public abstract class FencingDeviceContract {
         callers.shutdown();
 
         for (Future<PowerReading> answer : answers) {
-            assertThat(answer.get(PATIENCE.toSeconds() * 2, TimeUnit.SECONDS))
+            assertThat(answer.get(TIMEOUT.toSeconds() * 2, TimeUnit.SECONDS))
                     .extracting(PowerReading::power)
                     .isEqualTo(PowerState.ON);
         }
@@ -197,7 +197,7 @@ public abstract class FencingDeviceContract {
             callers.shutdown();
             List<PowerState> told = new ArrayList<>();
             for (Future<PowerReading> answer : answers) {
-                told.add(answer.get(PATIENCE.toSeconds() * 2, TimeUnit.SECONDS).power());
+                told.add(answer.get(TIMEOUT.toSeconds() * 2, TimeUnit.SECONDS).power());
             }
             return told;
         }
@@ -207,13 +207,13 @@ public abstract class FencingDeviceContract {
     private FencingDevice off() {
         FencingDevice device = device(password());
         device.requestOff(limit());
-        await().atMost(PATIENCE).until(() -> device.read(limit()).isOff());
+        await().atMost(TIMEOUT).until(() -> device.read(limit()).isOff());
         return device;
     }
 
     /** The device as the only one of a node. */
     protected static FencingDevices fencing(FencingDevice device) {
-        return fencing(device, PATIENCE);
+        return fencing(device, TIMEOUT);
     }
 
     /** The same, with less time to be off. */
@@ -223,7 +223,7 @@ public abstract class FencingDeviceContract {
                 new TreeMap<>(Map.of(
                         NODE,
                         List.of(new FencingConfig.FenceAgent(
-                                1, PATIENCE, Path.of("/x"), new TreeMap<>(), Optional.empty())))));
+                                1, TIMEOUT, Path.of("/x"), new TreeMap<>(), Optional.empty())))));
         return FencingDevices.of(
                 config,
                 SELF,
@@ -235,7 +235,7 @@ public abstract class FencingDeviceContract {
 
     /** A limit that a working device keeps, however busy the machine is. */
     protected static FencingDeadline limit() {
-        return FencingDeadline.after(PATIENCE);
+        return FencingDeadline.after(TIMEOUT);
     }
 
     /** A file with the right password, closed to others. */

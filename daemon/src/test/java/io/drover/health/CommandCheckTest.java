@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("integration")
 class CommandCheckTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @TempDir
     Path folder;
@@ -52,7 +52,7 @@ class CommandCheckTest {
     }
 
     @Test
-    void onlyTheFirstLineIsEvidenceWithoutControlCharactersAndCutToItsLimit() throws InterruptedException {
+    void evidenceIsTheFirstLineCleanedAndShortened() throws InterruptedException {
         String output = "\n  red \u001b[31malert" + "!".repeat(500) + "\nsecond line\n";
 
         Observation observation = check("exit", "2", output);
@@ -86,14 +86,14 @@ class CommandCheckTest {
         Thread checker = new Thread(() ->
                 end.complete(catchThrowable(() -> check("hang-with-child", pid.toString(), childsPid.toString()))));
         checker.start();
-        await().atMost(PATIENCE).until(() -> Files.exists(pid) && Files.exists(childsPid));
+        await().atMost(TIMEOUT).until(() -> Files.exists(pid) && Files.exists(childsPid));
         ProcessHandle parent = process(pid).orElseThrow();
         ProcessHandle child = process(childsPid).orElseThrow();
 
         checker.interrupt();
 
-        assertThat(end).succeedsWithin(PATIENCE).isInstanceOf(InterruptedException.class);
-        await().atMost(PATIENCE).until(() -> !parent.isAlive() && !child.isAlive());
+        assertThat(end).succeedsWithin(TIMEOUT).isInstanceOf(InterruptedException.class);
+        await().atMost(TIMEOUT).until(() -> !parent.isAlive() && !child.isAlive());
     }
 
     @Test
@@ -102,7 +102,7 @@ class CommandCheckTest {
 
         assertThat(check("leave-child-behind", pid.toString()))
                 .isEqualTo(new Observation(HealthLevel.HEALTHY, "left a child behind"));
-        await().atMost(PATIENCE).until(() -> Files.exists(pid));
+        await().atMost(TIMEOUT).until(() -> Files.exists(pid));
     }
 
     private static Observation check(String... arguments) throws InterruptedException {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ProbesTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration INTERVAL = Duration.ofMillis(20);
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
     private static final NodeId NODE = new NodeId("node1");
@@ -53,12 +53,11 @@ class ProbesTest {
     void verdictFollowsTheChecksAndTheListenerIsToldOnceForEachChange() {
         try (Probes probes = probes(() -> {}, probe("mem", MEMORY))) {
             probes.start();
-            await().atMost(PATIENCE)
-                    .until(() -> status(probes, "mem").evidence().contains("50B of 100B"));
+            await().atMost(TIMEOUT).until(() -> status(probes, "mem").evidence().contains("50B of 100B"));
             memory.set(new Memory(1, 100));
-            await().atMost(PATIENCE).until(() -> status(probes, "mem").level() == HealthLevel.CRITICAL);
+            await().atMost(TIMEOUT).until(() -> status(probes, "mem").level() == HealthLevel.CRITICAL);
             memory.set(new Memory(50, 100));
-            await().atMost(PATIENCE).until(() -> status(probes, "mem").level() == HealthLevel.HEALTHY);
+            await().atMost(TIMEOUT).until(() -> status(probes, "mem").level() == HealthLevel.HEALTHY);
         }
         assertThat(changes).containsExactly("mem HEALTHY->CRITICAL", "mem CRITICAL->HEALTHY");
     }
@@ -77,18 +76,18 @@ class ProbesTest {
                 impatient("hv", HYPERVISOR),
                 probe("mem", MEMORY))) {
             probes.start();
-            await().atMost(PATIENCE).until(() -> status(probes, "hv").level() == HealthLevel.CRITICAL);
+            await().atMost(TIMEOUT).until(() -> status(probes, "hv").level() == HealthLevel.CRITICAL);
             assertThat(status(probes, "hv").evidence()).contains("no answer");
-            await().atMost(PATIENCE).until(() -> interrupted.get() >= 3);
+            await().atMost(TIMEOUT).until(() -> interrupted.get() >= 3);
 
             memory.set(new Memory(1, 100));
 
-            await().atMost(PATIENCE).until(() -> status(probes, "mem").level() == HealthLevel.CRITICAL);
+            await().atMost(TIMEOUT).until(() -> status(probes, "mem").level() == HealthLevel.CRITICAL);
         }
     }
 
     @Test
-    void checkThatCannotBeInterruptedIsNotBegunTwiceAndRecoversWhenItReturns() {
+    void aHungCheckIsNotStartedTwiceAndRecovers() {
         CountDownLatch release = new CountDownLatch(1);
         AtomicInteger begun = new AtomicInteger();
         try (Probes probes = probes(
@@ -98,12 +97,12 @@ class ProbesTest {
                 },
                 impatient("hv", HYPERVISOR))) {
             probes.start();
-            await().atMost(PATIENCE).until(() -> status(probes, "hv").evidence().startsWith("still no answer"));
+            await().atMost(TIMEOUT).until(() -> status(probes, "hv").evidence().startsWith("still no answer"));
             assertThat(begun).hasValue(1);
 
             release.countDown();
 
-            await().atMost(PATIENCE).until(() -> status(probes, "hv").level() == HealthLevel.HEALTHY);
+            await().atMost(TIMEOUT).until(() -> status(probes, "hv").level() == HealthLevel.HEALTHY);
         }
     }
 
@@ -115,24 +114,24 @@ class ProbesTest {
                 },
                 probe("hv", HYPERVISOR))) {
             probes.start();
-            await().atMost(PATIENCE).until(() -> status(probes, "hv").level() == HealthLevel.CRITICAL);
+            await().atMost(TIMEOUT).until(() -> status(probes, "hv").level() == HealthLevel.CRITICAL);
             assertThat(status(probes, "hv").evidence()).isEqualTo("the hypervisor does not answer: no connection");
         }
     }
 
     @Test
-    void sideOfTheHostIsAsBadAsItsWorstFindingAndNoWorseThanItsProbeMaySay() {
+    void aProbeReportsItsWorstFindingUpToItsLimit() {
         Check settings = new Check.Host(HostAspect.SETTINGS, HealthLevel.WARNING);
         Check switches = new Check.Host(HostAspect.SWITCHES, HealthLevel.CRITICAL);
         host.set(aspect -> List.of(
                 new HostFinding(HealthLevel.HEALTHY, "put right"), new HostFinding(HealthLevel.CRITICAL, "is gone")));
         try (Probes probes = probes(() -> {}, probe("settings", settings), probe("switches", switches))) {
             probes.start();
-            await().atMost(PATIENCE).until(() -> status(probes, "switches").level() == HealthLevel.CRITICAL);
-            await().atMost(PATIENCE).until(() -> status(probes, "settings").level() == HealthLevel.WARNING);
+            await().atMost(TIMEOUT).until(() -> status(probes, "switches").level() == HealthLevel.CRITICAL);
+            await().atMost(TIMEOUT).until(() -> status(probes, "settings").level() == HealthLevel.WARNING);
             assertThat(status(probes, "settings").evidence()).isEqualTo("2 findings: is gone; put right");
             host.set(aspect -> List.of());
-            await().atMost(PATIENCE).until(() -> status(probes, "settings").level() == HealthLevel.HEALTHY);
+            await().atMost(TIMEOUT).until(() -> status(probes, "settings").level() == HealthLevel.HEALTHY);
             assertThat(status(probes, "settings").evidence()).isEqualTo("the host is set up as configured");
         }
     }
@@ -146,17 +145,17 @@ class ProbesTest {
         });
         try (Probes probes = probes(() -> {}, impatient("switches", switches))) {
             probes.start();
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> status(probes, "switches").evidence().contains("no connection"));
             host.set(aspect -> {
                 awaitUninterruptibly(release);
                 return List.of();
             });
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> status(probes, "switches").evidence().startsWith("still no answer"));
             release.countDown();
             host.set(aspect -> List.of());
-            await().atMost(PATIENCE).until(() -> status(probes, "switches").level() == HealthLevel.HEALTHY);
+            await().atMost(TIMEOUT).until(() -> status(probes, "switches").level() == HealthLevel.HEALTHY);
         }
         assertThat(changes).startsWith("switches HEALTHY->WARNING").noneMatch(each -> each.contains("CRITICAL"));
     }
@@ -166,7 +165,7 @@ class ProbesTest {
         Check gone = new Check.Disk(folder.resolve("gone"), 0.1, 0.05, HealthLevel.WARNING);
         try (Probes probes = probes(() -> {}, probe("folder-1", gone))) {
             probes.start();
-            await().atMost(PATIENCE).until(() -> status(probes, "folder-1").level() == HealthLevel.WARNING);
+            await().atMost(TIMEOUT).until(() -> status(probes, "folder-1").level() == HealthLevel.WARNING);
             assertThat(status(probes, "folder-1").evidence()).contains("there is no such folder");
         }
         assertThat(changes).containsExactly("folder-1 HEALTHY->WARNING");
@@ -188,9 +187,9 @@ class ProbesTest {
                 })) {
             probes.start();
             memory.set(new Memory(1, 100));
-            await().atMost(PATIENCE).until(() -> told.get() == 1);
+            await().atMost(TIMEOUT).until(() -> told.get() == 1);
             memory.set(new Memory(50, 100));
-            await().atMost(PATIENCE).until(() -> told.get() == 2);
+            await().atMost(TIMEOUT).until(() -> told.get() == 2);
         }
     }
 
@@ -199,12 +198,12 @@ class ProbesTest {
         AtomicInteger checks = new AtomicInteger();
         Probes probes = probes(checks::incrementAndGet, probe("hv", HYPERVISOR));
         probes.start();
-        await().atMost(PATIENCE).until(() -> checks.get() > 1);
+        await().atMost(TIMEOUT).until(() -> checks.get() > 1);
 
         probes.close();
 
         int atEnd = checks.get();
-        await().during(INTERVAL.multipliedBy(5)).atMost(PATIENCE).until(() -> checks.get() == atEnd);
+        await().during(INTERVAL.multipliedBy(5)).atMost(TIMEOUT).until(() -> checks.get() == atEnd);
     }
 
     @Test
@@ -217,9 +216,9 @@ class ProbesTest {
                 new ProbeConfig("raid", command, Duration.ofHours(1), longEnoughToStart, 1, 1, Duration.ZERO);
         try (Probes probes = probes(() -> {}, probe)) {
             probes.start();
-            await().atMost(PATIENCE).until(() -> status(probes, "raid").level() == HealthLevel.CRITICAL);
+            await().atMost(TIMEOUT).until(() -> status(probes, "raid").level() == HealthLevel.CRITICAL);
             assertThat(status(probes, "raid").evidence()).isEqualTo("no answer within 5s");
-            await().atMost(PATIENCE).until(() -> ended(pid));
+            await().atMost(TIMEOUT).until(() -> ended(pid));
         }
     }
 
@@ -255,7 +254,7 @@ class ProbesTest {
     }
 
     private static ProbeConfig probe(String name, Check check) {
-        return new ProbeConfig(name, check, INTERVAL, PATIENCE, 1, 1, Duration.ZERO);
+        return new ProbeConfig(name, check, INTERVAL, TIMEOUT, 1, 1, Duration.ZERO);
     }
 
     private static ProbeConfig impatient(String name, Check check) {

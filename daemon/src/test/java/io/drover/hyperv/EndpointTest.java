@@ -32,7 +32,7 @@ class EndpointTest {
     }
 
     @Test
-    void ofVeryManyAddressesTheFirstAreEnough() {
+    void onlyTheFirstOfVeryManyAddressesAreUsed() {
         List<String> many = IntStream.range(1, 40).mapToObj(i -> "192.0.2." + i).toList();
         assertThat(again(Endpoint.of("hv2", many)).addresses()).isEqualTo(many.subList(0, 16));
     }

@@ -41,13 +41,13 @@ class ExpectedRegistrationsTest {
     }
 
     @Test
-    void whatNobodyTellsOfIsImportedWhateverIsPlanned() {
+    void anUnannouncedRegistrationIsImportedAtOnce() {
         isPlanned = true;
         imports();
     }
 
     @Test
-    void whatDoesNotBeginToComeIsImportedAfterAWhile() {
+    void aRegistrationThatDoesNotArriveIsImportedAfterAWhile() {
         expected.expect(VM);
         pass(ExpectedRegistrations.BEGINNING.minus(SECOND));
         staysAway();

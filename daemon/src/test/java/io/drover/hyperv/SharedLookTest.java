@@ -21,7 +21,7 @@ class SharedLookTest {
     private final AtomicInteger looks = new AtomicInteger();
 
     @Test
-    void whoeverAsksWhileALookIsUnderWaySharesTheNextOne() throws Exception {
+    void callersDuringAPollShareTheNextOne() throws Exception {
         CountDownLatch isUnderWay = new CountDownLatch(1);
         CountDownLatch mayEnd = new CountDownLatch(1);
         SharedLook shared = new SharedLook(() -> {

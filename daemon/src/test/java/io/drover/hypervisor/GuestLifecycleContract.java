@@ -145,7 +145,7 @@ public abstract class GuestLifecycleContract extends HypervisorFixture {
     }
 
     @Test
-    void callThatHangsDoesNothingToAGuestThatIsStartedAnew() {
+    void callThatHangsDoesNothingToAGuestThatIsRestarted() {
         started();
         hang(A, VM);
         var unusedFailure =

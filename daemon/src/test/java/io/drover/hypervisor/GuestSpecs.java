@@ -25,26 +25,6 @@ public final class GuestSpecs {
     }
 
     private static VmSpec with(VmSpec plain, List<DiskSpec> disks, List<String> networks, String bootImage) {
-        return new VmSpec(
-                plain.id(),
-                plain.memory(),
-                plain.cpus(),
-                disks,
-                networks,
-                plain.priority(),
-                plain.preferredOwners(),
-                plain.possibleOwners(),
-                plain.liveMigratable(),
-                plain.failback(),
-                plain.maxRestarts(),
-                plain.maxRelocates(),
-                bootImage,
-                plain.hypervisorId(),
-                plain.definition(),
-                plain.restartAfterShutdown(),
-                plain.isResizePending(),
-                plain.startAfter(),
-                plain.readyAfter(),
-                plain.machine());
+        return plain.withDisks(disks).withNetworks(networks).withBootImage(bootImage);
     }
 }

@@ -100,7 +100,7 @@ class TakeoverTimesTest {
     }
 
     @Test
-    void whatBeganBeforeThisLeadershipIsNotMeasured() {
+    void aFailoverThatBeganUnderAnotherCoordinatorIsNotMeasured() {
         Phase.Placed before = new Phase.Placed(LOST, 1);
         look(3, FencingState.FENCING, before, false);
         look(5, FencingState.FENCED, before, false);
@@ -110,7 +110,7 @@ class TakeoverTimesTest {
     }
 
     @Test
-    void nodeThatJoinsAnewInsteadIsDetectedAndNothingElse() {
+    void aNodeThatRejoinsCountsOnlyAsDetected() {
         Phase.Placed before = new Phase.Placed(LOST, 1);
         look(1, FencingState.CLEAR, before, false);
         look(2, FencingState.FENCING, before, false);

@@ -99,7 +99,7 @@ class DepartureTest {
     }
 
     @Test
-    void nodeThatIsBeingFencedOrHasJoinedAnewIsNot() {
+    void nodeThatIsBeingFencedOrHasRejoinedIsNot() {
         records.put(RecordKey.of(SELF), JOINED.joined());
         assertThat(departure.leave(INCARNATION)).isCompletedWithValue(false);
         assertThat(fencing()).isEqualTo(FencingState.CLEAR);

@@ -69,7 +69,7 @@ public final class MemoryRecords implements RecordStore {
     }
 
     /** These records are there, and of a later version of Drover, which nobody here can read. */
-    public void setForeign(Predicate<String> paths) {
+    public void setUnmanaged(Predicate<String> paths) {
         foreign = paths;
     }
 

@@ -75,21 +75,21 @@ class NodeTest {
     @TempDir
     private Path folder;
 
-    private LocalVoter desk;
+    private LocalVoter localVoter;
     private Node node;
 
     @BeforeEach
     void join() throws IOException {
         records.put(RecordKey.VOTERS, VOTERS);
         TestDisk disk = new TestDisk();
-        desk = new LocalVoter(SELF, LeaseTerms.DEFAULTS, disk.voter(), disk, loop::nanos);
-        assertThat(desk.open()).isCompleted();
-        assertThat(desk.announce(VOTERS, Map.of(), 1)).isCompleted();
-        VoterAccess access = new VoterAccess(SELF, desk, new Alone(), Map.of());
+        localVoter = new LocalVoter(SELF, LeaseTerms.DEFAULTS, disk.voter(), disk, loop::nanos);
+        assertThat(localVoter.open()).isCompleted();
+        assertThat(localVoter.announce(VOTERS, Map.of(), 1)).isCompleted();
+        VoterAccess access = new VoterAccess(SELF, localVoter, new Alone(), Map.of());
         NodeObserver observer = new NodeObserver() {};
         LeaseKeeper keeper = new LeaseKeeper(
                 loop,
-                desk,
+                localVoter,
                 access,
                 DeadlineFile.open(folder.resolve("deadlines"), new BootMark(5L << 40)),
                 disk,
@@ -112,7 +112,7 @@ class NodeTest {
                         new Alone(),
                         log,
                         observer),
-                new LeaseParts(desk, access, keeper, disk),
+                new LeaseParts(localVoter, access, keeper, disk),
                 view -> List.of(),
                 List::of,
                 why -> {
@@ -166,8 +166,8 @@ class NodeTest {
     }
 
     @Test
-    void nodeWhoseIncarnationsAreAllRevokedJoinsAnewEverMoreRarely() {
-        assertThat(desk.revoke(SELF, 1_000_000, 1)).isCompleted();
+    void aNodeThatIsAlwaysRevokedRejoinsWithBackOff() {
+        assertThat(localVoter.revoke(SELF, 1_000_000, 1)).isCompleted();
 
         loop.pass(Duration.ofSeconds(1));
         assertThat(node.incarnation()).as("the first time at once").isGreaterThan(1);
@@ -229,7 +229,7 @@ class NodeTest {
     }
 
     @Test
-    void guestIsReportedByItsAliasWhileTheCoordinatorMayBeTooOldForItsName() {
+    void aGuestIsReportedByItsAliasToAnOlderCoordinator() {
         NodeId other = new NodeId("b");
         VmId guest = new VmId("SQL Server 01");
         guests.add(new GuestStatus(guest, GuestState.RUNNING, MEMORY, false, ""));

@@ -32,7 +32,7 @@ class MigrationDeathsTest extends TwoAgents {
     }
 
     @Test
-    void whenTheTargetDiesAfterTheHandOverTheSourceWaitsForItsNoteAndLetsAnOldMemoryGo() {
+    void theSourceDropsItsCopyIfTheTargetDiesAfterTheHandOver() {
         hosts.hold(FakeHosts.Gate.DEPARTED);
         begin();
         awaitAt(FakeHosts.Gate.DEPARTED);
@@ -88,7 +88,7 @@ class MigrationDeathsTest extends TwoAgents {
     /** During the copy, or with a complete guest at the target. */
     @ParameterizedTest
     @EnumSource(names = {"COPY", "DEPARTED"})
-    void whenTheSourceDiesBeforeTheHandOverTheTargetDiscardsAndTheNextProcessTakesBack(FakeHosts.Gate at) {
+    void theNextAgentTakesTheGuestBackIfTheSourceDiesBeforeTheHandOver(FakeHosts.Gate at) {
         hosts.hold(at);
         begin();
         awaitAt(at);

@@ -6,9 +6,8 @@ import io.drover.coordination.RecordKey;
 import io.drover.engine.migration.RefusalCause;
 import io.drover.hypervisor.HostFacts;
 import io.drover.model.ClusterSettings;
-import io.drover.model.FailoverPolicy;
+import io.drover.model.ClusterSettingsBuilder;
 import io.drover.model.GuestState;
-import io.drover.model.LeaseTerms;
 import io.drover.model.MigrationResult;
 import io.drover.model.Phase;
 import io.drover.model.VmId;
@@ -85,7 +84,7 @@ class MigrationsTest extends TwoAgents {
     }
 
     @Test
-    void whatTheSourcesHypervisorHasPreparedAtTheTargetIsFittedThereBeforeTheGuestComes() {
+    void aPlannedVmIsAdaptedAtTheTargetBeforeTheGuestArrives() {
         a.host.isPreparing = true;
         begin();
         settled(a, b);
@@ -144,19 +143,10 @@ class MigrationsTest extends TwoAgents {
     }
 
     private void fillSlots() {
-        b.settings = new ClusterSettings(
-                1,
-                8,
-                3,
-                Duration.ofSeconds(1),
-                Duration.ofDays(7),
-                0,
-                Duration.ofMillis(100),
-                Duration.ofMinutes(30),
-                Duration.ofMinutes(2),
-                LeaseTerms.DEFAULTS,
-                FailoverPolicy.DEFAULTS,
-                List.of());
+        b.settings = ClusterSettingsBuilder.builder(ClusterSettings.DEFAULTS)
+                .migrationsPerNode(1)
+                .downtimeLimit(Duration.ofMillis(100))
+                .build();
         VmSpec other = VmSpec.of(new VmId("other"), MEMORY);
         hosts.host(A).put(other.id(), GuestState.RUNNING);
         hosts.hold(FakeHosts.Gate.COPY);
@@ -251,19 +241,10 @@ class MigrationsTest extends TwoAgents {
 
     @Test
     void aCopyThatDoesNotConvergeIsEndedAndSaysWithWhichFigures() {
-        a.settings = new ClusterSettings(
-                2,
-                8,
-                3,
-                Duration.ofSeconds(1),
-                Duration.ofDays(7),
-                0,
-                Duration.ofMillis(100),
-                Duration.ofMillis(300),
-                Duration.ofMinutes(2),
-                LeaseTerms.DEFAULTS,
-                FailoverPolicy.DEFAULTS,
-                List.of());
+        a.settings = ClusterSettingsBuilder.builder(ClusterSettings.DEFAULTS)
+                .downtimeLimit(Duration.ofMillis(100))
+                .migrationTimeout(Duration.ofMillis(300))
+                .build();
         hosts.hold(FakeHosts.Gate.COPY);
         begin();
         settled(a, b);

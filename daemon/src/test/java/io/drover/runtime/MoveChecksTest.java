@@ -71,7 +71,7 @@ class MoveChecksTest extends TwoAgents {
     }
 
     @Test
-    void theSourceAsksTheTargetAndThenItsOwnHypervisorWithTheWordsOfTheMove() {
+    void theSourceAsksTheTargetAndThenItsOwnHypervisor() {
         StoragePlan plan = new StoragePlan("/new", new TreeMap<>());
         assertThat(ask("b", plan)).isEmpty();
         assertThat(a.host.checked).singleElement().satisfies(asked -> {
@@ -171,7 +171,7 @@ class MoveChecksTest extends TwoAgents {
     }
 
     @Test
-    void whatTheSourcesHypervisorSaysOfAGuestIsTakenToTheTargetsAndJudgedThere() {
+    void theTargetJudgesTheSourcesDescriptionOfTheGuest() {
         a.host.objectionsToGoing = List.of(objection("AUTH_DELEGATION"));
         a.host.description = Optional.of("guest 1".getBytes(StandardCharsets.UTF_8));
         assertThat(ask("b", StoragePlan.NONE))
@@ -191,7 +191,7 @@ class MoveChecksTest extends TwoAgents {
     }
 
     @Test
-    void aVmThatHasNoRecordIsNotFoundAndAQuestionThatMakesNoSenseIsRefused() {
+    void anUnknownVmAndAnInvalidRequestAreRefused() {
         CheckMigrationRequest unknown = CheckMigrationRequest.newBuilder()
                 .setVm("nobody")
                 .setTarget("b")

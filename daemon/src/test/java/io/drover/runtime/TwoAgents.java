@@ -60,22 +60,9 @@ abstract class TwoAgents {
     }
 
     static VmSpec spec() {
-        VmSpec plain = VmSpec.of(VM, MEMORY);
-        return new VmSpec(
-                VM,
-                MEMORY,
-                1,
-                List.of(new DiskSpec("/disks/vm1", "raw")),
-                List.of("lan"),
-                plain.priority(),
-                List.of(),
-                List.of(),
-                true,
-                plain.failback(),
-                3,
-                3,
-                "",
-                "");
+        return VmSpec.of(VM, MEMORY)
+                .withDisks(List.of(new DiskSpec("/disks/vm1", "raw")))
+                .withNetworks(List.of("lan"));
     }
 
     final Versioned<VmRecord> put(VmRecord record) {

@@ -29,7 +29,7 @@ class ChannelsTest {
     private static final int ATTEMPTS = 7;
 
     @Test
-    void whoeverAsksForAChannelDoesNotWaitThroughItsPauses() throws IOException {
+    void askingForAChannelSkipsItsBackOff() throws IOException {
         AtomicInteger attempts = new AtomicInteger();
         try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 Channels channels = new Channels()) {

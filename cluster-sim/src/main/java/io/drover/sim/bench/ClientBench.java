@@ -1,7 +1,7 @@
 package io.drover.sim.bench;
 
 import io.drover.cli.shell.Durations;
-import io.drover.coordination.codec.Times;
+import io.drover.platform.messages.Times;
 import io.drover.sim.client.DatabaseClient;
 import io.drover.sim.lab.DatabaseLab;
 import io.drover.sim.lab.LabSetup;
@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
                         + " its database: the client's longest silence around each move. Needs root.",
         mixinStandardHelpOptions = true)
 final class ClientBench extends Bench {
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     /** The client runs for this long before and after a move. An emulated guest is slow for a while after each. */
     private static final Duration MARGIN = Duration.ofSeconds(1);
@@ -95,12 +95,12 @@ final class ClientBench extends Bench {
     private void measure(Mover mover, int run, RawFile figures)
             throws IOException, InterruptedException, TimeoutException {
         try (DatabaseClient client = DatabaseClient.start(mover.database, pace)) {
-            client.awaitAnswerAfter(System.nanoTime(), PATIENCE);
+            client.awaitAnswerAfter(System.nanoTime(), TIMEOUT);
             long connected = System.nanoTime();
-            client.awaitAnswerAfter(connected + MARGIN.toNanos(), PATIENCE);
+            client.awaitAnswerAfter(connected + MARGIN.toNanos(), TIMEOUT);
             long began = System.nanoTime();
             double blackout = mover.move.make();
-            client.awaitAnswerAfter(System.nanoTime() + MARGIN.toNanos(), PATIENCE);
+            client.awaitAnswerAfter(System.nanoTime() + MARGIN.toNanos(), TIMEOUT);
             double silence = client.longestSilence(began, System.nanoTime()).toNanos() / 1e6;
             double quiet = client.longestSilence(connected + MARGIN.toNanos() / 2, began)
                             .toNanos()

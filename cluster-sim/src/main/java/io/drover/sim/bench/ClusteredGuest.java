@@ -1,6 +1,6 @@
 package io.drover.sim.bench;
 
-import io.drover.coordination.codec.Times;
+import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Disk;
 import io.drover.proto.v1.FailbackMode;
 import io.drover.proto.v1.GetStatusResponse;

@@ -10,11 +10,11 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures how long a person waits for the status. */
+/** Measures how long a person waits for a command. */
 @Command(
         name = "command",
         description =
-                "Time of 'drover status' from start to exit, beside a Java hello world. They take turns, and every run counts.",
+                "Time of 'drover vm list' and 'drover status' from start to exit, beside a Java hello world. They take turns, and every run counts.",
         mixinStandardHelpOptions = true)
 final class CommandBench extends Bench {
     @Option(names = "--runs", defaultValue = "30", description = "Runs of each. Default: 30.")
@@ -40,8 +40,7 @@ final class CommandBench extends Bench {
         try (BenchCluster cluster = BenchCluster.up(program(), folder, 3, "sim", 6, options)) {
             Map<String, ProcessBuilder> commands = new LinkedHashMap<>();
             commands.put("hello", hello(folder));
-            commands.put("status", cluster.command("status"));
-            // Any option takes the ordinary way.
+            commands.put("vm list", cluster.command("vm", "list"));
             commands.put("status -o table", cluster.command("status", "-o", "table"));
             Map<String, Sample> samples = new LinkedHashMap<>();
             for (int run = 0; run < runs; run++) {

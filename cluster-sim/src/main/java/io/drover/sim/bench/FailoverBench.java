@@ -2,7 +2,7 @@ package io.drover.sim.bench;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Timestamp;
-import io.drover.coordination.codec.Times;
+import io.drover.platform.messages.Times;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.FailbackMode;

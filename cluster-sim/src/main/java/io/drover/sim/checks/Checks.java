@@ -2,7 +2,6 @@ package io.drover.sim.checks;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.sim.kernel.Journal;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.Truth;
@@ -74,9 +73,7 @@ public final class Checks implements Truth, Ensemble.Observer {
 
     /** Returns the first violation as one line, or empty if there is none. */
     public Optional<String> first() {
-        return violations.stream()
-                .findFirst()
-                .map(first -> first.invariant() + " at " + Journal.seconds(first.atNanos()) + ": " + first.text());
+        return violations.stream().findFirst().map(Violation::toString);
     }
 
     @Override

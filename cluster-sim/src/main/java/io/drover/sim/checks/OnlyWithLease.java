@@ -101,7 +101,7 @@ final class OnlyWithLease extends Invariant {
      */
     private boolean isEarly(Machine machine, long now) {
         Long renewed = renewedAt.get(machine.id());
-        return machine.hypervisor().calls().isSlowToLetGo()
+        return machine.hypervisor().calls().isSlowToStop()
                 && renewed != null
                 && now - renewed <= cluster.terms().duration().toNanos() + killTime;
     }

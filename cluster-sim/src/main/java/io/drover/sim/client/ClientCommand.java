@@ -39,7 +39,7 @@ public final class ClientCommand implements Callable<Integer> {
             paramLabel = "SECONDS",
             defaultValue = "300",
             description = "How long to wait for the guest. Default: ${DEFAULT-VALUE}.")
-    private int patienceSeconds;
+    private int timeoutSeconds;
 
     @CommandLine.Spec
     @SuppressWarnings("NullAway.Init") // picocli sets it
@@ -50,10 +50,10 @@ public final class ClientCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException, TimeoutException {
-        if (patienceSeconds < 1) {
+        if (timeoutSeconds < 1) {
             throw new CommandLine.ParameterException(spec.commandLine(), "--patience must be at least 1 second");
         }
-        Duration patience = Duration.ofSeconds(patienceSeconds);
+        Duration timeout = Duration.ofSeconds(timeoutSeconds);
         BufferedReader questions = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         PrintWriter out = spec.commandLine().getOut();
         try (DatabaseClient client = DatabaseClient.start(new InetSocketAddress(address, DatabaseClient.PORT))) {
@@ -64,16 +64,16 @@ public final class ClientCommand implements Callable<Integer> {
                 switch (question.strip()) {
                     case "report" -> {
                         for (int i = 0; i < WRITES_BEFORE_REPORT; i++) {
-                            client.awaitAnswerAfter(System.nanoTime(), patience);
+                            client.awaitAnswerAfter(System.nanoTime(), timeout);
                         }
                         DatabaseClient.Tally now = client.tally();
                         answer = report(client.longestSilence(since, System.nanoTime()), before, now);
                         before = now;
                     }
                     case "check" -> {
-                        answer = verdict(GuestChecks.ask(new InetSocketAddress(address, GuestChecks.PORT), patience));
+                        answer = verdict(GuestChecks.ask(new InetSocketAddress(address, GuestChecks.PORT), timeout));
                         // The check holds writes up, and that silence is not to count in the next report.
-                        client.awaitAnswerAfter(System.nanoTime(), patience);
+                        client.awaitAnswerAfter(System.nanoTime(), timeout);
                     }
                     default -> throw new IOException("unknown question '" + question + "' (expected: report or check)");
                 }

@@ -30,8 +30,8 @@ public final class DatabaseClient implements AutoCloseable {
 
     private static final Duration SUSPICIOUS_SILENCE = Duration.ofSeconds(1);
     private static final Duration RETRY = Duration.ofMillis(50);
-    private static final Duration CONNECT_PATIENCE = Duration.ofMillis(250);
-    private static final Duration GREETING_PATIENCE = Duration.ofSeconds(2);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(250);
+    private static final Duration GREETING_TIMEOUT = Duration.ofSeconds(2);
     private static final int KEPT_ANSWERS = 4_000_000;
 
     /**
@@ -78,16 +78,16 @@ public final class DatabaseClient implements AutoCloseable {
     /**
      * Waits until a write has been acknowledged after a moment.
      *
-     * @throws TimeoutException if none is within {@code patience}
+     * @throws TimeoutException if none is within {@code timeout}
      */
-    public void awaitAnswerAfter(long nanos, Duration patience) throws InterruptedException, TimeoutException {
-        long deadline = System.nanoTime() + patience.toNanos();
+    public void awaitAnswerAfter(long nanos, Duration timeout) throws InterruptedException, TimeoutException {
+        long deadline = System.nanoTime() + timeout.toNanos();
         synchronized (lock) {
             while (!answers.hasAnyAfter(nanos)) {
                 long left = deadline - System.nanoTime();
                 if (left <= 0) {
                     throw new TimeoutException("the database at " + server.getHostString() + ":" + server.getPort()
-                            + " acknowledged no write within " + patience.toMillis() + " ms; last trouble: "
+                            + " acknowledged no write within " + timeout.toMillis() + " ms; last trouble: "
                             + lastTrouble);
                 }
                 TimeUnit.NANOSECONDS.timedWait(lock, left);
@@ -139,7 +139,7 @@ public final class DatabaseClient implements AutoCloseable {
     private void run() {
         while (!isClosed) {
             long before = tally().acknowledged();
-            try (LineConnection connection = LineConnection.open(server, CONNECT_PATIENCE)) {
+            try (LineConnection connection = LineConnection.open(server, CONNECT_TIMEOUT)) {
                 write(connection, processOf(connection));
             } catch (IOException e) {
                 synchronized (lock) {
@@ -165,16 +165,16 @@ public final class DatabaseClient implements AutoCloseable {
     }
 
     private void awaitAnswer(LineConnection connection, String process) throws IOException {
-        Duration patience = SUSPICIOUS_SILENCE;
+        Duration timeout = SUSPICIOUS_SILENCE;
         while (!isClosed) {
             try {
-                take(connection.receive(patience), System.nanoTime());
+                take(connection.receive(timeout), System.nanoTime());
                 return;
             } catch (SocketTimeoutException silence) {
                 if (hasReplaced(process)) {
                     throw new IOException("the server was restarted", silence);
                 }
-                patience = RETRY;
+                timeout = RETRY;
             }
         }
     }
@@ -196,7 +196,7 @@ public final class DatabaseClient implements AutoCloseable {
     }
 
     private boolean hasReplaced(String process) {
-        try (LineConnection side = LineConnection.open(server, CONNECT_PATIENCE)) {
+        try (LineConnection side = LineConnection.open(server, CONNECT_TIMEOUT)) {
             return !processOf(side).equals(process);
         } catch (IOException unreachable) {
             // That proves nothing: the guest may only be paused.
@@ -207,12 +207,12 @@ public final class DatabaseClient implements AutoCloseable {
     /** Returns the name that a Redis process draws for itself when it starts. */
     private static String processOf(LineConnection connection) throws IOException {
         connection.send("INFO server");
-        long left = number('$', connection.receive(GREETING_PATIENCE));
+        long left = number('$', connection.receive(GREETING_TIMEOUT));
         String process = "";
         // The text ends in an empty line. Its length only limits how long that is waited for.
-        for (String line = connection.receive(GREETING_PATIENCE);
+        for (String line = connection.receive(GREETING_TIMEOUT);
                 !line.isEmpty() && left > 0;
-                line = connection.receive(GREETING_PATIENCE)) {
+                line = connection.receive(GREETING_TIMEOUT)) {
             left -= line.length();
             if (line.startsWith("run_id:")) {
                 process = line;

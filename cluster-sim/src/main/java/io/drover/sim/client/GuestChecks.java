@@ -30,14 +30,14 @@ public record GuestChecks(List<String> passed, List<String> damage) {
      * which its database acknowledges no write: do not measure a silence meanwhile. What was found in memory and in
      * the kernel's log is forgotten when the guest restarts.
      *
-     * @param patience how long to wait for the connection, and then for each line
+     * @param timeout how long to wait for the connection, and then for each line
      * @throws IOException if the guest cannot be reached, or its report is not whole
      */
-    public static GuestChecks ask(InetSocketAddress guest, Duration patience) throws IOException {
+    public static GuestChecks ask(InetSocketAddress guest, Duration timeout) throws IOException {
         List<String> passed = new ArrayList<>();
         List<String> damage = new ArrayList<>();
-        try (LineConnection connection = LineConnection.open(guest, patience)) {
-            for (String line = connection.receive(patience); !line.equals("end"); line = connection.receive(patience)) {
+        try (LineConnection connection = LineConnection.open(guest, timeout)) {
+            for (String line = connection.receive(timeout); !line.equals("end"); line = connection.receive(timeout)) {
                 if (passed.size() + damage.size() == MOST_CHECKS) {
                     throw new IOException("the report has more than " + MOST_CHECKS + " lines");
                 }

@@ -25,11 +25,11 @@ final class LineConnection implements Closeable {
         this.input = new BufferedInputStream(socket.getInputStream());
     }
 
-    static LineConnection open(InetSocketAddress server, Duration patience) throws IOException {
+    static LineConnection open(InetSocketAddress server, Duration timeout) throws IOException {
         Socket socket = new Socket(Proxy.NO_PROXY);
         try {
             socket.setTcpNoDelay(true);
-            socket.connect(server, millis(patience));
+            socket.connect(server, millis(timeout));
             return new LineConnection(socket);
         } catch (IOException e) {
             socket.close();
@@ -46,8 +46,8 @@ final class LineConnection implements Closeable {
      *
      * @throws SocketTimeoutException if nothing arrives for that long; the next call goes on with the same line
      */
-    String receive(Duration patience) throws IOException {
-        socket.setSoTimeout(millis(patience));
+    String receive(Duration timeout) throws IOException {
+        socket.setSoTimeout(millis(timeout));
         for (int next = input.read(); next != '\n'; next = input.read()) {
             if (next < 0) {
                 throw new EOFException("the other side closed the connection");
@@ -68,7 +68,7 @@ final class LineConnection implements Closeable {
     }
 
     /** To a socket, zero means for ever. */
-    private static int millis(Duration patience) {
-        return (int) Math.max(1, Math.min(Integer.MAX_VALUE, patience.toMillis()));
+    private static int millis(Duration timeout) {
+        return (int) Math.max(1, Math.min(Integer.MAX_VALUE, timeout.toMillis()));
     }
 }

@@ -71,7 +71,7 @@ final class Acts {
             case ONE_WAY -> oneWay(node, at);
             case STORE_LINK -> chance.pair(at, new Act.StoreLink(node, false), new Act.StoreLink(node, true));
             case HANG_CALL -> List.of(at(at, new Act.HangNextCall(node, Duration.ofNanos(chance.length()))));
-            case SLOW_TO_LET_GO -> List.of(at(at, slowToLetGo(node)));
+            case SLOW_TO_STOP -> List.of(at(at, slowToStop(node)));
             case LISTING -> chance.pair(at, lists(node), new Act.ListGuests(node, GuestList.Extent.ALL));
             case GUARD -> List.of(at(at, new Act.LoseGuard(node, dice.chance(0.5))));
             case SLEEP -> chance.pair(at, new Act.Sleep(node, true), new Act.Sleep(node, false));
@@ -192,8 +192,8 @@ final class Acts {
         return new Act.ListGuests(node, dice.chance(0.5) ? GuestList.Extent.SOME : GuestList.Extent.NONE);
     }
 
-    private Act slowToLetGo(NodeId node) {
-        return new Act.SlowToLetGo(
+    private Act slowToStop(NodeId node) {
+        return new Act.SlowToStop(
                 node,
                 Duration.ofNanos(dice.between(50 * MILLI, 3 * SECOND)),
                 Duration.ofNanos(dice.between(200 * MILLI, 3 * SECOND)));

@@ -75,7 +75,7 @@ final class Commands {
         // The operator confirms after checking that the host has no power.
         List<Scenario.Moment> all = new ArrayList<>();
         all.add(at(at, new Act.Power(node, false)));
-        all.add(at(at + dice.between(100 * MILLI, 3 * SECOND), new Act.ConfirmDead(node)));
+        all.add(at(at + dice.between(100 * MILLI, 3 * SECOND), new Act.ConfirmDead(node, false)));
         all.add(at(at + 40 * SECOND, new Act.Power(node, true)));
         return all;
     }
@@ -83,10 +83,10 @@ final class Commands {
     /** Keeps two voters, because the design does not tolerate losing the disk of a sole voter. */
     Act vote(NodeId node, boolean isVoter) {
         if (!isVoter && votersToSpare == 0) {
-            return new Act.Vote(node, true);
+            return new Act.Vote(node, true, false);
         }
         votersToSpare -= isVoter ? 0 : 1;
-        return new Act.Vote(node, isVoter);
+        return new Act.Vote(node, isVoter, false);
     }
 
     /** Picks the source at random, because the VM's location at that time is not known yet. */

@@ -1,13 +1,21 @@
 package io.drover.sim.fuzz;
 
+import io.drover.sim.checks.Violation;
+import io.drover.sim.scenario.Play;
+import io.drover.sim.scenario.Scenario;
 import io.drover.sim.shell.Defects;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Runs histories generated from seeds. */
 public final class Fuzz {
+    /** How many stack frames of an exception are reported. */
+    private static final int FRAMES = 4;
+
     private final OptionalInt nodes;
     private final Profile profile;
     private final Defects defects;
@@ -42,7 +50,12 @@ public final class Fuzz {
 
     /** Runs the history of a seed. */
     public Outcome run(long seed, int journalKept) {
-        return outcome(seed, HistoryRun.of(HistoryGenerator.of(seed, nodes, profile), seed, defects, journalKept));
+        return play(history(seed), defects, journalKept);
+    }
+
+    /** Returns the history of a seed. */
+    public Scenario history(long seed) {
+        return HistoryGenerator.of(seed, nodes, profile);
     }
 
     /**
@@ -51,32 +64,40 @@ public final class Fuzz {
      * @param gap the mean time between troubles
      */
     public static Outcome sparse(long seed, int nodes, int vms, Duration length, Duration gap) {
-        History history = HistoryGenerator.sparse(seed, nodes, vms, length.toNanos(), gap.toNanos());
-        return outcome(seed, HistoryRun.of(history, seed, Defects.NONE, 0));
+        return play(HistoryGenerator.sparse(seed, nodes, vms, length.toNanos(), gap.toNanos()), Defects.NONE, 0);
     }
 
-    private static Outcome outcome(long seed, HistoryRun.Outcome came) {
+    /** Plays a history. An exception is reported like any other violation. */
+    public static Outcome play(Scenario history, Defects defects, int journalKept) {
+        Play play = new Play(history, defects, journalKept);
+        Optional<Violation> first;
+        try {
+            first = play.run().stream().findFirst();
+        } catch (RuntimeException e) {
+            String where = Stream.of(e.getStackTrace())
+                    .filter(frame -> frame.getClassName().startsWith("io.drover."))
+                    .limit(FRAMES)
+                    .map(StackTraceElement::toString)
+                    .collect(Collectors.joining(", "));
+            first = Optional.of(new Violation("no exception", play.now(), e + " in " + where));
+        }
         return new Outcome(
-                seed, came.failure(), came.invariant(), came.virtualNanos(), came.fingerprint(), came.journal());
+                history.seed(),
+                first.map(Violation::toString),
+                first.map(Violation::invariant).orElse(""),
+                play.now(),
+                play.journal().fingerprint(),
+                play.journal().lines());
     }
 
     /**
-     * Removes parts of a history to find the smallest one that still violates the same invariant.
+     * Removes parts of a seed's history to find the smallest one that still violates the same invariant.
      *
      * @param trials the maximum number of attempts
      */
-    public Shrunk shrink(long seed, int trials) {
-        return Shrinker.shrink(HistoryGenerator.of(seed, nodes, profile), seed, defects, trials);
+    public Scenario shrink(long seed, int trials) {
+        return Shrinker.shrink(history(seed), defects, trials);
     }
-
-    /**
-     * A shrunk history.
-     *
-     * @param failure the violation
-     * @param lines a description of the history
-     * @param journal everything that happened
-     */
-    public record Shrunk(String failure, List<String> lines, List<String> journal) {}
 
     /** Returns the command that reproduces a seed. */
     public String command(long seed) {

@@ -9,8 +9,10 @@ import io.drover.model.NodeId;
 import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
+import io.drover.model.text.Words;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.scenario.Act;
+import io.drover.sim.scenario.Expectations;
 import io.drover.sim.scenario.Scenario;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.world.FaultRates;
@@ -33,6 +35,7 @@ final class HistoryGenerator {
     private static final int MOST_NODES = 9;
     private static final int DRIFT_PPM = 400;
 
+    private final long seed;
     private final Dice dice;
     private final Profile profile;
     private final List<NodeId> nodes = new ArrayList<>();
@@ -41,6 +44,7 @@ final class HistoryGenerator {
 
     private HistoryGenerator(long seed, Profile profile) {
         this.dice = new Dice(seed).of("history " + profile);
+        this.seed = seed;
         this.profile = profile;
     }
 
@@ -49,7 +53,7 @@ final class HistoryGenerator {
      *
      * @param count the node count, or empty to let the seed choose
      */
-    static History of(long seed, OptionalInt count, Profile profile) {
+    static Scenario of(long seed, OptionalInt count, Profile profile) {
         return new HistoryGenerator(seed, profile).history(count);
     }
 
@@ -58,11 +62,11 @@ final class HistoryGenerator {
      *
      * @param gap the mean time between troubles, in virtual nanoseconds
      */
-    static History sparse(long seed, int nodes, int vms, long length, long gap) {
+    static Scenario sparse(long seed, int nodes, int vms, long length, long gap) {
         return new HistoryGenerator(seed, Profile.SWARM).sparse(nodes, vms, length, gap);
     }
 
-    private History sparse(int nodeCount, int vmCount, long length, long gap) {
+    private Scenario sparse(int nodeCount, int vmCount, long length, long gap) {
         ClusterPlan plan = plan(nodeCount, vmCount);
         List<Trouble> momentary = profile.troubles().stream()
                 .filter(HistoryGenerator::isMomentary)
@@ -74,10 +78,10 @@ final class HistoryGenerator {
         for (long at = dice.between(0, 2 * gap); at < length; at += dice.between(0, 2 * gap)) {
             moments.addAll(acts.of(momentary.get(dice.below(momentary.size())), at));
         }
-        return new History(plan, FaultRates.FAIR, List.of(), moments, length);
+        return history(plan, FaultRates.FAIR, moments, length);
     }
 
-    private History history(OptionalInt count) {
+    private Scenario history(OptionalInt count) {
         Set<Trouble> on = switchedOn();
         ClusterPlan plan = plan(count.orElseGet(() -> (int) dice.between(FEWEST_NODES, MOST_NODES)));
         long end = dice.between(40, 240) * SECOND;
@@ -101,12 +105,27 @@ final class HistoryGenerator {
         Dice crowding = dice.of("crowding");
         ClusterPlan sized = crowding.chance(0.2) ? Crowding.of(plan, crowding) : plan;
         Duration replaceAfter = Duration.ofSeconds(dice.of("servers").between(1, 30));
-        return new History(
+        return history(
                 profile == Profile.REPLACEMENTS ? sized.replacingServersAfter(replaceAfter) : sized,
                 faultRates(on),
-                guestFaults,
                 moments,
                 end + dice.between(0, 60) * SECOND);
+    }
+
+    private Scenario history(ClusterPlan plan, FaultRates rates, List<Scenario.Moment> moments, long repairNanos) {
+        Duration repairAt = Duration.ofNanos(repairNanos);
+        return new Scenario(
+                "seed " + seed + " of " + Words.of(profile),
+                seed,
+                plan,
+                rates,
+                guestFaults,
+                moments.stream()
+                        .filter(moment -> moment.at().compareTo(repairAt) < 0)
+                        .toList(),
+                Optional.of(repairAt),
+                repairAt.plus(Scenario.RECOVERY),
+                Expectations.NONE);
     }
 
     private static Scenario.Moment withStorage(Scenario.Moment moment) {
@@ -166,23 +185,10 @@ final class HistoryGenerator {
     }
 
     private VmSpec spec(VmId vm) {
-        VmSpec usual = VmSpec.of(vm, 4 * GIB);
         // Limits are tested elsewhere. Here, giving up on a VM would hide whether it could have run.
-        return new VmSpec(
-                vm,
-                dice.between(1, 4) * GIB,
-                usual.cpus(),
-                List.of(),
-                List.of(),
-                usual.priority(),
-                List.of(),
-                List.of(),
-                dice.chance(0.9),
-                usual.failback(),
-                15,
-                15,
-                "",
-                "");
+        return VmSpec.of(vm, dice.between(1, 4) * GIB)
+                .withLiveMigratable(dice.chance(0.9))
+                .withLimits(15, 15);
     }
 
     private ClusterSettings settings() {

@@ -6,6 +6,7 @@ import static io.drover.sim.fuzz.Chance.at;
 
 import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
+import io.drover.model.text.DurationText;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.scenario.Act;
 import io.drover.sim.scenario.Scenario;
@@ -13,6 +14,8 @@ import io.drover.sim.shell.ClusterPlan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Lengthens leases and shortens them again, as administrators do for network maintenance. */
 final class LeaseLengths {
@@ -33,8 +36,8 @@ final class LeaseLengths {
         Duration longer = Duration.ofSeconds(dice.between(4, 30));
         long back = at + dice.between(5 * SECOND, 40 * SECOND);
         List<Scenario.Moment> all = new ArrayList<>();
-        all.add(at(at, new Act.LeaseLength(longer)));
-        all.add(at(back, new Act.LeaseLength(USUAL)));
+        all.add(at(at, lasting(longer)));
+        all.add(at(back, lasting(USUAL)));
         if (dice.chance(0.5)) {
             all.add(at(back + dice.between(0, 5 * SECOND), commands.vote(chance.node(), false)));
             all.add(at(back + dice.between(4 * SECOND, 15 * SECOND), commands.vote(chance.node(), true)));
@@ -53,14 +56,14 @@ final class LeaseLengths {
         others.remove(holder);
         Duration longer = Duration.ofSeconds(dice.between(25, 50));
         List<Scenario.Moment> all = new ArrayList<>();
-        all.add(at(at, new Act.LeaseLength(longer)));
+        all.add(at(at, lasting(longer)));
         for (NodeId voter : others.subList(0, unasked)) {
             all.add(at(at, new Act.Link(holder, voter, false)));
         }
         // Those voters' promises have expired by then.
         long shorter = at + longer.toNanos() + dice.between(SECOND, 5 * SECOND);
         all.add(at(shorter - dice.between(100 * MILLI, SECOND), new Act.StoreLink(holder, false)));
-        all.add(at(shorter, new Act.LeaseLength(USUAL)));
+        all.add(at(shorter, lasting(USUAL)));
         long cut = shorter + dice.between(50 * MILLI, 2 * SECOND);
         NodeId forgetful = others.get(others.size() - 1);
         all.add(at(
@@ -76,5 +79,9 @@ final class LeaseLengths {
                 new Act.Network(holder, true),
                 new Act.StoreLink(holder, true)));
         return all;
+    }
+
+    private static Act lasting(Duration length) {
+        return new Act.Configure(new TreeMap<>(Map.of("lease.duration", DurationText.format(length))));
     }
 }

@@ -40,7 +40,7 @@ final class MembershipChanges {
         boolean isRunning = dice.chance(0.8);
         long back = at + (dice.chance(0.4) ? dice.between(100 * MILLI, 2 * SECOND) : chance.length());
         for (int i = 0; i < 3; i++) {
-            all.add(at(back, new Act.Add(vm, wanted, isRunning)));
+            all.add(at(back, new Act.Add(vm, wanted, isRunning, false)));
             back += dice.between(6 * SECOND, 30 * SECOND);
         }
         return all;
@@ -75,7 +75,7 @@ final class MembershipChanges {
         all.add(at(at + dice.between(0, 5 * SECOND), commands.vote(node, false)));
         long removed = at + dice.between(6 * SECOND, 15 * SECOND);
         for (int i = 0; i < 3; i++) {
-            all.add(at(removed, new Act.RemoveNode(node)));
+            all.add(at(removed, new Act.RemoveNode(node, false)));
             removed += dice.between(3 * SECOND, 10 * SECOND);
         }
         all.add(at(removed, new Act.Power(node, true)));

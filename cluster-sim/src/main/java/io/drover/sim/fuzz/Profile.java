@@ -70,7 +70,7 @@ public enum Profile {
 
     /** Hosts that must self-fence and are slow to do so. */
     RELEASES(EnumSet.of(
-            Trouble.SLOW_TO_LET_GO,
+            Trouble.SLOW_TO_STOP,
             Trouble.FREEZE,
             Trouble.NETWORK,
             Trouble.PARTITION,

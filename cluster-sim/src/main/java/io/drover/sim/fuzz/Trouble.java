@@ -33,7 +33,7 @@ enum Trouble {
     /** A hypervisor call takes effect much later. */
     HANG_CALL,
     /** A host is slow to pause and turn off guests. */
-    SLOW_TO_LET_GO,
+    SLOW_TO_STOP,
     /** A hypervisor fails to list its guests, or lists only some. */
     LISTING,
     /** A host's guard dies, or hangs. */

@@ -1,28 +1,32 @@
 package io.drover.sim.hyperv;
 
+import io.drover.tls.AccessRole;
+import io.drover.tls.CertificateAuthority;
+import io.drover.tls.CertificateSubject;
+import io.drover.tls.CertifiedKey;
+import io.drover.tls.Pem;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.util.ArrayList;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/**
- * Self-signed test certificates from the JDK's keytool: one for all hosts and one for clients. Their password is not
- * secret.
- */
+/** Test certificates from an authority of their own: one for all hosts, and one for clients. */
 final class Certificates {
+
+    /** Not a secret. */
     static final String PASSWORD = "drover-test";
-    private static final String VARIABLE = "DROVER_TEST_STORE";
-    private static final long KEYTOOL_SECONDS = 60;
 
     private final Path folder;
 
@@ -35,11 +39,13 @@ final class Certificates {
         Certificates certificates = new Certificates(folder);
         try {
             Files.createDirectories(folder);
-            if (!Files.exists(certificates.trustOfHosts())) {
+            if (!Files.exists(certificates.trust())) {
                 certificates.make(names);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("certificates in " + folder, e);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("certificates of emulated hosts", e);
         }
         return certificates;
     }
@@ -58,83 +64,54 @@ final class Certificates {
         return folder.resolve("server.p12");
     }
 
-    private Path trustOfHosts() {
-        return folder.resolve("trust-of-hosts.p12");
-    }
-
-    /** Returns the clients' trust store. */
-    Path trustOfClients() {
+    /** Returns the trust store of both sides. */
+    Path trust() {
         return folder.resolve("trust-of-clients.p12");
     }
 
-    private void make(List<String> names) throws IOException {
-        StringBuilder san = new StringBuilder("SAN=ip:127.0.0.1,dns:localhost");
-        names.forEach(each -> san.append(",dns:").append(each));
-        Path clientPem = folder.resolve("client.pem");
-        generate(server(), "CN=emulated hosts", san.toString());
-        generate(client(), "CN=drover", "EKU=clientAuth");
-        export(server(), hostsPem());
-        export(client(), clientPem);
-        trust(hostsPem(), trustOfClients());
-        trust(clientPem, trustOfHosts());
+    private void make(List<String> names) throws IOException, GeneralSecurityException {
+        Instant now = InstantSource.system().instant();
+        CertificateAuthority authority = CertificateAuthority.create("emulated hosts", now);
+        List<String> hosts = Stream.concat(Stream.of("127.0.0.1", "localhost"), names.stream())
+                .toList();
+        write(server(), authority.issue(subject("hosts"), hosts, now, CertificateAuthority.LIFETIME));
+        write(client(), authority.issue(subject("drover"), List.of(), now, CertificateAuthority.LIFETIME));
+        Files.writeString(hostsPem(), Pem.format(authority.root().chain()));
+        KeyStore trusted = empty();
+        trusted.setCertificateEntry("trusted", authority.root().certificate());
+        write(trust(), trusted);
     }
 
-    private void generate(Path store, String name, String extension) throws IOException {
-        keytool(
-                store,
-                "-genkeypair",
-                "-alias",
-                "own",
-                "-keyalg",
-                "EC",
-                "-groupname",
-                "secp256r1",
-                "-validity",
-                "30",
-                "-dname",
-                name,
-                "-ext",
-                extension);
+    private static CertificateSubject subject(String name) {
+        return new CertificateSubject(name, AccessRole.AGENT, "emulated hosts");
     }
 
-    private void export(Path store, Path pem) throws IOException {
-        keytool(store, "-exportcert", "-rfc", "-alias", "own", "-file", pem.toString());
+    private static void write(Path file, CertifiedKey key) throws IOException, GeneralSecurityException {
+        KeyStore store = empty();
+        store.setKeyEntry("own", key.key(), PASSWORD.toCharArray(), key.chain().toArray(X509Certificate[]::new));
+        write(file, store);
     }
 
-    private void trust(Path pem, Path store) throws IOException {
-        keytool(store, "-importcert", "-noprompt", "-alias", "trusted", "-file", pem.toString());
-    }
-
-    private void keytool(Path store, String... arguments) throws IOException {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-        command.addAll(List.of(arguments));
-        command.addAll(List.of("-keystore", store.toString(), "-storetype", "PKCS12", "-storepass:env", VARIABLE));
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().put(VARIABLE, PASSWORD);
-        Process process = builder.start();
-        process.getOutputStream().close();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        try {
-            if (!process.waitFor(KEYTOOL_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
-                process.destroyForcibly();
-                throw new IOException("keytool " + arguments[0] + ": " + said);
-            }
-        } catch (InterruptedException e) {
-            process.destroyForcibly();
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
+    private static void write(Path file, KeyStore store) throws IOException, GeneralSecurityException {
+        try (OutputStream bytes = Files.newOutputStream(file)) {
+            store.store(bytes, PASSWORD.toCharArray());
         }
+    }
+
+    private static KeyStore empty() throws IOException, GeneralSecurityException {
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        return store;
     }
 
     /** Returns the hosts' TLS context, which presents their certificate and accepts the clients'. */
     SSLContext ofHosts() {
-        return context(server(), trustOfHosts());
+        return context(server(), trust());
     }
 
     /** Returns the clients' TLS context. */
     SSLContext ofClients() {
-        return context(client(), trustOfClients());
+        return context(client(), trust());
     }
 
     private static SSLContext context(Path own, Path trusted) {

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -96,10 +97,15 @@ public final class LabCluster implements AutoCloseable {
      * @throws IllegalStateException if this machine cannot host it; nothing is left behind
      */
     public static LabCluster of(Path root, Layout layout) {
+        return of(root, layout, FreePorts::of, node -> {});
+    }
+
+    /** Sets up a cluster, and lets {@code prepare} change each node before its configuration is written. */
+    static LabCluster of(Path root, Layout layout, LabSetup.Ports ports, Consumer<LabNode> prepare) {
         int count = layout.memoryMiB().size();
         LabCluster lab = new LabCluster(root, layout, layout.isNamespaced() ? LabNetwork.of(count) : null);
         try {
-            new LabSetup(root, layout, lab.network, lab.agents, lab.switches).configure();
+            new LabSetup(root, layout, lab.network, lab.agents, lab.switches).configure(ports, prepare);
             return lab;
         } catch (IOException e) {
             lab.close();
@@ -118,6 +124,10 @@ public final class LabCluster implements AutoCloseable {
     /** Returns the node names. */
     public List<String> nodes() {
         return agents.names();
+    }
+
+    LabAgents agents() {
+        return agents;
     }
 
     LabNode node(String name) {

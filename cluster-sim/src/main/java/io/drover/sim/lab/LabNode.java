@@ -40,21 +40,13 @@ final class LabNode {
     private final int http;
     private final Map<Integer, ServerAddress> servers;
     private final long memoryMiB;
-    private final boolean probed;
+    private boolean probed;
     private final LabSite site;
     private String fencing = "";
     private volatile @Nullable Process agent;
     private @Nullable LabProxy proxy;
 
-    LabNode(
-            Path root,
-            LabSite site,
-            int id,
-            int grpc,
-            int http,
-            Map<Integer, ServerAddress> servers,
-            long memoryMiB,
-            boolean probed) {
+    LabNode(Path root, LabSite site, int id, int grpc, int http, Map<Integer, ServerAddress> servers, long memoryMiB) {
         this.root = root;
         this.site = site;
         this.name = "node" + id;
@@ -63,7 +55,6 @@ final class LabNode {
         this.http = http;
         this.servers = new TreeMap<>(servers);
         this.memoryMiB = memoryMiB;
-        this.probed = probed;
     }
 
     String name() {
@@ -73,6 +64,11 @@ final class LabNode {
     /** Returns whether the node only votes, because it has no guest memory. */
     boolean isWitness() {
         return memoryMiB == 0;
+    }
+
+    /** Gives the node a probe that reads {@link #probeFile()}. Applies to the next config written. */
+    void setProbed() {
+        probed = true;
     }
 
     /** Routes other agents to this one through a proxy that can be cut. Applies to the next config written. */

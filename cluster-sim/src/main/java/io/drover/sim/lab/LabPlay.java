@@ -1,20 +1,17 @@
 package io.drover.sim.lab;
 
-import io.drover.api.SettingNames;
-import io.drover.coordination.codec.PolicyCodec;
+import io.drover.coordination.codec.VmCodec;
 import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
-import io.drover.proto.v1.AddRuleRequest;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.GetStatusResponse;
-import io.drover.proto.v1.SetConfigRequest;
-import io.drover.proto.v1.Setting;
 import io.drover.proto.v1.VmState;
 import io.drover.proto.v1.VmStatus;
 import io.drover.sim.scenario.Act;
 import io.drover.sim.scenario.ExpectationCheck;
+import io.drover.sim.scenario.OperatorCall;
 import io.drover.sim.scenario.Result;
 import io.drover.sim.scenario.Scenario;
 import io.drover.sim.scenario.Stage;
@@ -27,7 +24,6 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -55,7 +51,7 @@ final class LabPlay {
     private final LabCluster lab;
     private final GuestLedger ledger;
     private final LabStage stage;
-    private final Operator operator;
+    private final Scale scale;
     private final LabTime time;
     private final boolean isWhole;
     private final Consumer<String> tell;
@@ -71,7 +67,7 @@ final class LabPlay {
         this.lab = lab;
         this.ledger = ledger;
         this.stage = new LabStage(lab, scenario.plan().servers());
-        this.operator = new Operator(lab, Scale.of(scenario.plan()));
+        this.scale = Scale.of(scenario.plan());
         this.time = LabTime.of(scenario);
         this.isWhole = isWhole;
         this.tell = tell;
@@ -116,23 +112,14 @@ final class LabPlay {
         lab.nodes().forEach(lab::powerOn);
         lab.awaitAllWell(new TreeSet<>(lab.nodes()));
         ClusterSettings settings = scenario.plan().settings();
-        Map<String, String> texts = SettingNames.of(settings).stream()
-                .filter(setting -> !setting.getValue().equals(setting.getDefaultValue()))
-                .collect(Collectors.toMap(Setting::getName, Setting::getValue));
+        SortedMap<String, String> texts = new TreeMap<>(ClusterSettings.SETTINGS.changedTexts(settings));
         if (!texts.isEmpty()) {
-            var unused = lab.ask(stub -> stub.setConfig(SetConfigRequest.newBuilder()
-                    .setContext(LabCluster.context())
-                    .putAllValues(texts)
-                    .build()));
+            send(new Act.Configure(texts));
         }
+        settings.placement().racks().list().forEach(rack -> send(new Act.SetRack(rack)));
         // Add the VMs before the rules, or the first VM of an affinity group could not be added alone.
-        scenario.plan().vms().forEach(vm -> operator.add(vm.spec(), vm.owner(), vm.isRunning()));
-        settings.rules().forEach(rule -> {
-            var unused = lab.ask(stub -> stub.addRule(AddRuleRequest.newBuilder()
-                    .setContext(LabCluster.context())
-                    .setRule(PolicyCodec.toProto(rule))
-                    .build()));
-        });
+        scenario.plan().vms().forEach(vm -> send(new Act.Add(vm.spec(), vm.owner(), vm.isRunning(), false)));
+        settings.rules().forEach(rule -> send(new Act.AddRule(rule)));
         lab.awaitAllWell(new TreeSet<>(lab.nodes()));
         for (ClusterPlan.Vm vm : scenario.plan().vms()) {
             if (vm.isRunning()) {
@@ -153,6 +140,10 @@ final class LabPlay {
             lookOnUntil(time.at(moment.at()));
             moment.acts().forEach(this::perform);
         }
+        scenario.repairAt().ifPresent(at -> {
+            lookOnUntil(time.at(at));
+            scenario.repairs().forEach(this::perform);
+        });
         Duration over = elapsed();
         Optional<Duration> goodSince = Optional.empty();
         while (elapsed().compareTo(time.end()) < 0) {
@@ -209,7 +200,7 @@ final class LabPlay {
         long at = elapsed().toNanos();
         String refusal = "";
         try {
-            operator.order(command);
+            send(command);
         } catch (StatusRuntimeException e) {
             refusal = String.valueOf(e.getStatus().getDescription());
         } catch (IllegalStateException e) {
@@ -217,6 +208,20 @@ final class LabPlay {
         }
         answers.add(new Stage.Answered(at, command.toString(), refusal));
         note("  " + command + (refusal.isEmpty() ? " is accepted" : " is refused: " + refusal));
+    }
+
+    /** Sends a command as an ordinary client does. A VM that is added gets a guest of the laboratory's size. */
+    private void send(Act.Command command) {
+        if (command instanceof Act.Add add) {
+            lab.addGuest(
+                    VmCodec.toProto(add.spec()
+                            .withMemory(scale.scaled(add.spec().memory()))
+                            .withCpus(1)),
+                    add.node().map(NodeId::value).orElse(""),
+                    add.isRunning() ? DesiredState.DESIRED_STATE_RUNNING : DesiredState.DESIRED_STATE_OFF);
+        } else {
+            Object unused = lab.ask(OperatorCall.of(command, LabCluster.context())::send);
+        }
     }
 
     /** Polls the cluster status and records transient states. */
@@ -261,6 +266,13 @@ final class LabPlay {
 
     private List<String> broken() {
         List<String> broken = new ArrayList<>(ExpectationCheck.of(scenario.expectations(), vms(), nodes(), fenced));
+        if (scenario.repairAt().isPresent()) {
+            vms().forEach((vm, found) -> {
+                if (!found.state().equals("running") && !found.state().equals("off")) {
+                    broken.add("VM " + vm + ": is " + found.state() + " after everything was repaired");
+                }
+            });
+        }
         ledger.doubles().forEach(text -> broken.add("broken promise 'never two': " + text));
         return broken;
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,11 @@ public final class LabSetup {
     private final LabAgents agents;
     private final Map<String, PowerSwitch> switches;
 
+    /** Finds free ports of loopback. */
+    interface Ports {
+        int[] of(int count) throws IOException;
+    }
+
     LabSetup(
             Path root,
             LabCluster.Layout layout,
@@ -38,11 +44,11 @@ public final class LabSetup {
         this.switches = switches;
     }
 
-    void configure() throws IOException {
+    void configure(Ports source, Consumer<LabNode> prepare) throws IOException {
         int count = layout.memoryMiB().size();
         List<LabSite> sites = new ArrayList<>();
         List<int[]> ports = new ArrayList<>();
-        int[] free = FreePorts.of(network == null ? count * PORTS_OF_NODE : 0);
+        int[] free = source.of(network == null ? count * PORTS_OF_NODE : 0);
         for (int id = 1; id <= count; id++) {
             sites.add(network == null ? LabSite.LOOPBACK : network.site(id));
             ports.add(
@@ -59,13 +65,14 @@ public final class LabSetup {
             LabSite site = sites.get(id - 1);
             int[] of = ports.get(id - 1);
             LabNode node = new LabNode(
-                    root, site, id, of[0], of[1], servers, layout.memoryMiB().get(id - 1), false);
+                    root, site, id, of[0], of[1], servers, layout.memoryMiB().get(id - 1));
             agents.add(node);
             if (layout.devices().contains(id)) {
                 switches.put(node.name(), powerSwitch(node));
             }
         }
         for (LabNode node : agents.nodes()) {
+            prepare.accept(node);
             node.setFencing(fencing());
             node.writeConfig();
         }

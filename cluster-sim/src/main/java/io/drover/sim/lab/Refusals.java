@@ -39,6 +39,9 @@ final class Refusals {
         Refusals refusals = new Refusals(file, scenario, isNamespaced);
         refusals.cluster();
         refusals.time();
+        if (!scenario.faultRates().isFair()) {
+            refusals.add(1, "faultRates", "real messages and calls do not fail at a given rate; " + VIRTUAL);
+        }
         scenario.faults()
                 .forEach(fault ->
                         refusals.add(fault.line(), "faults", "a real hypervisor does not fail on demand; " + VIRTUAL));
@@ -111,6 +114,9 @@ final class Refusals {
             return Optional.of("real servers of the coordination service do it only when they fail: use 'server'");
         } else if (act instanceof Act.Storage || act instanceof Act.WipeDisk || act instanceof Act.Reinstall) {
             return Optional.of("all nodes of the laboratory share one disk; " + VIRTUAL);
+        } else if (act instanceof Act.ForceQuorum) {
+            return Optional.of(
+                    "real ZooKeeper servers are forced on their hosts, by 'drover quorum force'; " + VIRTUAL);
         } else if (act instanceof Act.Namesake) {
             return Optional.of("each host of the laboratory has one agent; " + VIRTUAL);
         } else if (act instanceof Act.Device) {

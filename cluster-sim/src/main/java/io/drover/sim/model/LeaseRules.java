@@ -23,7 +23,7 @@ final class LeaseRules extends Rules {
     /** Time cannot advance until every node whose kill time is over has stopped its guests. */
     private boolean isTimeFree(State s) {
         for (int n = 0; n < leased; n++) {
-            if (c.lease.get(s, n) == -Setting.KILL_TIME && hasToLetGo(s, n) && !c.is(Mutant.NO_GUARD)) {
+            if (c.lease.get(s, n) == -Setting.KILL_TIME && mustSelfFence(s, n) && !c.is(Mutant.NO_GUARD)) {
                 return false;
             }
         }

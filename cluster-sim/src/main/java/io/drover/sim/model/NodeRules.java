@@ -18,7 +18,7 @@ final class NodeRules extends Rules {
             if (c.has(Feature.REJOIN)) {
                 joining(n);
             }
-            lettingGo(n);
+            selfFencing(n);
         }
         for (int n = 0; n < nodes; n++) {
             for (int v = 0; v < vms; v++) {
@@ -80,15 +80,15 @@ final class NodeRules extends Rules {
         nodeWritten(s, n);
     }
 
-    private void lettingGo(int n) {
+    private void selfFencing(int n) {
         command(
                 "node " + n + " lets go at the end of its lease",
-                s -> acts(s, n) && c.lease.get(s, n) <= 0 && hasToLetGo(s, n),
-                s -> letGo(s, n));
+                s -> acts(s, n) && c.lease.get(s, n) <= 0 && mustSelfFence(s, n),
+                s -> selfFence(s, n));
         if (!c.is(Mutant.NO_GUARD)) {
             command(
                     "the guard of node " + n + " acts for an agent that does not",
-                    s -> c.on.is(s, n) && c.lease.get(s, n) <= 0 && hasToLetGo(s, n),
+                    s -> c.on.is(s, n) && c.lease.get(s, n) <= 0 && mustSelfFence(s, n),
                     s -> guardActs(s, n));
         }
     }

@@ -81,7 +81,7 @@ abstract class Rules {
     }
 
     /** Returns whether the node runs, or is about to run, anything that must stop when the lease ends. */
-    final boolean hasToLetGo(State s, int n) {
+    final boolean mustSelfFence(State s, int n) {
         for (int v = 0; v < vms; v++) {
             boolean isSwitching = c.guest.is(s, n, v, Guest.SWITCHING) && !c.is(Mutant.SWITCHING_SPARED);
             boolean isPlanned = !c.plan.is(s, n, v, Plan.NOTHING) && !c.is(Mutant.GUARD_SPARES_AGENT);
@@ -140,7 +140,7 @@ abstract class Rules {
     }
 
     /** Self-fences the node: nothing runs on it any more, and nothing is about to. */
-    final void letGo(State s, int n) {
+    final void selfFence(State s, int n) {
         for (int v = 0; v < vms; v++) {
             c.plan.set(s, n, v, Plan.NOTHING);
             stopExecuting(s, n, v);

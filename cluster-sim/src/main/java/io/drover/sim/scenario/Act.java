@@ -1,8 +1,10 @@
 package io.drover.sim.scenario;
 
+import io.drover.model.AffinityRule;
 import io.drover.model.FailbackMode;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
+import io.drover.model.Rack;
 import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
@@ -11,9 +13,9 @@ import io.drover.sim.world.GuestList;
 import io.drover.sim.world.Machine;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 
 /** Something that happens to a cluster: a fault, a repair, or an operator command. */
 public sealed interface Act {
@@ -55,7 +57,7 @@ public sealed interface Act {
      * From now on a host takes this long to pause or turn off a guest, and longer for each further guest. It has
      * already measured this, as if it had always been this slow.
      */
-    record SlowToLetGo(NodeId node, Duration pausing, Duration turningOff) implements Act {}
+    record SlowToStop(NodeId node, Duration pausing, Duration turningOff) implements Act {}
 
     /** Sets how many of its guests a host's hypervisor lists when asked for all. */
     record ListGuests(NodeId node, GuestList.Extent extent) implements Act {}
@@ -169,7 +171,7 @@ public sealed interface Act {
     record Fence(NodeId node) implements Command {}
 
     /** Confirm that a node has been checked and runs nothing. */
-    record ConfirmDead(NodeId node) implements Command {}
+    record ConfirmDead(NodeId node, boolean force) implements Command {}
 
     /** Switch the silent hosts off and force the quorum, if the cluster has lost it. */
     record ForceQuorum() implements Command {}
@@ -178,13 +180,34 @@ public sealed interface Act {
     record ClearQuarantine(NodeId node) implements Command {}
 
     /** Add or remove a voter. */
-    record Vote(NodeId node, boolean isVoter) implements Command {}
+    record Vote(NodeId node, boolean isVoter, boolean force) implements Command {}
 
-    /** Change the lease duration. */
-    record LeaseLength(Duration length) implements Command {}
+    /** Change the cluster's settings, given as text by name. */
+    record Configure(SortedMap<String, String> values) implements Command {}
+
+    /** Even out the nodes' memory use. */
+    record Balance() implements Command {}
+
+    /** Add a rule, or replace the one of its name. */
+    record AddRule(AffinityRule rule) implements Command {}
+
+    /** Remove a rule. */
+    record RemoveRule(String name) implements Command {}
+
+    /** Add a rack, or replace the one of its name. */
+    record SetRack(Rack rack) implements Command {}
+
+    /** Remove a rack. */
+    record RemoveRack(String name) implements Command {}
+
+    /** Raise the feature level. */
+    record CommitUpgrade() implements Command {}
+
+    /** Cancel an operation. The first coordinator numbers them 1-1, 1-2 and so on. */
+    record CancelOperation(String id) implements Command {}
 
     /** Forget a node that is gone and owns nothing. */
-    record RemoveNode(NodeId node) implements Command {}
+    record RemoveNode(NodeId node, boolean force) implements Command {}
 
     /** Start a VM. */
     record Start(VmId vm) implements Command {}
@@ -204,17 +227,13 @@ public sealed interface Act {
     record Cancel(VmId vm) implements Command {}
 
     /** Make a VM clustered. */
-    record Add(VmSpec spec, Optional<NodeId> node, boolean isRunning) implements Command {}
+    record Add(VmSpec spec, Optional<NodeId> node, boolean isRunning, boolean isConfirmedOff) implements Command {}
 
     /** Forget a VM. */
     record Remove(VmId vm) implements Command {}
 
-    /** Change a VM's settings. */
-    record Treat(VmId vm, Map<String, String> values) implements Command {
-        public Treat {
-            values = Map.copyOf(values);
-        }
-    }
+    /** Change a VM's settings, given as text by name. */
+    record SetVm(VmId vm, SortedMap<String, String> values) implements Command {}
 
     /** Re-enable automatic actions. */
     record Arm() implements Command {}

@@ -1,5 +1,6 @@
 package io.drover.sim.scenario;
 
+import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.engine.coordinator.status.VmStates;
 import io.drover.engine.coordinator.view.ClusterView;
@@ -16,10 +17,12 @@ import io.drover.model.text.Words;
 import io.drover.sim.checks.Checks;
 import io.drover.sim.checks.Violation;
 import io.drover.sim.kernel.Journal;
+import io.drover.sim.kernel.Kernel;
 import io.drover.sim.shell.Defects;
 import io.drover.sim.shell.Ledger;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
+import io.drover.sim.world.Machine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,48 +31,122 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Plays a scenario from start to finish and reports the result. */
+/** Plays a scenario in virtual time. */
 public final class Play {
     /** This many failures means that every attempt fails. */
     private static final int ALWAYS = 99;
 
-    private static final long SETTLING = 60_000_000_000L;
+    private static final long SECOND = 1_000_000_000L;
+    private static final long ELECTION = 60 * SECOND;
+    private static final long LOOK_EVERY = 5 * SECOND;
 
     private final Scenario scenario;
     private final SimCluster cluster;
+    private final Kernel kernel;
     private final Checks checks;
     private final Stage stage;
     private final Set<NodeId> fenced = new TreeSet<>();
 
-    private Play(Scenario scenario, long seed, int journalKept) {
+    /**
+     * Sets up the cluster.
+     *
+     * @param journalKept how many of the newest lines of the journal to keep
+     */
+    public Play(Scenario scenario, Defects defects, int journalKept) {
         this.scenario = scenario;
-        this.cluster = new SimCluster(scenario.plan(), seed, Defects.NONE, journalKept);
+        this.cluster = new SimCluster(scenario.plan(), scenario.seed(), defects, journalKept);
+        this.kernel = cluster.world().kernel();
         this.checks = Checks.of(cluster);
         this.stage = new Stage(cluster);
         cluster.world().ensemble().writes().observe((writer, epoch, changed) -> changed.forEach(this::changed));
+    }
+
+    /** Plays a scenario, and compares its end with the expectations. */
+    public static Result play(Scenario scenario, int journalKept) {
+        Play play = new Play(scenario, Defects.NONE, journalKept);
+        return play.result(play.run());
+    }
+
+    /** Plays the scenario, once, and returns the promises that were broken. */
+    public List<Violation> run() {
+        cluster.world().faultRates(scenario.faultRates());
         for (Scenario.GuestFault fault : scenario.faults()) {
             int times = fault.times() >= ALWAYS ? Integer.MAX_VALUE : fault.times();
             cluster.world().faults().fail(fault.vm(), fault.act(), times, fault.onlyOn());
         }
         scenario.timeline()
-                .forEach(moment -> cluster.world()
-                        .kernel()
-                        .plan(moment.at().toNanos(), () -> moment.acts().forEach(stage::perform)));
-    }
-
-    /** Plays a scenario. */
-    public static Result play(Scenario scenario, long seed, int journalKept) {
-        return new Play(scenario, seed, journalKept).play();
-    }
-
-    private Result play() {
-        cluster.runUntil(scenario.until().toNanos());
-        // The scenario may end during a coordinator change, which is no sign of any other problem.
-        long patience = scenario.until().toNanos() + SETTLING;
-        while (cluster.coordinator().isEmpty() && cluster.world().kernel().now() < patience) {
-            cluster.runUntil(cluster.world().kernel().now() + 1_000_000_000L);
+                .forEach(moment ->
+                        kernel.plan(moment.at().toNanos(), () -> moment.acts().forEach(stage::perform)));
+        long end = scenario.until().toNanos();
+        if (scenario.repairAt().isPresent()) {
+            return runToRecovery(scenario.repairAt().get().toNanos(), end);
         }
-        return result();
+        cluster.runUntil(end);
+        // The scenario may end during an election, which is no sign of any other problem.
+        while (cluster.coordinator().isEmpty() && kernel.now() < end + ELECTION) {
+            cluster.runUntil(kernel.now() + SECOND);
+        }
+        return checks.violations();
+    }
+
+    /** Returns the virtual time, in nanoseconds. */
+    public long now() {
+        return kernel.now();
+    }
+
+    public Journal journal() {
+        return cluster.world().journal();
+    }
+
+    private List<Violation> runToRecovery(long repairAt, long end) {
+        kernel.plan(repairAt, this::repair);
+        cluster.runUntil(repairAt, checks::isBroken);
+        Optional<String> objection = Optional.of("no time was left");
+        while (objection.isPresent() && kernel.now() < end && !checks.isBroken()) {
+            cluster.runUntil(kernel.now() + LOOK_EVERY, checks::isBroken);
+            // A fencing device may carry out an earlier command only now.
+            cluster.world().machines().forEach(Machine::powerOn);
+            putBack();
+            objection = LivenessCheck.objection(cluster);
+        }
+        if (checks.isBroken() || objection.isEmpty()) {
+            return checks.violations();
+        }
+        String text = (end - repairAt) / SECOND + " s after everything was repaired, " + objection.get();
+        return List.of(new Violation("liveness", kernel.now(), text));
+    }
+
+    private void repair() {
+        // Requests made during the faults must not take effect after the repair.
+        cluster.console().changeShift();
+        scenario.repairs().forEach(stage::perform);
+        // Restart the VMs that were given up on during the faults.
+        cluster.world().ensemble().truth(RecordKind.VMS).stream()
+                .filter(VmRecord::failed)
+                .forEach(vm -> stage.perform(new Act.Start(vm.id())));
+    }
+
+    /**
+     * Acts as the operator: adds removed VMs back, retrying if refused. An operator who has stopped a second agent that
+     * took a node's name also knows that it runs nothing.
+     */
+    private void putBack() {
+        if (cluster.coordinator().isEmpty()) {
+            return;
+        }
+        // Retry a request that an earlier coordinator refused.
+        if (!cluster.world()
+                .ensemble()
+                .truth(RecordKey.CONFIG)
+                .map(settings -> settings.failover().armed())
+                .orElse(true)) {
+            stage.perform(new Act.Arm());
+        }
+        cluster.namesakes().ended().forEach(node -> stage.perform(new Act.ConfirmDead(node, false)));
+        LivenessCheck.missing(cluster).forEach(vm -> {
+            cluster.resumeByHand(vm.id());
+            stage.perform(new Act.Add(vm, Optional.empty(), true, false));
+        });
     }
 
     private void changed(Ensemble.Changed change) {
@@ -86,7 +163,7 @@ public final class Play {
         }
     }
 
-    private Result result() {
+    private Result result(List<Violation> violations) {
         Optional<ClusterView> view =
                 cluster.coordinator().flatMap(agent -> agent.node().seat().view());
         TreeMap<NodeId, Result.OfNode> nodes = new TreeMap<>();
@@ -97,11 +174,11 @@ public final class Play {
         }
         cluster.ledger().accounts().forEach((vm, account) -> {
             if (!vms.containsKey(vm) && !account.hosts().isEmpty()) {
-                vms.put(vm, stranger(vm, account));
+                vms.put(vm, unmanaged(vm, account));
             }
         });
         List<String> broken = new ArrayList<>(ExpectationCheck.of(scenario.expectations(), vms, nodes, fenced));
-        for (Violation violation : checks.violations()) {
+        for (Violation violation : violations) {
             broken.add("broken promise '" + violation.invariant() + "' at " + Journal.seconds(violation.atNanos())
                     + ": " + violation.text());
         }
@@ -127,7 +204,7 @@ public final class Play {
     }
 
     /** Returns the result for an unmanaged guest. */
-    private Result.OfVm stranger(VmId vm, Ledger.Account account) {
+    private Result.OfVm unmanaged(VmId vm, Ledger.Account account) {
         return new Result.OfVm(
                 account.hosts().stream().findFirst(),
                 "running",

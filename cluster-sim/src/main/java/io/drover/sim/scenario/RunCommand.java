@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -34,8 +35,8 @@ public final class RunCommand implements Callable<Integer> {
             description = "table, json or yaml; JSON is described in docs/simulator.md.")
     private Format output = Format.TABLE;
 
-    @Option(names = "--seed", paramLabel = "N", defaultValue = "1", description = "Random seed; default 1.")
-    private long seed = 1;
+    @Option(names = "--seed", paramLabel = "N", description = "Random seed; default: the scenario's, or 1.")
+    private @Nullable Long seed;
 
     @Option(names = "--journal", description = "Print what happened, line by line.")
     private boolean isJournal;
@@ -56,7 +57,7 @@ public final class RunCommand implements Callable<Integer> {
         }
         ResultPrinter printer = new ResultPrinter(out(), output);
         for (Scenario scenario : scenarios.get().values()) {
-            printer.add(Play.play(scenario, seed, isJournal ? JOURNAL : 0));
+            printer.add(Play.play(seed == null ? scenario : scenario.withSeed(seed), isJournal ? JOURNAL : 0));
         }
         return printer.end();
     }

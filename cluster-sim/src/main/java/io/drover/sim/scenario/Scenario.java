@@ -1,30 +1,46 @@
 package io.drover.sim.scenario;
 
+import io.drover.model.FailbackMode;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.sim.shell.ClusterPlan;
+import io.drover.sim.world.FaultRates;
 import io.drover.sim.world.GuestFaults;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
  * A scripted run of a cluster.
  *
+ * @param seed decides whatever the scenario leaves to chance, such as the time that a message takes
  * @param plan the initial cluster
+ * @param faultRates how often messages and calls fail
  * @param faults failures of specific VMs
  * @param timeline the acts, in time order
+ * @param repairAt when an operator repairs everything. The scenario then ends as soon as the cluster has recovered, and
+ *     is broken if it does not
  * @param until the end time
  * @param expectations the expected final state
  */
+@RecordBuilder
 public record Scenario(
         String name,
+        long seed,
         ClusterPlan plan,
+        FaultRates faultRates,
         List<GuestFault> faults,
         List<Moment> timeline,
+        Optional<Duration> repairAt,
         Duration until,
-        Expectations expectations) {
+        Expectations expectations)
+        implements ScenarioBuilder.With {
+    /** How long a cluster has to recover after its repair, unless the scenario says otherwise. */
+    public static final Duration RECOVERY = Duration.ofMinutes(7);
     /**
      * Makes this many attempts at an action fail.
      *
@@ -48,5 +64,15 @@ public record Scenario(
     public Scenario {
         faults = List.copyOf(faults);
         timeline = timeline.stream().sorted(Comparator.comparing(Moment::at)).toList();
+    }
+
+    /** Returns what the operator does at {@link #repairAt}. */
+    public List<Act> repairs() {
+        List<Act> acts = new ArrayList<>(List.of(new Act.RepairAll(), new Act.Arm()));
+        for (ClusterPlan.Node node : plan.nodes()) {
+            acts.add(new Act.ClearQuarantine(node.id()));
+            acts.add(new Act.Resume(node.id(), FailbackMode.NONE));
+        }
+        return acts;
     }
 }

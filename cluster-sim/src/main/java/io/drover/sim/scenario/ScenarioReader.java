@@ -1,17 +1,17 @@
 package io.drover.sim.scenario;
 
-import io.drover.config.ConfigProblems;
+import io.drover.config.ConfigFile;
 import io.drover.config.Section;
 import io.drover.config.ValueKind;
-import io.drover.config.YamlNode;
-import io.drover.config.YamlReader;
 import io.drover.model.AffinityRule;
 import io.drover.model.ClusterSettings;
 import io.drover.model.FeatureLevel;
 import io.drover.model.NodeId;
+import io.drover.model.Racks;
+import io.drover.model.RuleScope;
 import io.drover.model.VmId;
-import io.drover.model.text.SizeText;
 import io.drover.sim.shell.ClusterPlan;
+import io.drover.sim.world.FaultRates;
 import io.drover.sim.world.GuestFaults;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,25 +26,35 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 
 /** Parses a scenario from YAML. Finds all errors in one pass, each with its line and column. */
 public final class ScenarioReader {
-    private static final long USUAL_MEMORY = SizeText.parse("64GiB");
-    private static final int USUAL_CPUS = 16;
+    static final int DRIFT_PPM = 200;
+
+    static final Field<FaultRates> FAULT_RATES = Field.record(
+            FaultRates.class,
+            chance("loss"),
+            chance("doubling"),
+            chance("delay"),
+            nanos("delayBy"),
+            chance("callFailure"),
+            chance("callHang"),
+            nanos("hangFor"),
+            chance("lag"),
+            nanos("lagBy"),
+            chance("refusal"));
+
     private static final int MOST_NODES = 64;
-    private static final int DRIFT_PPM = 200;
     private static final Duration USUAL_END = Duration.ofMinutes(10);
     private static final Duration AFTER_THE_LAST = Duration.ofMinutes(10);
-    private static final ValueKind<String> FENCING =
-            ValueKind.oneOf("none", "device", "redfish", "fenceagent", "fence-agent");
 
     private final Section root;
     private final Map<NodeId, ClusterPlan.Node> nodes = new LinkedHashMap<>();
-    private final Map<VmId, ClusterPlan.Vm> vms = new LinkedHashMap<>();
     private final Set<VmId> knownVms = new TreeSet<>();
 
-    private ScenarioReader(YamlNode document, ConfigProblems problems) {
-        this.root = Section.root(document, problems);
+    private ScenarioReader(Section root) {
+        this.root = root;
     }
 
     /**
@@ -58,37 +68,39 @@ public final class ScenarioReader {
     }
 
     static Scenario read(String text, Path file, Consumer<String> warnings) {
-        ConfigProblems problems = new ConfigProblems(file);
-        YamlNode document = YamlReader.read(text, problems);
-        problems.throwIfAny();
-        Scenario scenario = new ScenarioReader(document, problems).scenario(file);
-        problems.throwIfAny();
-        problems.warnings().forEach(warnings);
-        return scenario;
+        return ConfigFile.parse(text, file, root -> new ScenarioReader(root).scenario(file), warnings);
     }
 
     private Scenario scenario(Path file) {
-        Path fileName = file.getFileName();
-        String name = root.optional("name", ValueKind.TEXT, fileName == null ? "scenario" : fileName.toString());
         nodes();
-        ValueKind<NodeId> node = ScenarioValues.node(nodes.keySet());
-        VmReader reader = new VmReader(node);
-        vms(reader);
+        List<Section> vms = root.sections("vms");
         List<Section> entries = root.sections("timeline");
-        addedLater(entries);
-        ValueKind<VmId> vm = ScenarioValues.vm(knownVms);
-        List<AffinityRule> rules = rules();
-        ClusterSettings settings = SettingsReader.read(root.section("settings"), rules);
-        List<Scenario.GuestFault> faults = faults(vm, node);
-        List<Scenario.Moment> timeline = timeline(entries, new ActReader(nodes.keySet(), knownVms, reader));
-        Duration until = root.optional("until", ScenarioValues.MOMENT, usualEnd(timeline));
-        Expectations expectations = root.section("expect")
-                .map(section -> expectations(section, vm, node))
-                .orElse(Expectations.NONE);
-        boolean isPlain = knownVms.stream().allMatch(VmId::isPlain);
-        ClusterPlan plan = plan(isPlain ? settings : settings.withFeatureLevel(FeatureLevel.FREE_NAMES));
+        vmNames(vms, entries);
+        ClusterFields cluster = new ClusterFields(nodes.keySet(), knownVms);
+        List<Scenario.Moment> timeline = new Steps(cluster).read(entries);
+        Optional<Duration> repairAt = root.optional("repairAt", ScenarioValues.MOMENT);
+        if (repairAt.filter(
+                        at -> timeline.stream().anyMatch(moment -> moment.at().compareTo(at) >= 0))
+                .isPresent()) {
+            root.reject("repairAt", "the timeline goes on after it", "a time after the last step");
+        }
+        Scenario scenario = new Scenario(
+                root.optional("name", ValueKind.TEXT, String.valueOf(file.getFileName())),
+                root.optional("seed", ScenarioValues.SEED, 1L),
+                plan(all(vms, number -> cluster.vm()), settings(cluster)),
+                root.section("faultRates").flatMap(FAULT_RATES::readWhole).orElse(FaultRates.FAIR),
+                faults(cluster.vm, cluster.node),
+                timeline,
+                repairAt,
+                root.optional(
+                        "until",
+                        ScenarioValues.MOMENT,
+                        repairAt.map(Scenario.RECOVERY::plus).orElse(usualEnd(timeline))),
+                root.section("expect")
+                        .map(section -> expectations(section, cluster.vm, cluster.node))
+                        .orElse(Expectations.NONE));
         root.finish();
-        return new Scenario(name, plan, faults, timeline, until, expectations);
+        return scenario;
     }
 
     private static Duration usualEnd(List<Scenario.Moment> timeline) {
@@ -98,33 +110,68 @@ public final class ScenarioReader {
                 .orElse(USUAL_END);
     }
 
-    private ClusterPlan plan(ClusterSettings settings) {
+    private ClusterPlan plan(List<ClusterPlan.Vm> vms, ClusterSettings settings) {
         List<ClusterPlan.Node> all = new ArrayList<>(nodes.values());
-        if (all.size() == 2) {
+        Optional<Integer> servers = root.optional("servers", ValueKind.integer(1, Math.max(1, all.size())));
+        if (all.size() == 2 && servers.isEmpty()) {
             // A cluster of two has a witness on a third machine.
-            NodeId witness = new NodeId("witness");
-            all.add(new ClusterPlan.Node(witness, USUAL_MEMORY, USUAL_CPUS, true, false, true));
+            all.add(new ClusterPlan.Node(
+                    new NodeId("witness"), ClusterFields.NODE_MEMORY, ClusterFields.NODE_CPUS, true, false, true));
         }
         return new ClusterPlan(
                 all,
-                List.copyOf(vms.values()),
+                vms,
                 settings,
-                ClusterPlan.usualServers(all.size()),
-                DRIFT_PPM,
-                root.optional("registrations", ValueKind.TRUTH, false));
+                servers.orElse(ClusterPlan.usualServers(all.size())),
+                root.optional("driftPpm", ValueKind.integer(0, 100_000), DRIFT_PPM),
+                root.optional("registrations", ValueKind.TRUTH, false),
+                root.optional("replaceServersAfter", ScenarioValues.MOMENT));
+    }
+
+    private ClusterSettings settings(ClusterFields cluster) {
+        ClusterSettings settings = root.section("settings")
+                .flatMap(ClusterFields.settings()::readWhole)
+                .orElse(ClusterSettings.DEFAULTS);
+        Racks racks = Racks.NONE;
+        try {
+            racks = Racks.of(all(root.sections("racks"), number -> cluster.rack()));
+        } catch (IllegalArgumentException e) {
+            root.reject("racks", String.valueOf(e.getMessage()), "each rack and each node once");
+        }
+        List<AffinityRule> rules = all(root.sections("rules"), number -> cluster.rule("rule" + number));
+        // As in an upgraded cluster, the level is the lowest that can store the scenario's start.
+        int needed = FeatureLevel.FIRST;
+        if (rules.stream().anyMatch(rule -> rule.scope() != RuleScope.HOST)) {
+            needed = FeatureLevel.RULE_SCOPES;
+        } else if (!knownVms.stream().allMatch(VmId::isPlain)) {
+            needed = FeatureLevel.FREE_NAMES;
+        }
+        return settings.withRules(rules)
+                .withPlacement(settings.placement().withRacks(racks))
+                .withFeatureLevel(
+                        root.optional("featureLevel", ValueKind.integer(needed, FeatureLevel.NEWEST), needed));
+    }
+
+    /** Reads each section of a list by the field for its number, from 1. */
+    private static <T> List<T> all(List<Section> sections, IntFunction<Field<T>> field) {
+        List<T> values = new ArrayList<>();
+        for (int i = 0; i < sections.size(); i++) {
+            field.apply(i + 1).readWhole(sections.get(i)).ifPresent(values::add);
+        }
+        return values;
     }
 
     private void nodes() {
         if (root.isList("nodes")) {
             for (Section section : root.sections("nodes")) {
-                node(section, section.required("name", ValueKind.NODE));
+                node(section, Field.required("name", ValueKind.NODE));
                 section.finish();
             }
         } else {
             Section section = root.requiredSection("nodes");
             int count = section.required("count", ValueKind.integer(1, MOST_NODES));
             for (int number = 1; number <= count; number++) {
-                node(section, new NodeId("node" + number));
+                node(section, Field.constant(new NodeId("node" + number)));
             }
             section.finish();
         }
@@ -133,57 +180,33 @@ public final class ScenarioReader {
         }
     }
 
-    private void node(Section section, NodeId name) {
-        ClusterPlan.Node node = new ClusterPlan.Node(
-                name,
-                section.optional("memory", ScenarioValues.MEMORY, USUAL_MEMORY),
-                section.optional("cpus", ValueKind.integer(1, 4096), USUAL_CPUS),
-                section.optional("power", ValueKind.TRUTH, true),
-                !section.optional("fencing", FENCING, "none").equals("none"),
-                section.optional("witness", ValueKind.TRUTH, false));
-        if (nodes.put(name, node) != null) {
-            section.reject("name", "node '" + name + "' appears twice", "each name once");
+    private void node(Section section, Field<NodeId> name) {
+        ClusterPlan.Node node = ClusterFields.node(name).read(section);
+        if (nodes.put(node.id(), node) != null) {
+            section.reject("name", "node '" + node.id() + "' appears twice", "each name once");
         }
     }
 
-    private void vms(VmReader reader) {
-        for (Section section : root.sections("vms")) {
-            ClusterPlan.Vm vm = reader.read(section);
-            if (vms.put(vm.spec().id(), vm) != null) {
-                section.reject("name", "VM '" + vm.spec().id() + "' appears twice", "each name once");
-            }
+    /** Finds the names of all VMs first, also of those that the timeline adds, so that anything can refer to them. */
+    private void vmNames(List<Section> vms, List<Section> entries) {
+        for (Section section : vms) {
+            section.optional("name", ScenarioValues.NEW_VM)
+                    .filter(vm -> !knownVms.add(vm))
+                    .ifPresent(twice -> section.reject("name", "VM '" + twice + "' appears twice", "each name once"));
         }
-        knownVms.addAll(vms.keySet());
-    }
-
-    /** Registers the VMs that the timeline adds, so that any section can refer to them. */
-    private void addedLater(List<Section> entries) {
         for (Section entry : entries) {
-            List<Section> added = entry.isList("add")
-                    ? entry.sections("add")
-                    : entry.section("add").stream().toList();
-            added.forEach(
-                    section -> section.optional("vm", ScenarioValues.NEW_VM).ifPresent(knownVms::add));
+            Steps.sections(entry, "add")
+                    .forEach(section ->
+                            section.optional("vm", ScenarioValues.NEW_VM).ifPresent(knownVms::add));
         }
     }
 
-    private List<AffinityRule> rules() {
-        List<AffinityRule> rules = new ArrayList<>();
-        ValueKind<VmId> vm = ScenarioValues.vm(knownVms);
-        for (Section section : root.sections("rules")) {
-            AffinityRule.Kind kind = section.required(
-                    "type", ScenarioValues.constant(AffinityRule.Kind.TOGETHER, AffinityRule.Kind.values()));
-            List<VmId> members = section.list("vms", vm);
-            boolean isEnforced = section.optional("enforced", ValueKind.TRUTH, true);
-            String name = section.optional("name", ValueKind.TEXT, "rule" + (rules.size() + 1));
-            try {
-                rules.add(new AffinityRule(name, kind, members, isEnforced));
-            } catch (IllegalArgumentException e) {
-                section.reject("vms", String.valueOf(e.getMessage()), "at least two VMs, each once");
-            }
-            section.finish();
-        }
-        return rules;
+    private static Field<Double> chance(String key) {
+        return Field.optional(key, ScenarioValues.CHANCE, 0.0);
+    }
+
+    private static Field<Long> nanos(String key) {
+        return Field.optional(key, ScenarioValues.MOMENT, Duration.ZERO).as(Duration::toNanos, Duration::ofNanos);
     }
 
     private List<Scenario.GuestFault> faults(ValueKind<VmId> vm, ValueKind<NodeId> node) {
@@ -213,16 +236,6 @@ public final class ScenarioReader {
         section.optional(key, ScenarioValues.COUNT)
                 .ifPresent(times ->
                         faults.add(new Scenario.GuestFault(vm, act, times, Set.copyOf(onlyOn), section.line())));
-    }
-
-    private static List<Scenario.Moment> timeline(List<Section> entries, ActReader reader) {
-        List<Scenario.Moment> timeline = new ArrayList<>();
-        for (Section entry : entries) {
-            Duration at = entry.required("at", ScenarioValues.MOMENT);
-            timeline.add(new Scenario.Moment(at, reader.read(entry), entry.line()));
-            entry.finish();
-        }
-        return timeline;
     }
 
     private static Expectations expectations(Section section, ValueKind<VmId> vm, ValueKind<NodeId> node) {

@@ -3,6 +3,7 @@ package io.drover.sim.scenario;
 import io.drover.config.ValueKind;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.text.DurationText;
 import io.drover.model.text.NameMatch;
 import io.drover.model.text.NearMiss;
 import io.drover.model.text.SizeText;
@@ -14,7 +15,10 @@ import java.util.TreeSet;
 
 /** The kinds of values in scenario files. */
 final class ScenarioValues {
-    static final ValueKind<Duration> MOMENT = ValueKind.duration(Duration.ZERO, Duration.ofDays(3660));
+    static final ValueKind<Duration> MOMENT =
+            new ValueKind<>(DurationText.EXPECTED, Duration.ZERO, ScenarioValues::moment);
+    static final ValueKind<Double> CHANCE = new ValueKind<>("a probability from 0 to 1", 0.0, ScenarioValues::chance);
+    static final ValueKind<Long> SEED = new ValueKind<>("a whole number", 1L, Long::valueOf);
     static final ValueKind<Long> MEMORY = ValueKind.size(SizeText.parse("1MiB"));
     static final ValueKind<Integer> COUNT = ValueKind.integer(0, 1_000_000);
 
@@ -41,13 +45,25 @@ final class ScenarioValues {
     /** Accepts any valid VM name. */
     static final ValueKind<VmId> NEW_VM = new ValueKind<>("the name of a VM", new VmId("x"), VmId::new);
 
+    /** The fuzzer's times have nanoseconds. */
+    private static Duration moment(String text) {
+        return text.matches("\\d{1,8}\\.\\d{4,9}s") ? Duration.parse("PT" + text) : DurationText.parse(text);
+    }
+
+    private static double chance(String text) {
+        if (!text.matches("0(\\.\\d+)?|1(\\.0+)?")) {
+            throw new IllegalArgumentException("'" + text + "' is not a probability");
+        }
+        return Double.parseDouble(text);
+    }
+
     private static IllegalArgumentException unknown(String kind, String text, List<String> names) {
         return new IllegalArgumentException("there is no " + kind + " '" + text + "'" + NearMiss.hint(text, names));
     }
 
     /** Accepts an enum constant as one of {@link Words}. */
-    static <E extends Enum<E>> ValueKind<E> constant(E standIn, E[] constants) {
+    static <E extends Enum<E>> ValueKind<E> constant(E[] constants) {
         String words = String.join(", ", new TreeSet<>(Words.of(constants)));
-        return new ValueKind<>("one of " + words, standIn, text -> Words.constant(text, constants));
+        return new ValueKind<>("one of " + words, constants[0], text -> Words.constant(text, constants));
     }
 }

@@ -3,6 +3,8 @@ package io.drover.sim.scenario;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.model.NodeId;
+import io.drover.model.ProblemException;
+import io.drover.proto.v1.RequestContext;
 import io.drover.sim.kernel.Journal;
 import io.drover.sim.shell.HostTroubles;
 import io.drover.sim.shell.SimCluster;
@@ -14,6 +16,7 @@ import io.drover.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Applies acts to a cluster. An act that makes no sense in a host's or process's current state is ignored. */
 public final class Stage {
@@ -126,8 +129,8 @@ public final class Stage {
             ambushes.lay(ambush);
         } else if (act instanceof Act.HangNextCall hang) {
             machine(hang.node()).hypervisor().calls().hangNextCall(hang.length().toNanos());
-        } else if (act instanceof Act.SlowToLetGo slow) {
-            hosts.slowToLetGo(slow.node(), slow.pausing(), slow.turningOff());
+        } else if (act instanceof Act.SlowToStop slow) {
+            hosts.slowToStop(slow.node(), slow.pausing(), slow.turningOff());
         } else if (act instanceof Act.ListGuests list) {
             machine(list.node()).hypervisor().listings().lists(list.extent());
         } else if (act instanceof Act.LoseGuard loss) {
@@ -204,14 +207,23 @@ public final class Stage {
     }
 
     private void command(Act.Command command) {
-        String id = "scenario-" + ++asked;
         long at = world.kernel().now();
-        cluster.console().submit(Orders.request(command, id), refusal -> {
+        Consumer<String> answered = refusal -> {
             answers.add(new Answered(at, command.toString(), refusal));
             world.journal()
                     .note("  " + command + (refusal.isEmpty() ? " is accepted" : " is refused: " + refusal)
                             + " (asked at " + Journal.seconds(at) + ")");
-        });
+        };
+        RequestContext context = RequestContext.newBuilder()
+                .setActor("operator")
+                .setReason("as the scenario says")
+                .setRequestId("scenario-" + ++asked)
+                .build();
+        try {
+            cluster.console().submit(OperatorCall.of(command, context).decoded(), answered);
+        } catch (ProblemException e) {
+            answered.accept(e.problem().what() + ": " + e.problem().why());
+        }
     }
 
     private void repairAll() {
@@ -230,7 +242,7 @@ public final class Stage {
             machine.powerOn();
             machine.freezeBeforeNothing();
             machine.hypervisor().calls().hangNextCall(0);
-            machine.letsGoAsUsual();
+            machine.stopsGuestsAsUsual();
             machine.hypervisor().listings().lists(GuestList.Extent.ALL);
             machine.disk().slow(0);
             machine.agent().thaw();

@@ -57,7 +57,7 @@ final class AgentCalls implements VoterCalls, ReportLine {
                         self,
                         address,
                         (other, reply) -> reply.accept(other.lease()
-                                .desk()
+                                .localVoter()
                                 .renew(sent)
                                 .toRenewed()
                                 .at(other.machine().clock().instant())),
@@ -119,7 +119,7 @@ final class AgentCalls implements VoterCalls, ReportLine {
                         address,
                         (other, reply) -> {
                             var unused = other.lease()
-                                    .desk()
+                                    .localVoter()
                                     .revoke(node, incarnation, epoch)
                                     .thenAccept(reply);
                         },
@@ -141,7 +141,7 @@ final class AgentCalls implements VoterCalls, ReportLine {
                         address,
                         (other, reply) -> {
                             var unused = other.lease()
-                                    .desk()
+                                    .localVoter()
                                     .announce(voters, told, epoch)
                                     .thenAccept(answered -> {
                                         cluster.announced(other.machine().id(), answered.version());

@@ -10,7 +10,7 @@ import java.util.Optional;
  */
 final class HostShutdown {
     private static final long SECOND = 1_000_000_000L;
-    private static final long PATIENCE = 600 * SECOND;
+    private static final long DRAIN_TIMEOUT_NANOS = 600 * SECOND;
     private static final long BEFORE_BOOT = 5 * SECOND;
 
     private final SimCluster cluster;
@@ -39,7 +39,7 @@ final class HostShutdown {
         }
         Optional<SimAgent> agent = cluster.agent(machine.id())
                 .filter(found -> found.machine().agent().isResponsive());
-        boolean isLate = cluster.world().kernel().now() - begunAt > PATIENCE;
+        boolean isLate = cluster.world().kernel().now() - begunAt > DRAIN_TIMEOUT_NANOS;
         if (isLate || agent.isEmpty()) {
             off(isLate ? "it has waited long enough" : "no agent asks it to wait");
             return;

@@ -20,7 +20,7 @@ public final class HostTroubles {
     }
 
     /** Records a slower measured time to pause or turn off a guest, and applies it once the lease allows for it. */
-    public void slowToLetGo(NodeId node, Duration pausing, Duration turningOff) {
+    public void slowToStop(NodeId node, Duration pausing, Duration turningOff) {
         Machine machine = cluster.machine(node);
         if (!machine.isAwake()) {
             return;
@@ -30,7 +30,7 @@ public final class HostTroubles {
             machine.page().setHolding(new GuardPage.Taken(pausing, 1));
             machine.page().setKilling(new GuardPage.Taken(turningOff, 1));
             // Only a host that has become faster can measure a shorter time.
-            machine.hypervisor().calls().letsGoWithin(pausing.toNanos(), turningOff.toNanos());
+            machine.hypervisor().calls().stopsGuestsWithin(pausing.toNanos(), turningOff.toNanos());
         }
         int cycle = machine.powerCycles();
         int life = machine.agent().life();
@@ -45,7 +45,7 @@ public final class HostTroubles {
                     && isAtLeast(machine.page().holding(), pausing)
                     && isAtLeast(machine.page().killing(), turningOff);
             if (machine.powerCycles() == cycle && (isReckoned || isHidden)) {
-                machine.hypervisor().calls().letsGoIn(pausing.toNanos(), turningOff.toNanos());
+                machine.hypervisor().calls().stopsGuestsIn(pausing.toNanos(), turningOff.toNanos());
             }
         });
     }
@@ -61,7 +61,7 @@ public final class HostTroubles {
 
     /** Suspends a host, unless it is slow to self-fence: its guests would run for a long time after it wakes. */
     public void suspend(NodeId node) {
-        if (!cluster.machine(node).hypervisor().calls().isSlowToLetGo()) {
+        if (!cluster.machine(node).hypervisor().calls().isSlowToStop()) {
             cluster.machine(node).suspend();
         }
     }

@@ -130,7 +130,7 @@ final class IdleSkipper {
                         .links(agent.machine().number(), found.machine().number()));
         long version = agent.lease().keeper().voters().version();
         return other.map(found -> found.lease()
-                        .desk()
+                        .localVoter()
                         .renew(agent.machine().id(), agent.incarnation(), version, Duration.ZERO)
                         .answer())
                 .filter(answer -> answer instanceof LeaseVoter.Answer.Granted)

@@ -102,15 +102,15 @@ public final class SimAgent {
                 : 0;
         boolean[] isStarted = new boolean[1];
         LongSupplier clock = () -> loop.nanos() - (isStarted[0] ? 0 : early);
-        LocalVoter desk =
+        LocalVoter localVoter =
                 new LocalVoter(machine.id(), kept.terms(), new Misreadings(cluster).voter(disk.voter()), disk, clock);
         isStarted[0] = true;
-        var unused = desk.open();
-        VoterAccess access = new VoterAccess(machine.id(), desk, calls, kept.addresses());
-        LeaseKeeper keeper =
-                new LeaseKeeper(loop, desk, access, machine.page(), disk, kept, log, NOBODY, machine.dice()::share);
+        var unused = localVoter.open();
+        VoterAccess access = new VoterAccess(machine.id(), localVoter, calls, kept.addresses());
+        LeaseKeeper keeper = new LeaseKeeper(
+                loop, localVoter, access, machine.page(), disk, kept, log, NOBODY, machine.dice()::share);
         keeper.start();
-        return new LeaseParts(desk, access, keeper, disk);
+        return new LeaseParts(localVoter, access, keeper, disk);
     }
 
     private List<ProbeStatus> probes() {
@@ -162,7 +162,7 @@ public final class SimAgent {
     /** Returns whether the agent has no work in progress. */
     boolean isAtRest() {
         return node.isAtRest()
-                && lease.desk().isIdle()
+                && lease.localVoter().isIdle()
                 && server.map(AgentServer::isAtRest).orElse(true);
     }
 

@@ -307,7 +307,7 @@ public final class SimCluster {
         agent(node)
                 .filter(running -> machine.isAwake() && machine.agent().isResponsive())
                 .ifPresent(running -> {
-                    world.journal().note("the agent of " + node + " is stopped in order");
+                    world.journal().note("the agent of " + node + " stops cleanly");
                     stopping.add(node);
                     OrderlyStop.begin(this, machine, running.node(), how -> {
                         world.journal().note("the agent of " + node + " ends: " + how);

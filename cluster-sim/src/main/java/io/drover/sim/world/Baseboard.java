@@ -50,9 +50,9 @@ public final class Baseboard {
             return;
         }
         // The answer gives the state when it was sampled, not when the answer arrives.
-        kernel.after(patience(ANSWER_SLOWEST) / 2, () -> {
+        kernel.after(timeout(ANSWER_SLOWEST) / 2, () -> {
             PowerState state = state();
-            kernel.after(patience(ANSWER_SLOWEST) / 2, () -> answer.accept(state));
+            kernel.after(timeout(ANSWER_SLOWEST) / 2, () -> answer.accept(state));
         });
     }
 
@@ -69,10 +69,10 @@ public final class Baseboard {
             kernel.after(giveUp(), () -> acknowledged.accept(false));
             return;
         }
-        kernel.after(patience(ANSWER_SLOWEST), () -> {
+        kernel.after(timeout(ANSWER_SLOWEST), () -> {
             if (mood != Mood.DEAF) {
                 int life = machine.powerCycles();
-                kernel.after(patience(OFF_SLOWEST), () -> {
+                kernel.after(timeout(OFF_SLOWEST), () -> {
                     if (machine.powerCycles() == life) {
                         machine.powerOff("its fencing device switches it off");
                     }
@@ -87,7 +87,7 @@ public final class Baseboard {
         return dice.chance(0.5) ? dice.between(1, GIVE_UP / 50) : GIVE_UP;
     }
 
-    private long patience(long slowest) {
+    private long timeout(long slowest) {
         long usual = dice.between(slowest / 10, slowest);
         return mood == Mood.SLOW ? usual * 5 : usual;
     }

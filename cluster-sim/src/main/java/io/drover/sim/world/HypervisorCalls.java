@@ -27,7 +27,7 @@ public final class HypervisorCalls {
     private long pausing;
     private long turningOff;
     private long slowestTurnOff;
-    private long patience = Long.MAX_VALUE;
+    private long timeout = Long.MAX_VALUE;
     private final SimHypervisor host;
 
     HypervisorCalls(SimHypervisor host) {
@@ -43,8 +43,8 @@ public final class HypervisorCalls {
     }
 
     /** Sets how long callers wait beyond a call's usual time, in nanoseconds. The default is unlimited. */
-    public void patience(long nanos) {
-        patience = nanos;
+    public void timeout(long nanos) {
+        timeout = nanos;
     }
 
     boolean isLate(long decidedAt) {
@@ -57,15 +57,15 @@ public final class HypervisorCalls {
     }
 
     /** Sets the time to pause or turn off one guest; more guests take longer. Zero means the usual time. */
-    public void letsGoIn(long pausing, long turningOff) {
+    public void stopsGuestsIn(long pausing, long turningOff) {
         this.pausing = pausing;
         this.turningOff = turningOff;
         slowestTurnOff = Math.max(slowestTurnOff, turningOff);
     }
 
-    /** Lowers the times of {@link #letsGoIn} to these, where they are longer. */
-    public void letsGoWithin(long pausing, long turningOff) {
-        letsGoIn(Math.min(this.pausing, pausing), Math.min(this.turningOff, turningOff));
+    /** Lowers the times of {@link #stopsGuestsIn} to these, where they are longer. */
+    public void stopsGuestsWithin(long pausing, long turningOff) {
+        stopsGuestsIn(Math.min(this.pausing, pausing), Math.min(this.turningOff, turningOff));
     }
 
     /** Returns the longest time to turn off one guest that was ever set; zero if the host was never slow. */
@@ -74,7 +74,7 @@ public final class HypervisorCalls {
     }
 
     /** Returns whether pausing or turning off takes longer than usual. */
-    public boolean isSlowToLetGo() {
+    public boolean isSlowToStop() {
         return pausing > 0 || turningOff > 0;
     }
 
@@ -130,10 +130,10 @@ public final class HypervisorCalls {
         long hang = nextCallHangs
                 + (host.dice.chance(faultRates.callHang()) ? host.dice.between(0, faultRates.hangNanos()) : 0);
         nextCallHangs = 0;
-        boolean isGivenUp = hang > patience;
+        boolean isGivenUp = hang > timeout;
         if (isGivenUp) {
             after(
-                    time + patience,
+                    time + timeout,
                     () -> told.accept(SimHypervisor.failure(
                             Kind.UNREACHABLE, "the hypervisor of " + host.self + " does not answer")));
         }

@@ -16,7 +16,7 @@ public final class Machine {
     private static final long BOOT_FASTEST = 20_000_000_000L;
     private static final long BOOT_SLOWEST = 40_000_000_000L;
     /** As with the QEMU adapter, the caller times out but the hypervisor carries on. */
-    private static final long PATIENCE = 5_000_000_000L;
+    private static final long CALL_TIMEOUT_NANOS = 5_000_000_000L;
     /** How far a thread may lag behind the others while a resumed process works off its backlog. */
     private static final long THREAD_LAG = 1_000_000_000L;
 
@@ -83,7 +83,7 @@ public final class Machine {
         this.clock = clock;
         this.agent = new Program(kernel, clock);
         this.hypervisor = new SimHypervisor(kernel, dice.of("hypervisor"), this, world);
-        this.hypervisor.calls().patience(PATIENCE);
+        this.hypervisor.calls().timeout(CALL_TIMEOUT_NANOS);
         this.baseboard = new Baseboard(kernel, dice.of("baseboard"), this);
         this.disk = new SimDisk(kernel, dice.of("disk"), this);
         this.sleep = new Sleep(kernel, this);
@@ -160,7 +160,7 @@ public final class Machine {
         wipedDeadlines = latestDeadlines();
         page.begin(1 + powerCycles);
         // As after a boot, the measurements are gone, and a host that is slower than measured is not covered.
-        hypervisor.calls().letsGoIn(0, 0);
+        hypervisor.calls().stopsGuestsIn(0, 0);
     }
 
     /** Starts the guard, as the agent does when there is none. */
@@ -331,8 +331,8 @@ public final class Machine {
     }
 
     /** Resets the actual and measured times to pause or turn off guests to normal. */
-    public void letsGoAsUsual() {
-        hypervisor.calls().letsGoIn(0, 0);
+    public void stopsGuestsAsUsual() {
+        hypervisor.calls().stopsGuestsIn(0, 0);
         page.setHolding(USUAL);
         page.setKilling(USUAL);
     }
@@ -351,7 +351,7 @@ public final class Machine {
         sleep.lost();
         hypervisor.powerLost();
         // A host forgets its measurements on boot, so it keeps to the configured times until it has new ones.
-        hypervisor.calls().letsGoIn(0, 0);
+        hypervisor.calls().stopsGuestsIn(0, 0);
         listener.lost();
     }
 

@@ -8,11 +8,11 @@ import java.util.function.Consumer;
 
 /**
  * A connection between two processes. Messages arrive in order, or the connection breaks. It survives a cut shorter
- * than {@link #PATIENCE}. The last messages before a break may or may not have arrived.
+ * than {@link #SILENCE_LIMIT_NANOS}. The last messages before a break may or may not have arrived.
  */
 public final class SimConnection {
     /** An end that receives nothing for this long treats the connection as broken. */
-    public static final long PATIENCE = 10_000_000_000L;
+    public static final long SILENCE_LIMIT_NANOS = 10_000_000_000L;
 
     private static final long RESEND = 200_000_000L;
 
@@ -116,7 +116,7 @@ public final class SimConnection {
                 return;
             }
             stuckSince = stuckSince < 0 ? kernel.now() : stuckSince;
-            if (kernel.now() - stuckSince >= PATIENCE) {
+            if (kernel.now() - stuckSince >= SILENCE_LIMIT_NANOS) {
                 unsent.clear();
                 breakOff("nothing gets through");
                 return;
@@ -144,7 +144,7 @@ public final class SimConnection {
                 }
             } else if (stuckSince < 0) {
                 stuckSince = kernel.now();
-            } else if (kernel.now() - stuckSince >= PATIENCE) {
+            } else if (kernel.now() - stuckSince >= SILENCE_LIMIT_NANOS) {
                 breakOff("the other end does not answer");
             }
         }

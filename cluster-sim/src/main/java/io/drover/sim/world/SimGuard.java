@@ -3,7 +3,7 @@ package io.drover.sim.world;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.VmId;
-import io.drover.node.guard.Grip;
+import io.drover.node.guard.AsyncRestraint;
 import io.drover.node.guard.Guard;
 import io.drover.node.guard.Watchdog;
 import io.drover.sim.kernel.Journal;
@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** A host's guard process: the production guard, whose actions take as long as the simulated guests need. */
-final class SimGuard implements Grip {
+final class SimGuard implements AsyncRestraint {
     /** Less frequent than on a real host, where the cost of a poll is negligible. */
     private static final Duration LOOK_EVERY = Duration.ofMillis(100);
 

@@ -32,7 +32,7 @@ interface ElectionPromises extends CoordinationPromises {
     }
 
     @Test
-    default void ofManyCandidatesOneLeadsAndTheOthersFollowOneByOneWithHigherEpochs() {
+    default void candidatesLeadOneAfterAnotherWithRisingEpochs() {
         List<Link> links = new ArrayList<>();
         List<Told> tolds = new ArrayList<>();
         for (String node : List.of("hv1", "hv2", "hv3")) {
@@ -58,7 +58,7 @@ interface ElectionPromises extends CoordinationPromises {
     }
 
     @Test
-    default void whoWithdrawsIsToldBeforeItIsOutAndCanCampaignAgain() {
+    default void aCandidateThatWithdrawsIsNotifiedFirstAndCanCampaignAgain() {
         Link hv1 = stage().connect("hv1");
         Told first = campaign(hv1);
         stage().await("a leader", first::leads);
@@ -114,7 +114,7 @@ interface ElectionPromises extends CoordinationPromises {
     }
 
     @Test
-    default void whoBeganToCampaignEarlierButGotThroughLaterDoesNotDeposeTheLeader() {
+    default void aDelayedCandidateDoesNotDeposeTheLeader() {
         Link hv2 = stage().connect("hv2");
         Link hv1 = stage().connect("hv1");
         hv2.cut(Cut.REQUESTS);

@@ -56,7 +56,7 @@ interface LostAnswerPromises extends CoordinationPromises {
     }
 
     @Test
-    default void aCommitWhoseAnswerIsLostIsFoundAlsoWhenOthersHaveChangedAnotherOfItsRecords() {
+    default void aLostAnswerIsRecoveredAfterOthersChangedOneOfItsRecords() {
         Link hv1 = stage().connect("hv1");
         RecordStore records = hv1.coordination().records();
         RecordStore observer = records("hv3");

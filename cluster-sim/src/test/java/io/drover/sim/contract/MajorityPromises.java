@@ -67,7 +67,7 @@ interface MajorityPromises extends CoordinationPromises {
 
     @Test
     @ResourceLock(CoordinationStage.SERVERS)
-    default void whatWasUnderWayWhenTheMajorityWentIsToldTruly() {
+    default void aWriteDuringTheLossOfTheMajorityReportsItsTrueOutcome() {
         RecordStore records = records("hv1");
         RecordStore observer = records("hv2");
         Map<String, CompletionStage<CommitOutcome>> commits = new LinkedHashMap<>();

@@ -58,7 +58,7 @@ interface RecordPromises extends CoordinationPromises {
     }
 
     @Test
-    default void versionsBeginAtZeroAndGrowByOneAlsoWhenARecordIsMadeAnew() {
+    default void versionsBeginAtZeroAndGrowByOneAlsoWhenARecordIsRecreated() {
         RecordStore records = records("hv1");
         Versioned<VmRecord> seen = makeVm(records, "sql1");
         assertThat(seen.version()).isZero();
@@ -203,7 +203,7 @@ interface RecordPromises extends CoordinationPromises {
     }
 
     @Test
-    default void ofTwoThatCompareAndSetTheSameVersionOneSucceeds() {
+    default void onlyOneOfTwoWritesOfTheSameVersionSucceeds() {
         List<RecordStore> stores = List.of(records("hv1"), records("hv2"));
         makeNode(stores.get(0), HV2);
         int committed = 0;

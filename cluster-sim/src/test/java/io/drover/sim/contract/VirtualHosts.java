@@ -18,7 +18,7 @@ import java.util.function.BooleanSupplier;
 final class VirtualHosts {
     private static final long LIMIT = Duration.ofMinutes(2).toNanos();
     private static final long LOOK_EVERY = Duration.ofMillis(5).toNanos();
-    private static final long PATIENCE = Duration.ofSeconds(5).toNanos();
+    private static final long CALL_TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
     private static final long TICK = Duration.ofMillis(10).toNanos();
     private static final World.Clocks CLOCKS = new World.Clocks(200, 5_000_000_000L);
 
@@ -37,7 +37,7 @@ final class VirtualHosts {
         Map<NodeId, Machine.Size> sizes = new LinkedHashMap<>();
         names.forEach(name -> sizes.put(name, size));
         world = new World(seed, sizes, 1, CLOCKS, 200, counting);
-        world.machines().forEach(machine -> machine.hypervisor().calls().patience(PATIENCE));
+        world.machines().forEach(machine -> machine.hypervisor().calls().timeout(CALL_TIMEOUT_NANOS));
         kernel = world.kernel();
         usual = seed % 2 == 0 ? SLUGGISH : FaultRates.FAIR;
         world.faultRates(usual);
@@ -58,7 +58,7 @@ final class VirtualHosts {
     /** From now on calls of a host hang, the next one for longer than its caller waits, or do as usual. */
     void hang(NodeId node, boolean isHanging) {
         world.machine(node).faultRates(isHanging ? HUNG : usual);
-        world.machine(node).hypervisor().calls().hangNextCall(isHanging ? PATIENCE + 1 : 0);
+        world.machine(node).hypervisor().calls().hangNextCall(isHanging ? CALL_TIMEOUT_NANOS + 1 : 0);
     }
 
     /** Lets so much virtual time pass. */

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /** Watches: hints that are not lost, though several may become one. */
 interface WatchPromises extends CoordinationPromises {
     @Test
-    default void aWatchTellsAtFirstAndOfEachChangeEvenBeforeTheRecordExistsUntilItIsEnded() {
+    default void aWatchFiresAtOnceAndOnEachChangeUntilItIsClosed() {
         RecordStore records = records("hv1");
         RecordStore others = records("hv2");
         AtomicInteger hints = new AtomicInteger();
@@ -97,7 +97,7 @@ interface WatchPromises extends CoordinationPromises {
     }
 
     @Test
-    default void whoeverReadsAtEachHintSeesChangesInOrderAndTheLastOne() {
+    default void readingAtEachNotificationShowsChangesInOrder() {
         Link watcher = stage().connect("hv1");
         RecordStore writer = records("hv2");
         Mirror mirror = new Mirror(watcher.coordination().records());

@@ -9,6 +9,7 @@ import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import io.drover.sim.checks.Checks;
 import io.drover.sim.scenario.Act;
+import io.drover.sim.scenario.LivenessCheck;
 import io.drover.sim.scenario.Stage;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.shell.Defects;

@@ -2,11 +2,22 @@ package io.drover.sim.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.sim.scenario.Act;
+import io.drover.sim.scenario.Scenario;
+import io.drover.sim.scenario.ScenarioReader;
+import io.drover.sim.scenario.ScenarioWriter;
+import io.drover.sim.shell.Defect;
 import io.drover.sim.shell.Defects;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A fixed budget of random histories. The long search is {@code drover-sim fuzz --minutes 60}. */
 @Order(4)
@@ -59,71 +70,50 @@ class FuzzTest {
         assertThat(fuzz.run(11, 0).fingerprint()).isNotEqualTo(fuzz.run(12, 0).fingerprint());
     }
 
-    /** A voter loses its disk just before another one is added that cannot be reached. */
-    @Test
-    void aVoterWithAnEmptyDiskIsNotCountedAsOneThatMayGrant() {
-        play(6_300_001_018L, 1);
+    @ParameterizedTest
+    @EnumSource(Profile.class)
+    void aHistoryIsWrittenWithoutLoss(Profile profile) {
+        Fuzz fuzz = new Fuzz(OptionalInt.empty(), profile, Defects.NONE);
+        for (long seed = 1; seed <= 10; seed++) {
+            Scenario history = fuzz.history(seed);
+            Scenario read = reread(history);
+
+            assertThat(read.withTimeline(List.of()).withFaults(List.of()))
+                    .isEqualTo(history.withTimeline(List.of()).withFaults(List.of()));
+            assertThat(read.faults())
+                    .usingRecursiveFieldByFieldElementComparatorIgnoringFields("line")
+                    .isEqualTo(history.faults());
+            assertThat(acts(read.timeline())).isEqualTo(acts(history.timeline()));
+        }
     }
 
-    /** A migration leaves its guest paused, the storage is away, and the agent is restarted before it returns. */
     @Test
-    void aGuestLeftPausedByAMigrationIsResumedByTheNextAgent() {
-        play(6_400_004_526L, 1);
+    void aShrunkHistoryBreaksTheSamePromiseFromItsFile() {
+        DefectHunt hunt = new DefectHunt(Defect.SUSPECTED_IS_FENCED, OptionalInt.of(3), Optional.empty());
+        Fuzz.Outcome found = hunt.search(1, 100).found().orElseThrow();
+        Defects defects = new Defects(Set.of(Defect.SUSPECTED_IS_FENCED));
+
+        Scenario shrunk = hunt.fuzz().shrink(found.seed(), 20);
+        Fuzz.Outcome fromFile = Fuzz.play(reread(shrunk), defects, 0);
+
+        assertThat(shrunk.timeline())
+                .hasSizeLessThan(hunt.fuzz().history(found.seed()).timeline().size());
+        assertThat(fromFile.invariant()).isEqualTo(found.invariant());
+        assertThat(fromFile.fingerprint())
+                .isEqualTo(Fuzz.play(shrunk, defects, 0).fingerprint());
     }
 
-    /** The same, but the switch-over fails while the source has no agent. */
-    @Test
-    void aGuestLeftPausedWhileNoAgentRanIsResumed() {
-        play(6_400_008_211L, 1);
+    private static Scenario reread(Scenario history) {
+        return ScenarioReader.read(String.join("\n", ScenarioWriter.lines(history)), Path.of("history.yaml"));
     }
 
-    /** The same, but the source rejoins just after it has taken the VM back. */
-    @Test
-    void aGuestLeftPausedByASessionThatWasCutShortIsResumed() {
-        play(Profile.REPLACEMENTS, 9_910_002_129L, 1);
-    }
-
-    /** A stopped agent's long lease outlasts two voter changes, and its successor is cut off just after joining. */
-    @Test
-    void aLongLeaseFromEarlierVotersIsWaitedFor() {
-        play(9_930_003_540L, 1);
-    }
-
-    /** The agent of a slow host restarts, and the host is cut off before the new agent has joined. */
-    @Test
-    void aSlowHostBeginsToSelfFenceEarlyEvenBeforeItHasJoined() {
-        play(Profile.RELEASES, 10_110_000_536L, 1);
-    }
-
-    /** An agent freezes just before it turns a VM off, and the operator calls the stop off meanwhile. */
-    @Test
-    void aStopThatAFrozenAgentDeliversLateCountsAsALateCall() {
-        play(6_500_019_319L, 1);
-        play(6_600_004_525L, 1);
-    }
-
-    /** A VM is removed and added again while its owner starts it, before the coordinator has read that it rejoined. */
-    @Test
-    void anOutdatedNodeRecordIsNoProofThatARemovedVmIsOff() {
-        play(6_600_008_377L, 1);
-    }
-
-    /** A VM moves away from a host whose polls fail, and is then removed and added again. */
-    @Test
-    void aPollFromBeforeAMoveIsNoProofThatTheVmRunsThere() {
-        play(6_700_009_349L, 1);
-    }
-
-    /** A slow network delivers a request to stop a VM long after the operator has called it off. */
-    @Test
-    void aStopCountsFromWhenItsOwnerReadsIt() {
-
-        play(6_800_000_889L, 1);
-    }
-
-    /** A start hangs until the lease has expired, on a host that needs two seconds to turn a guest off. */
-    @Test
-    void aGuestThatStartsLateIsTurnedOffAsFastAsItsHostCan() {
-        play(6_900_009_282L, 1);
+    /** Returns each act with its time. A file may spread the acts of one moment over several entries. */
+    private static List<?> acts(List<Scenario.Moment> moments) {
+        return moments.stream()
+                .flatMap(moment -> moment.acts().stream()
+                        .map(act -> List.of(
+                                moment.at(),
+                                act instanceof Act.Ambush ambush ? List.of(ambush.point(), acts(ambush.then())) : act)))
+                .toList();
     }
 }

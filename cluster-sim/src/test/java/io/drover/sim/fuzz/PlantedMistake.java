@@ -1,6 +1,5 @@
 package io.drover.sim.fuzz;
 
-import io.drover.sim.shell.Defects;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,44 +8,42 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.function.LongFunction;
+import java.util.function.Function;
 import javax.tools.ToolProvider;
 
 /**
- * One piece of text in a source file of the daemon, and what stands there instead: random histories have to notice.
+ * A mistake in the production code, made by replacing one piece of text in a source file.
  *
- * @param what is wrong with it, in words
+ * @param what what is wrong, in words
  * @param type the class, by its name below {@code io.drover}
  * @param text what its source file has exactly once
- * @param replacement what is compiled in its place
- * @param profile the profile whose histories meet it soonest
- * @param seeds how many histories are played at most
  */
-record PlantedMistake(String what, String type, String text, String replacement, Profile profile, int seeds) {
-    private static final Path SOURCES = Path.of("..", "daemon", "src", "main", "java");
+record PlantedMistake(String what, String type, String text, String replacement) {
     private static final String OURS = "io.drover.";
 
     /**
-     * Plays histories with the changed class, in the order of their seeds.
+     * Runs a job with all of Drover's classes loaded anew, and this mistake among them.
      *
      * @param folder an empty one, for what is compiled
-     * @return the first seed that breaks a promise, and what is broken; empty if none does
+     * @param job a public class. It takes and returns text, because only the JDK's types are the same on both sides
      */
-    Optional<String> search(Path folder) throws IOException, ReflectiveOperationException {
+    @SuppressWarnings("unchecked")
+    Optional<String> run(Path folder, Class<? extends Function<String, Optional<String>>> job, String input)
+            throws IOException, ReflectiveOperationException {
         compile(folder);
-        LongFunction<Optional<String>> histories = histories(folder);
-        for (long seed = 1; seed <= seeds; seed++) {
-            Optional<String> failure = histories.apply(seed);
-            if (failure.isPresent()) {
-                return Optional.of("seed " + seed + ": " + failure.get());
-            }
-        }
-        return Optional.empty();
+        Object loaded =
+                new Loader(folder).loadClass(job.getName()).getConstructor().newInstance();
+        return ((Function<String, Optional<String>>) loaded).apply(input);
+    }
+
+    @Override
+    public String toString() {
+        return what;
     }
 
     private void compile(Path folder) throws IOException {
-        Path original = SOURCES.resolve((OURS + type).replace('.', '/') + ".java");
+        Path original = Path.of("..", type.startsWith("sim.") ? "cluster-sim" : "daemon", "src/main/java")
+                .resolve((OURS + type).replace('.', '/') + ".java");
         String source = Files.readString(original);
         int at = source.indexOf(text);
         if (at < 0 || at != source.lastIndexOf(text)) {
@@ -65,36 +62,7 @@ record PlantedMistake(String what, String type, String text, String replacement,
         }
     }
 
-    /** By seed: what is broken. Only types of the JDK are the same on both sides of the loader. */
-    @SuppressWarnings("unchecked")
-    private LongFunction<Optional<String>> histories(Path folder) throws ReflectiveOperationException {
-        return (LongFunction<Optional<String>>) new Loader(folder)
-                .loadClass(Histories.class.getName())
-                .getConstructor(String.class)
-                .newInstance(profile.name());
-    }
-
-    @Override
-    public String toString() {
-        return what;
-    }
-
-    /** What is run among the classes of a {@link Loader}. */
-    public static final class Histories implements LongFunction<Optional<String>> {
-        private final Fuzz fuzz;
-
-        /** Of a profile, by its name. */
-        public Histories(String profile) {
-            fuzz = new Fuzz(OptionalInt.empty(), Profile.valueOf(profile), Defects.NONE);
-        }
-
-        @Override
-        public Optional<String> apply(long seed) {
-            return fuzz.run(seed, 0).failure();
-        }
-    }
-
-    /** Has all classes of Drover anew, those in a folder in place of the usual ones; libraries are everybody's. */
+    /** Loads Drover's classes anew, and prefers those in a folder. Libraries are shared. */
     private static final class Loader extends ClassLoader {
         private final Path changed;
 

@@ -93,7 +93,7 @@ class ImportTest extends HostsFixture {
     }
 
     @Test
-    void missingSwitchIsAWarningUntilItIsMended() {
+    void aMissingSwitchIsAWarningUntilItIsRepaired() {
         hosts.host("HV1")
                 .create(new io.drover.sim.hyperv.host.VmTemplate(
                         "00000000-0000-0000-0000-000000000077", "odd", 512, 1, "\\\\fs\\vms\\odd", "Nowhere", true));

@@ -154,7 +154,7 @@ class EncryptedHostsTest {
     }
 
     @Test
-    void whoHasNeitherPasswordNorCertificateIsRefused() throws Exception {
+    void aCallerWithoutPasswordOrCertificateIsRefused() throws Exception {
         Path wrong = Files.writeString(folder.resolve("wrong-password"), "guessed-in-vain");
         try (Hypervisor one = open("HV1", new Login.Basic(EmulatedHosts.USER, wrong))) {
             HypervisorException failure = failureOf(one);
@@ -164,7 +164,7 @@ class EncryptedHostsTest {
     }
 
     @Test
-    void aPasswordFileThatIsGoneWhileTheAgentRunsIsNamedAndReadAgainWhenItIsBack() throws Exception {
+    void aMissingPasswordFileIsReportedAndReadAgainWhenItIsBack() throws Exception {
         Path mine = Files.copy(password, folder.resolve("gone-password"));
         try (Hypervisor two = open("HV2", new Login.Basic(EmulatedHosts.USER, mine))) {
             assertThat(OneMove.guests(two)).contains("vm02=RUNNING");

@@ -23,7 +23,7 @@ class GuardOnHypervTest {
     Path folder;
 
     @Test
-    void oneListTellsOfAllGuestsAndNoneIsLookedForInAnotherWhenItIsHeldOrEnded() throws Exception {
+    void oneListingIsEnoughToPauseOrTurnOffAllGuests() throws Exception {
         EmulatedHostsSettings settings =
                 EmulatedHostsSettings.usual(folder.resolve("hosts")).of(1, VMS).faster(10);
         try (EmulatedHosts hosts = EmulatedHosts.start(settings)) {

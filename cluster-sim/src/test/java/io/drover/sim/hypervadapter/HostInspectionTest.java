@@ -170,7 +170,7 @@ class HostInspectionTest {
     }
 
     @Test
-    void switchThatFailedUnderVmsOfTheClusterStaysCriticalWhenTheyHaveLeftAndUntilItWorks() {
+    void aFailedSwitchStaysCriticalAfterItsVmsHaveLeft() {
         site.runningVmIn(PLACE);
         site.hosts.misbehave("HV1", Misbehaviour.SWITCHES_FAILED, true);
         assertThat(switches(VM)).anyMatch(each -> each.level() == HealthLevel.CRITICAL);

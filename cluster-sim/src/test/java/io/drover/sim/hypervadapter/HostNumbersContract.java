@@ -190,7 +190,7 @@ abstract class HostNumbersContract {
     /** It is no failure yet: the VM is prepared at the target, whose agent connects it, and the check is made again. */
     @Execution(ExecutionMode.SAME_THREAD)
     @Test
-    void aMissingSwitchDecidesOnceTheTargetCouldNotMendIt() throws Exception {
+    void aMissingSwitchBlocksTheMoveIfTheTargetCannotReplaceIt() throws Exception {
         failNext(NextFailures.Work.CHECK, "33012", "0");
         failNext(NextFailures.Work.MOVE, "33012", "0");
         fails(send(), HypervProblem.INCOMPATIBLE_SWITCH);

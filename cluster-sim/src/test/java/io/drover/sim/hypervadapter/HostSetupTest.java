@@ -78,7 +78,7 @@ class HostSetupTest {
     }
 
     @Test
-    void vmsOfTheClusterAreNotStartedByTheirHostAnyMoreAndNobodyElsesAreTouched() throws IOException {
+    void onlyClusteredVmsLoseTheirAutomaticStart() throws IOException {
         site.vmIn(PLACE);
         StartActions.set(session, TwoHosts.GUID, ALWAYS);
         create("foreign", FOREIGN);

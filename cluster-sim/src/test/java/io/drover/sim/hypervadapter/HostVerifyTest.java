@@ -115,7 +115,7 @@ class HostVerifyTest {
     }
 
     @Test
-    void hostThatDiesBeforeTheTrialsIsAFindingOfThePairsAndNoEndOfTheOthers() {
+    void aDeadHostIsReportedForItsPairsAndTheOthersAreStillTried() {
         vm(GUID, "web");
         AtomicInteger asked = new AtomicInteger();
 

@@ -114,7 +114,7 @@ class HypervPollTest {
     /** What a host says of an answer that is too large is not documented. */
     @ParameterizedTest
     @EnumSource(names = {"QUOTA_LIMIT", "INTERNAL_ERROR"})
-    void whatMayMeanThatAnAnswerIsTooLargeIsListedThatTime(CimException.Kind kind) throws Exception {
+    void aFaultThatSuggestsAnOversizedAnswerFallsBackToListing(CimException.Kind kind) throws Exception {
         EmulatedHosts hosts = hosts(FEW);
         HookedSession session = new HookedSession(WsmanSession.of(Emulated.settings(hosts, "HV1")));
         HypervHypervisor host = new HypervHypervisor(session, List.of(), Map.of(), Optional.empty(), Optional.empty());

@@ -221,7 +221,7 @@ class MisbehavingCallsTest {
     }
 
     @Test
-    void connectionToASwitchThatIsAcceptedAndNotKeptKeepsTheVmFromBeingRegistered() {
+    void aSwitchConnectionThatDoesNotLastPreventsRegistration() {
         orphan("Elsewhere");
         Hypervisor mapped = TwoHosts.over(session, "HV1", Map.of("Elsewhere", EmulatedHosts.SWITCH));
         failsAs(HypervProblem.INCOMPATIBLE_SWITCH, () -> host.start(spec()));

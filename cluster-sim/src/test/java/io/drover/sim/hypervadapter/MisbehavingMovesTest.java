@@ -58,7 +58,7 @@ class MisbehavingMovesTest extends MisbehavingMovesFixture {
     }
 
     @Test
-    void moveThatEndsOnNeitherHostIsMissedByTheTargetAndTheVmIsStartedFromItsFiles() throws Exception {
+    void aVmThatIsLostInAMoveRestartsFromItsFiles() throws Exception {
         site.hosts.misbehave("HV1", Misbehaviour.MIGRATION_ENDS_ON_NEITHER, true);
         LiveMigration.Incoming incoming = receive();
         // The source cannot know better; it is the target that finds out.

@@ -159,7 +159,7 @@ class MoveCompatibilityTest extends MoveCheckFixture {
     }
 
     @Test
-    void whatIsLargerThanAnEnvelopeIsToldAndVectorsAreCompared() {
+    void anOversizedAnswerIsReportedAndVectorsAreCompared() {
         site.hosts.host("HV1").startNow(site.vmIn(SHARED), 1L << 20);
         site.hosts.misbehave("HV1", Misbehaviour.LARGE_COMPATIBILITY_INFO, true);
         List<Objection> objections = checkThroughAgents(site.one, site.two.migration()::compare);
@@ -170,7 +170,7 @@ class MoveCompatibilityTest extends MoveCheckFixture {
     }
 
     @Test
-    void whatIsMoreThanAHostWouldTakeIsNotSentAndVectorsAreCompared() {
+    void anOversizedRequestIsNotSentAndVectorsAreCompared() {
         site.hosts.host("HV1").startNow(site.vmIn(SHARED), 1L << 20);
         HookedSession session = site.session("HV1");
         session.answer("GetSystemCompatibilityInfo", told(new byte[20_000]));
@@ -184,7 +184,7 @@ class MoveCompatibilityTest extends MoveCheckFixture {
     }
 
     @Test
-    void whatTheTargetMakesNoSenseOfIsToldAndVectorsAreCompared() {
+    void aRequestThatTheTargetRejectsIsReportedAndVectorsAreCompared() {
         site.hosts.host("HV1").startNow(site.vmIn(SHARED), 1L << 20);
         HookedSession session = site.session("HV1");
         session.answer("GetSystemCompatibilityInfo", told(new byte[] {1, 2, 3}));

@@ -67,7 +67,7 @@ class NamesakesTest {
     }
 
     @Test
-    void whoKnowsTheIdentifierTouchesOnlyTheClusters() {
+    void withAnIdentifierOnlyTheClusteredVmIsTouched() {
         host.learn(spec());
 
         host.control(VM, GuestControl.PAUSE);
@@ -89,7 +89,7 @@ class NamesakesTest {
     }
 
     @Test
-    void whoDoesNotKnowItHoldsAllOfTheName() {
+    void withoutAnIdentifierAllVmsOfTheNameArePaused() {
         host.control(VM, GuestControl.PAUSE);
 
         are(GuestState.PAUSED, GuestState.PAUSED);

@@ -93,7 +93,7 @@ class StorageMovesTest {
     }
 
     @Test
-    void aMoveThatIsCancelledLeavesFilesAndGuestWhereTheyAreAndNothingAtTheTarget() throws Exception {
+    void aCancelledMoveLeavesNothingAtTheTarget() throws Exception {
         site.runningVmIn(LOCAL);
         site.hosts.network(5, 0);
         StoragePlan plan = to("D:\\vms");
@@ -203,7 +203,7 @@ class StorageMovesTest {
     }
 
     @Test
-    void anAgentThatStartsAnewGoesOnWithTheMoveOfFiles() throws Exception {
+    void anAgentThatRestartsGoesOnWithTheMoveOfFiles() throws Exception {
         site.runningVmIn("\\\\fs\\vms\\web");
         site.hosts.network(100, 0);
         StorageRecord first = moveFiles(to("\\\\fs\\fast\\web"));

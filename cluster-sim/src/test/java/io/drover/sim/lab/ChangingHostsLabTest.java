@@ -28,13 +28,12 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Closed clusters whose hosts come and go, by the commands that people type. */
 @Tag("laboratory")
-@EnabledIfSystemProperty(named = "drover.slow", matches = "true", disabledReason = "each takes minutes")
+@Tag("slow")
 class ChangingHostsLabTest {
     private final List<LabNode> nodes = new ArrayList<>();
 
@@ -270,7 +269,7 @@ class ChangingHostsLabTest {
 
     private void add(String replaceAfter, String... command) throws IOException {
         int[] ports = TestPorts.of(5);
-        LabNode node = new LabNode(root, LabSite.LOOPBACK, nodes.size() + 1, ports[0], ports[1], Map.of(), 1, false);
+        LabNode node = new LabNode(root, LabSite.LOOPBACK, nodes.size() + 1, ports[0], ports[1], Map.of(), 1);
         nodes.add(node);
         List<String> arguments = new ArrayList<>(List.of(command));
         arguments.addAll(List.of(

@@ -62,7 +62,7 @@ class ClosedClusterLabTest {
             setUp("node", "join", admin("node", "token", "node3"));
         }
         GuestFiles guests = new GuestFiles(root);
-        VmSpec vm = guests.make(LabConfiguration.guest("vm1", 32), 1 << 20);
+        VmSpec vm = guests.make(Lab.guest("vm1", 32), 1 << 20);
         admin(
                 "vm",
                 "add",
@@ -187,7 +187,7 @@ class ClosedClusterLabTest {
 
     private void setUp(String... command) {
         int[] ports = TestPorts.of(5);
-        LabNode node = new LabNode(root, LabSite.LOOPBACK, nodes.size() + 1, ports[0], ports[1], Map.of(), 1, false);
+        LabNode node = new LabNode(root, LabSite.LOOPBACK, nodes.size() + 1, ports[0], ports[1], Map.of(), 1);
         List<String> arguments = new ArrayList<>(List.of(command));
         arguments.addAll(List.of("--address", "127.0.0.1", "--hypervisor", "qemu", "--no-start"));
         arguments.addAll(List.of(

@@ -71,7 +71,7 @@ class DrainLabTest {
 
     @Test
     @Tag("smoke")
-    void drainAndResumeMoveAllGuestsLiveAndTheReportedBlackoutIsWhatGuestsLivedThrough() {
+    void drainAndResumeMigrateAllGuestsAndReportTheTrueBlackout() {
         Set<String> operationsBefore = operationIds();
         List<String> moved = Statuses.on(lab.status(), "node1");
         try (GuestWatch watch = lab.watchGuests()) {
@@ -211,7 +211,7 @@ class DrainLabTest {
     }
 
     @Test
-    void agentThatIsToldToEndStopsWithinSecondsAndItsGuestsRunOnAndAreAdopted() throws InterruptedException {
+    void anAgentStopsWithinSecondsAndTheNextOneAdoptsItsGuests() throws InterruptedException {
         LabNode node = lab.nodesBut(lab.status().getCoordinator()).get(1);
         List<String> own = Statuses.on(lab.status(), node.name());
         assertThat(own).isNotEmpty();

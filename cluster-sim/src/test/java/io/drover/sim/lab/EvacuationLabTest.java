@@ -53,7 +53,7 @@ class EvacuationLabTest {
     }
 
     @Test
-    void criticalProbeEmptiesItsNodeLiveAndAHealthyOneOpensItAgainAfterTheHoldOff() {
+    void aCriticalProbeEvacuatesItsNodeUntilItHasRecovered() {
         List<String> ill = Statuses.on(lab.status(), "node2");
         assertThat(ill).isNotEmpty();
         try (GuestWatch watch = lab.watchGuests()) {

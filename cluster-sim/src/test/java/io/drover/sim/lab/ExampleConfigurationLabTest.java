@@ -12,12 +12,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three Debian hosts, each with its own name at 127.0.1.1, and the example configuration with only its names changed. */
 @Tag("laboratory")
-@EnabledIfSystemProperty(named = "drover.slow", matches = "true", disabledReason = "OwnNameLabTest covers such hosts")
+@Tag("slow")
 class ExampleConfigurationLabTest {
     private static final int HOSTS = 3;
     private static final int GRPC = 7443;
@@ -33,7 +32,7 @@ class ExampleConfigurationLabTest {
         try (LabNetwork network = LabNetwork.of(HOSTS)) {
             try {
                 for (int id = 1; id <= HOSTS; id++) {
-                    LabNode node = new LabNode(root, withOwnData(network.site(id)), id, GRPC, HTTP, Map.of(), 1, false);
+                    LabNode node = new LabNode(root, withOwnData(network.site(id)), id, GRPC, HTTP, Map.of(), 1);
                     nodes.add(node);
                     Files.writeString(node.config(), example(id));
                     node.startAgent();

@@ -12,12 +12,11 @@ import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Moves a cluster's records to an ensemble that no agent runs, as the manual says, while a guest runs. */
 @Tag("laboratory")
-@EnabledIfSystemProperty(named = "drover.slow", matches = "true", disabledReason = "it starts a cluster twice")
+@Tag("slow")
 class ExternalEnsembleLabTest {
     private static final int SERVERS = 3;
 

@@ -78,7 +78,7 @@ class FailedMigrationLabTest {
     }
 
     @Test
-    void targetThatRefusesForMemoryTakenMeanwhileIsReplacedByAnotherInADrain() {
+    void aDrainPicksAnotherTargetWhenTheFirstRunsOutOfMemory() {
         boolean refused = false;
         // A stranger's guest takes the memory of node2. If its agent has reported that already when the drain is asked
         // for, node2 is not even tried, and nothing is shown: again, then.
@@ -205,7 +205,7 @@ class FailedMigrationLabTest {
 
     private static String drain(String node) {
         DrainNodeRequest request = DrainNodeRequest.newBuilder()
-                .setContext(Lab.context())
+                .setContext(LabCluster.context())
                 .setNode(node)
                 .build();
         return lab.ask(stub -> stub.drainNode(request)).getOperation().getId();
@@ -214,7 +214,7 @@ class FailedMigrationLabTest {
     private static String newestOperation() {
         return lab.operations().stream()
                 .max(java.util.Comparator.comparing((OperationRecord operation) ->
-                        io.drover.coordination.codec.Times.fromProto(operation.getCreatedAt())))
+                        io.drover.platform.messages.Times.fromProto(operation.getCreatedAt())))
                 .orElseThrow()
                 .getId();
     }

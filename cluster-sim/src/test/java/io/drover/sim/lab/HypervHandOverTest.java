@@ -43,7 +43,7 @@ class HypervHandOverTest {
     }
 
     @Test
-    void aVmMovesBySavingAndByRestartStartsElsewhereAfterAStopAndFailsOverByItsDisks() throws Exception {
+    void aVmMovesBySavingByRestartAndByFailover() throws Exception {
         VmTemplate spec = EmulatedHosts.spec(1);
         String first = node();
         String other = first.equals("node2") ? "node3" : "node2";

@@ -46,7 +46,7 @@ class HypervLiesTest {
 
     /** Both at once, as each takes as long as a target waits for what was handed over to it. */
     @Test
-    void ofAMoveThatEndsOnBothOneIsTurnedOffAndOneThatEndsOnNeitherCostsOneStartAndIsNotMadeAgain() throws Exception {
+    void aDuplicatedGuestIsTurnedOffAndALostOneRestartsOnce() throws Exception {
         Guest neither = new Guest(1);
         Guest both = new Guest(2);
         await("that they execute")

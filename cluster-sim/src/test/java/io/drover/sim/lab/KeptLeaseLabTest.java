@@ -62,7 +62,7 @@ class KeptLeaseLabTest extends LeaseLab {
     }
 
     @Test
-    void guestsRunOnWithoutTheCoordinationServiceAlsoWhenAnAgentIsStartedAgainMeanwhile() {
+    void guestsKeepRunningWithoutZooKeeperEvenIfAnAgentRestarts() {
         String victim = victim();
         List<Integer> boots = boots();
         List<ProcessHandle> servers =

@@ -5,17 +5,17 @@ import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import io.drover.proto.v1.AddVmRequest;
+import io.drover.coordination.ensemble.TestPorts;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.Event;
+import io.drover.proto.v1.FailbackMode;
 import io.drover.proto.v1.GetOperationRequest;
 import io.drover.proto.v1.GetStatusResponse;
-import io.drover.proto.v1.ListEventsRequest;
 import io.drover.proto.v1.ListOperationsRequest;
 import io.drover.proto.v1.OperationRecord;
-import io.drover.proto.v1.RequestContext;
 import io.drover.proto.v1.SetConfigRequest;
+import io.drover.proto.v1.VmPriority;
 import io.drover.proto.v1.VmSpec;
 import io.drover.proto.v1.VmState;
 import java.io.IOException;
@@ -28,18 +28,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/**
- * A whole cluster of real processes on this machine: agents, their ZooKeeper servers, QEMU guests that count. Everything
- * lies in a folder of its own; {@link #close} ends every process that belongs to it, also after failures.
- */
+/** A {@link LabCluster} on loopback in a folder of its own, with the command and what else tests ask of it. */
 final class Lab implements AutoCloseable {
     /** Time between two ticks. */
     static final Duration TICK = Duration.ofSeconds(1).dividedBy(GuestFiles.HZ);
@@ -60,7 +58,6 @@ final class Lab implements AutoCloseable {
     static final Object STARTING = new Object();
 
     private static final Duration STATUS_LIMIT = Duration.ofSeconds(10);
-    private static final int LINES = 40;
 
     static {
         for (String noisy : List.of("org.apache.zookeeper", "org.apache.curator", "io.drover", "io.grpc")) {
@@ -69,15 +66,19 @@ final class Lab implements AutoCloseable {
     }
 
     private final Path root;
-    private final LabAgents agents = new LabAgents();
-    private final GuestFiles guests;
+    private final LabCluster cluster;
+    private final LabAgents agents;
     private final List<Command> commands = new ArrayList<>();
-    private final Thread lastResort = new Thread(this::endProcesses, "lab-end");
 
-    private Lab(Path root) {
-        this.root = root;
-        this.guests = new GuestFiles(root);
-        Runtime.getRuntime().addShutdownHook(lastResort);
+    private Lab(Consumer<LabNode> prepare, long... memoryMiB) throws IOException {
+        LabCluster.Layout layout =
+                new LabCluster.Layout(LongStream.of(memoryMiB).boxed().toList(), memoryMiB.length, false, Set.of());
+        this.root = Files.createTempDirectory("drover-lab");
+        this.cluster = LabCluster.of(root, layout, TestPorts::of, prepare);
+        this.agents = cluster.agents();
+        Files.writeString(
+                clientFile(),
+                "agents: " + nodes().stream().map(LabNode::address).toList() + "\n");
     }
 
     /**
@@ -87,12 +88,12 @@ final class Lab implements AutoCloseable {
      * @param memoryMiB what guests may have together, for each node; 0: a witness
      */
     static Lab start(boolean probed, long... memoryMiB) {
-        return start(Map.of(), probed, false, memoryMiB);
+        return start(Map.of(), probed ? LabNode::setProbed : node -> {}, memoryMiB);
     }
 
     /** Starts a cluster whose agents have these environment variables. */
     static Lab start(Map<String, String> environment, long... memoryMiB) {
-        return start(environment, false, false, memoryMiB);
+        return start(environment, node -> {}, memoryMiB);
     }
 
     /**
@@ -101,16 +102,15 @@ final class Lab implements AutoCloseable {
      * @param memoryMiB what guests may have together, for each node
      */
     static Lab startProxied(long... memoryMiB) {
-        Lab lab = start(Map.of(), false, true, memoryMiB);
+        Lab lab = start(Map.of(), LabNode::setProxied, memoryMiB);
         lab.awaitVoters();
         return lab;
     }
 
-    private static Lab start(Map<String, String> environment, boolean probed, boolean proxied, long... memoryMiB) {
+    private static Lab start(Map<String, String> environment, Consumer<LabNode> prepare, long... memoryMiB) {
         Lab lab = null;
         try {
-            lab = new Lab(Files.createTempDirectory("drover-lab"));
-            LabConfiguration.write(lab.root, lab.agents, probed, proxied, memoryMiB);
+            lab = new Lab(prepare, memoryMiB);
             synchronized (STARTING) {
                 lab.nodes().forEach(node -> node.startAgent(environment));
                 lab.awaitAllUp();
@@ -186,8 +186,12 @@ final class Lab implements AutoCloseable {
         return command;
     }
 
+    Path clientFile() {
+        return root.resolve("client.yaml");
+    }
+
     private Map<String, String> environment() {
-        return Map.of("DROVER_CLIENT_CONFIG", LabConfiguration.clientFile(root).toString(), "NO_COLOR", "1");
+        return Map.of("DROVER_CLIENT_CONFIG", clientFile().toString(), "NO_COLOR", "1");
     }
 
     // What the cluster says.
@@ -225,7 +229,7 @@ final class Lab implements AutoCloseable {
 
     /** The last lines of all agents' logs. */
     String logs() {
-        return agents.logs(LINES);
+        return cluster.logs();
     }
 
     /** Waits until every node votes. */
@@ -265,54 +269,36 @@ final class Lab implements AutoCloseable {
 
     /** All events of the nodes whose agents run, the oldest first. */
     List<Event> events() {
-        return ask(stub -> stub.listEvents(
-                        ListEventsRequest.newBuilder().setLimit(1000).build()))
-                .getEventsList();
+        return cluster.events();
     }
 
     /** Asks the coordinator, and the next one if it has gone. */
     <T> T ask(Function<ClusterServiceBlockingStub, T> question) {
-        AtomicReference<T> answer = new AtomicReference<>();
-        await("an answer of the coordinator")
-                .atMost(LIMIT)
-                .pollInterval(Duration.ofMillis(50))
-                .until(() -> {
-                    Optional<T> answered = tryStatus().flatMap(status -> agents.tryAsk(status, question));
-                    answered.ifPresent(answer::set);
-                    return answered.isPresent();
-                });
-        return answer.get();
-    }
-
-    /** Of a request of the lab itself. */
-    static RequestContext context() {
-        return RequestContext.newBuilder()
-                .setActor("lab")
-                .setRequestId(UUID.randomUUID().toString())
-                .build();
+        return cluster.ask(question);
     }
 
     // What the lab does to it.
 
-    /** Adds a guest that runs and counts, and waits for nothing. All of its working set has to be sent when it moves. */
+    /** Adds a guest that runs and counts, once a node takes it. All of its working set has to be sent when it moves. */
     void addGuest(String name, String node, int memoryMiB, int workingSetMiB) {
-        try {
-            VmSpec spec = LabConfiguration.guest(name, memoryMiB);
-            AddVmRequest request = AddVmRequest.newBuilder()
-                    .setContext(context())
-                    .setSpec(guests.make(spec, (long) workingSetMiB << 20))
-                    .setNode(node)
-                    .setDesired(DesiredState.DESIRED_STATE_RUNNING)
-                    .build();
-            await("a node that takes " + name)
-                    .atMost(LIMIT)
-                    .ignoreExceptionsMatching(
-                            refusal -> String.valueOf(refusal.getMessage()).contains("no node can take it"))
-                    .untilAsserted(() ->
-                            assertThat(ask(stub -> stub.addVm(request)).hasVm()).isTrue());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        await("a node that takes " + name)
+                .atMost(LIMIT)
+                .ignoreExceptionsMatching(
+                        refusal -> String.valueOf(refusal.getMessage()).contains("no node can take it"))
+                .untilAsserted(() -> cluster.addGuest(
+                        guest(name, memoryMiB), node, DesiredState.DESIRED_STATE_RUNNING, (long) workingSetMiB << 20));
+    }
+
+    static VmSpec guest(String name, int memoryMiB) {
+        return VmSpec.newBuilder()
+                .setName(name)
+                .setMemory((long) memoryMiB << 20)
+                .setCpus(1)
+                .setPriority(VmPriority.VM_PRIORITY_MEDIUM)
+                .setLiveMigratable(true)
+                .setFailback(FailbackMode.FAILBACK_MODE_POLICY)
+                .setMaxRestarts(3)
+                .build();
     }
 
     /** Sets the bandwidth of one migration, in MiB a second; 0: no limit. */
@@ -328,7 +314,7 @@ final class Lab implements AutoCloseable {
     /** Changes a setting of the cluster; an empty value: the default. */
     void setSetting(String name, String value) {
         SetConfigRequest request = SetConfigRequest.newBuilder()
-                .setContext(context())
+                .setContext(LabCluster.context())
                 .putValues(name, value)
                 .build();
         var unused = ask(stub -> stub.setConfig(request));
@@ -357,15 +343,15 @@ final class Lab implements AutoCloseable {
 
     /** What a guest has left behind since it was added. */
     GuestTruth truth(String vm) {
-        return guests.truth(vm, agents.nodes());
+        return cluster.truth(vm);
     }
 
     // The end.
 
     @Override
     public void close() {
-        endProcesses();
-        Runtime.getRuntime().removeShutdownHook(lastResort);
+        commands.forEach(Command::close);
+        cluster.close();
         if (Boolean.getBoolean("drover.lab.keep")) {
             return;
         }
@@ -376,15 +362,6 @@ final class Lab implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /** Ends every process of the lab, agents first so that they start nothing anew. */
-    private void endProcesses() {
-        commands.forEach(Command::close);
-        agents.close();
-        List<ProcessHandle> rest = processes();
-        rest.forEach(ProcessHandle::destroyForcibly);
-        rest.forEach(process -> process.onExit().join());
     }
 
     /** Everything of the lab that lives. */

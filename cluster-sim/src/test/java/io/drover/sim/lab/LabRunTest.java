@@ -67,7 +67,7 @@ class LabRunTest {
     }
 
     @Test
-    void whatCannotBePlayedIsRefusedWithItsPlaceBeforeAnythingStarts() {
+    void anUnplayableStepIsRefusedWithItsLineBeforeAnythingStarts() {
         Path cut = SCENARIOS.resolve("scenarios").resolve("blip-shorter-than-the-lease-1.yaml");
 
         Run run = run("lab", "run", "--loopback", "--dir", folder.toString(), cut.toString());

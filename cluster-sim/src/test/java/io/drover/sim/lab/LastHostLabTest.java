@@ -4,13 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Five hosts are shut down one after another, and the last one runs on alone. */
 @Tag("laboratory")
-@EnabledIfSystemProperty(named = "drover.slow", matches = "true", disabledReason = "five hosts start twice")
+@Tag("slow")
 class LastHostLabTest {
     private static final List<String> VMS = List.of("vm1", "vm2");
     private static final String LAST = "node5";

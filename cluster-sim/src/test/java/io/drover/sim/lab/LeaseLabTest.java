@@ -85,8 +85,8 @@ class LeaseLabTest extends LeaseLab {
         String victim = victim();
         List<String> held = Statuses.on(lab.status(), victim);
         List<Integer> boots = boots();
-        var unused = lab.ask(stub ->
-                stub.disarm(DisarmRequest.newBuilder().setContext(Lab.context()).build()));
+        var unused = lab.ask(stub -> stub.disarm(
+                DisarmRequest.newBuilder().setContext(LabCluster.context()).build()));
         try (CopyWatch watch = new CopyWatch(lab, VMS)) {
             int before = heldTimes(victim);
             lab.node(victim).killAgent();
@@ -102,8 +102,8 @@ class LeaseLabTest extends LeaseLab {
             assertThat(watch.faults()).isEmpty();
         } finally {
             lab.setSetting("lease.keepPaused", "");
-            var armed = lab.ask(stub ->
-                    stub.arm(ArmRequest.newBuilder().setContext(Lab.context()).build()));
+            var armed = lab.ask(stub -> stub.arm(
+                    ArmRequest.newBuilder().setContext(LabCluster.context()).build()));
             assertThat(armed.isInitialized()).isTrue();
         }
     }

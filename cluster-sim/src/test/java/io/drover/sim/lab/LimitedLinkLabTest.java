@@ -13,14 +13,13 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Real guests leave a host at the speed of its link. */
 @Tag("laboratory")
 @Isolated("it measures time")
-@EnabledIfSystemProperty(named = "drover.slow", matches = "true", disabledReason = "it needs a quiet machine")
+@Tag("slow")
 class LimitedLinkLabTest {
     private static final long LINK = RateText.parse("200Mbit");
 
@@ -46,10 +45,7 @@ class LimitedLinkLabTest {
                 String vm = "vm" + vms.size();
                 vms.add(vm);
                 lab.addGuest(
-                        LabConfiguration.guest(vm, filled + 16),
-                        "node1",
-                        DesiredState.DESIRED_STATE_RUNNING,
-                        (long) filled << 20);
+                        Lab.guest(vm, filled + 16), "node1", DesiredState.DESIRED_STATE_RUNNING, (long) filled << 20);
             }
             lab.awaitAllWell(nodes);
             lab.limit("node1", LINK);

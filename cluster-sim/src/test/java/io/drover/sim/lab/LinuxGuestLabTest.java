@@ -56,7 +56,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(value = 40, unit = TimeUnit.MINUTES)
 class LinuxGuestLabTest {
     private static final boolean IS_LONG = Boolean.getBoolean("drover.endurance");
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     /** Slow enough to disturb the copy of the disk, which has about 45 MiB of data. */
     private static final String SLOW = "8MiB";
@@ -135,7 +135,7 @@ class LinuxGuestLabTest {
         lab.move(target, Optional.empty());
         Waits.until(
                 "the switch follows a move",
-                PATIENCE,
+                TIMEOUT,
                 () -> lab.nodeBySwitch(address).equals(Optional.of(target)));
 
         lab.cluster().crash(target);
@@ -147,7 +147,7 @@ class LinuxGuestLabTest {
                 .getNode();
         Waits.until(
                 "the switch follows a failover",
-                PATIENCE,
+                TIMEOUT,
                 () -> lab.nodeBySwitch(address).equals(Optional.of(next)));
 
         lab.cluster().powerOn(target);
@@ -188,7 +188,7 @@ class LinuxGuestLabTest {
                 "", lab.folder(lab.awaitRunning().getNode()).getParent(), "", "", Optional.empty());
         Pattern counter = Pattern.compile("Udp: [0-9]+ ([0-9]+) ");
         ByteArrayOutputStream answer = new ByteArrayOutputStream();
-        await().atMost(PATIENCE).until(() -> {
+        await().atMost(TIMEOUT).until(() -> {
             InputStream typed =
                     new ByteArrayInputStream("grep Udp: /proc/net/snmp\n".getBytes(StandardCharsets.US_ASCII));
             GuestConsole.of(host, new VmId(DatabaseLab.VM)).orElseThrow().attach(typed, answer, false);
@@ -257,16 +257,16 @@ class LinuxGuestLabTest {
     }
 
     private void awaitAnswer() throws Exception {
-        client.awaitAnswerAfter(System.nanoTime() + Duration.ofMillis(100).toNanos(), PATIENCE);
+        client.awaitAnswerAfter(System.nanoTime() + Duration.ofMillis(100).toNanos(), TIMEOUT);
     }
 
     private void assertGuestIsClean() throws IOException {
-        GuestChecks checks = GuestChecks.ask(lab.guest(GuestChecks.PORT), PATIENCE);
+        GuestChecks checks = GuestChecks.ask(lab.guest(GuestChecks.PORT), TIMEOUT);
         assertThat(checks.isClean()).as("%s", checks).isTrue();
     }
 
     private void assertOneCopy() {
-        await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> {
+        await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> {
             try (Stream<Path> files = Files.walk(root.resolve("disks"))) {
                 assertThat(files.filter(Files::isRegularFile).map(Path::toString))
                         .containsExactly(

@@ -38,7 +38,7 @@ class LostRecordsLabTest {
     }
 
     @Test
-    void theClusterDoesNothingByItselfUntilItsVmsAreBackOnRecordAndItIsArmed() throws IOException {
+    void theClusterStaysInSafeModeUntilItIsRestoredAndArmed() throws IOException {
         String backup = lab.root().resolve("cluster.backup").toString();
         lab.succeeds("rules", "add", "apart", "separate", "vm1", "vm2");
         lab.succeeds("node", "drain", "node3", "--wait");

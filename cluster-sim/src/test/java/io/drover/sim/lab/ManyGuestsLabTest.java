@@ -15,7 +15,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,10 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** By their own disks, all guests of a full Hyper-V host stand still before other hosts may start them. */
 @Tag("laboratory")
 @Isolated("it measures time")
-@EnabledIfSystemProperty(
-        named = "drover.slow",
-        matches = "true",
-        disabledReason = "hundreds of VMs take minutes to start")
+@Tag("slow")
 class ManyGuestsLabTest {
     /** A running guest writes to its disk several times within this time. */
     private static final Duration QUIET = Duration.ofSeconds(3);

@@ -101,8 +101,8 @@ class MonitoringLabTest {
                     root.resolve(role + ".pem").toString());
         }
         prometheus = new LabPrometheus(root.resolve("prometheus"), pages, root.resolve("viewer.pem"));
-        lab.addGuest(LabConfiguration.guest("vm1", 16), "node1", DesiredState.DESIRED_STATE_RUNNING);
-        lab.addGuest(LabConfiguration.guest("vm2", 16), "node1", DesiredState.DESIRED_STATE_RUNNING);
+        lab.addGuest(Lab.guest("vm1", 16), "node1", DesiredState.DESIRED_STATE_RUNNING);
+        lab.addGuest(Lab.guest("vm2", 16), "node1", DesiredState.DESIRED_STATE_RUNNING);
         lab.awaitAllWell(NODES);
     }
 

@@ -46,7 +46,7 @@ class RejoinLabTest {
     }
 
     @Test
-    void aNodeThatIsBeingFencedJoinsAnewAndItsGuestsRunOn() {
+    void aNodeThatIsBeingFencedRejoinsAndItsGuestsRunOn() {
         lab.awaitAllUp();
         LabNode node = lab.node("node2");
         ProcessHandle agent = node.agent().toHandle();
@@ -65,7 +65,7 @@ class RejoinLabTest {
     }
 
     @Test
-    void aNodeThatIsBeingFencedWhileItSendsAGuestJoinsAnewAndTheGuestRunsOn() {
+    void aNodeThatIsFencedDuringAMigrationRejoinsAndKeepsItsGuest() {
         lab.awaitAllUp();
         lab.setBandwidth(SLOW_MIB_PER_SECOND);
         try (Command move = lab.begin("vm", "migrate", "vm1", "--to", "node3", "--wait", "--yes")) {

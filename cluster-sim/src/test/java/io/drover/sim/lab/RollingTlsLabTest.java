@@ -13,11 +13,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Closes an open cluster as the manual says, one agent at a time, while a guest runs. */
 @Tag("laboratory")
-@EnabledIfSystemProperty(named = "drover.slow", matches = "true", disabledReason = "nine restarts take minutes")
+@Tag("slow")
 class RollingTlsLabTest {
     @Test
     void openClusterIsClosedWithoutRestartingAGuest() throws IOException {

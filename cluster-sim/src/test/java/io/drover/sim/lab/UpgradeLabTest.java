@@ -120,8 +120,7 @@ class UpgradeLabTest {
 
     private void succeeds(Map<String, String> version, String... arguments) {
         Map<String, String> environment = new HashMap<>(version);
-        environment.put(
-                "DROVER_CLIENT_CONFIG", LabConfiguration.clientFile(lab.root()).toString());
+        environment.put("DROVER_CLIENT_CONFIG", lab.clientFile().toString());
         try (Command command = Command.start(lab.root(), environment, List.of(arguments))) {
             Command.Result result = command.result();
             assertThat(result.code()).as(() -> result.all() + lab.logs()).isZero();

@@ -2,11 +2,13 @@ package io.drover.sim.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.api.RequestCodec;
 import io.drover.config.ConfigException;
+import io.drover.proto.v1.RequestContext;
+import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
@@ -16,37 +18,26 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ScenariosTest {
-    private static final Path OWN = Path.of("src/test/resources/scenarios");
-
-    /** Scenarios of others, where they stand beside the checkout. */
-    private static final Path BESIDE = Path.of("../../shared/scenarios");
+    private static final Path FOLDER = Path.of("src/test/resources/scenarios");
 
     static List<Path> scenarios() throws IOException {
-        List<Path> all = new ArrayList<>();
-        for (Path folder : List.of(OWN, BESIDE)) {
-            if (Files.isDirectory(folder)) {
-                try (Stream<Path> files = Files.list(folder)) {
-                    files.filter(file -> file.toString().endsWith(".yaml"))
-                            .sorted()
-                            .forEach(all::add);
-                }
-            }
+        try (Stream<Path> files = Files.walk(FOLDER)) {
+            return files.filter(Files::isRegularFile).sorted().toList();
         }
-        return all;
     }
 
     @ParameterizedTest
     @MethodSource("scenarios")
     void everyExpectationHolds(Path file) {
-        Result result = Play.play(ScenarioFiles.read(file, warning -> {}), 1, 0);
+        Result result = Play.play(ScenarioFiles.read(file, warning -> {}), 0);
         assertThat(result.broken()).as(result.name()).isEmpty();
     }
 
     @Test
     void theSameSeedGivesTheSameRun() throws IOException {
         Scenario scenario = ScenarioFiles.read(scenarios().get(0), warning -> {});
-        assertThat(Play.play(scenario, 7, 0).fingerprint())
-                .isEqualTo(Play.play(scenario, 7, 0).fingerprint());
+        assertThat(Play.play(scenario.withSeed(7), 0).fingerprint())
+                .isEqualTo(Play.play(scenario.withSeed(7), 0).fingerprint());
     }
 
     @Test
@@ -60,7 +51,7 @@ class ScenariosTest {
                 expect:
                   vms: {vm1: {node: [node2]}}
                 """);
-        Result result = Play.play(ScenarioFiles.read(file, warning -> {}), 1, 0);
+        Result result = Play.play(ScenarioFiles.read(file, warning -> {}), 0);
         assertThat(result.isGood()).isFalse();
         assertThat(result.broken()).singleElement().asString().contains("vm1", "node1", "node2");
     }
@@ -87,6 +78,33 @@ class ScenariosTest {
                 expect: {vms: {sql server 01: {node: node3, state: Running, migrations: 1}}}
                 """, Path.of("typed.yaml"));
 
-        assertThat(Play.play(scenario, 1, 0).broken()).isEmpty();
+        assertThat(Play.play(scenario, 0).broken()).isEmpty();
+    }
+
+    /** A maintenance run is a program of the client: it drains, reboots and resumes, and only notes its progress. */
+    @Test
+    void aScenarioCanAskForEveryChangeThatAnOperatorCan() {
+        Scenario scenario = ScenarioFiles.read(FOLDER.resolve("every-command-1.yaml"), warning -> {});
+
+        assertThat(scenario.timeline().stream()
+                        .flatMap(moment -> moment.acts().stream())
+                        .filter(Act.Command.class::isInstance)
+                        .map(act -> OperatorCall.of((Act.Command) act, RequestContext.getDefaultInstance())
+                                .method()
+                                .getBareMethodName())
+                        .distinct())
+                .containsExactlyInAnyOrderElementsOf(RequestCodec.methods().stream()
+                        .map(MethodDescriptor::getBareMethodName)
+                        .filter(name -> !name.equals("SetMaintenance"))
+                        .toList());
+    }
+
+    @ParameterizedTest
+    @MethodSource("scenarios")
+    void aScenarioThatIsWrittenReadsTheSame(Path file) {
+        List<String> written = ScenarioWriter.lines(ScenarioFiles.read(file, warning -> {}));
+
+        assertThat(ScenarioWriter.lines(ScenarioReader.read(String.join("\n", written), file)))
+                .isEqualTo(written);
     }
 }

@@ -1,7 +1,6 @@
 package io.drover.api.access;
 
 import io.drover.api.ProblemTrailer;
-import io.drover.coordination.codec.Times;
 import io.drover.model.NodeId;
 import io.drover.model.Problem;
 import io.drover.model.ProblemException;
@@ -9,6 +8,7 @@ import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
+import io.drover.platform.messages.Times;
 import io.drover.proto.v1.AccessServiceGrpc;
 import io.drover.proto.v1.CertificateStatus;
 import io.drover.proto.v1.CreateJoinTokenRequest;

@@ -35,10 +35,10 @@ public final class CallLimits implements ServerInterceptor, AutoCloseable {
     /**
      * What one caller may do.
      *
-     * @param patience the longest that a call waits for its turn
+     * @param timeout the longest that a call waits for its turn
      * @param requestTime how long the request may take to arrive after that
      */
-    record Quota(int perSecond, int burst, Duration patience, int openMax, Duration requestTime) {}
+    record Quota(int perSecond, int burst, Duration timeout, int openMax, Duration requestTime) {}
 
     private final Gate ordinary;
     private final Gate joining;
@@ -113,7 +113,7 @@ public final class CallLimits implements ServerInterceptor, AutoCloseable {
             if (open.getOrDefault(group, 0) >= quota.openMax()) {
                 throw tooMany(group, quota.openMax() + " at a time");
             }
-            Duration wait = rate.reserve(caller, quota.patience())
+            Duration wait = rate.reserve(caller, quota.timeout())
                     .orElseThrow(() -> tooMany(caller, quota.perSecond() + " a second"));
             open.merge(group, 1, Integer::sum);
             Context.current().addListener(ended -> leave(group), Runnable::run);

@@ -31,12 +31,12 @@ public final class CallRate {
         this.nanoTime = nanoTime;
     }
 
-    /** Returns how long a call must wait for its turn, or empty if that would exceed {@code patience}. */
-    public synchronized Optional<Duration> reserve(String caller, Duration patience) {
+    /** Returns how long a call must wait for its turn, or empty if that would exceed {@code timeout}. */
+    public synchronized Optional<Duration> reserve(String caller, Duration timeout) {
         long now = nanoTime.getAsLong();
         long debt = Math.max(0, restedAt.getOrDefault(caller, now) - now);
         long wait = Math.max(0, debt - burstNanos);
-        if (wait > patience.toNanos()) {
+        if (wait > timeout.toNanos()) {
             return Optional.empty();
         }
         restedAt.put(caller, now + debt + intervalNanos);

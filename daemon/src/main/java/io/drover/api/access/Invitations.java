@@ -2,11 +2,11 @@ package io.drover.api.access;
 
 import io.drover.config.HostPort;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
-import io.drover.coordination.codec.Times;
 import io.drover.model.NodeId;
 import io.drover.model.Problem;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
+import io.drover.platform.messages.Times;
 import io.drover.proto.v1.CreateJoinTokenRequest;
 import io.drover.proto.v1.CreateJoinTokenResponse;
 import io.drover.proto.v1.JoinRequest;

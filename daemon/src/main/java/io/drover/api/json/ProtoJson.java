@@ -1,9 +1,10 @@
 package io.drover.api.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -15,14 +16,12 @@ import com.google.protobuf.Duration;
 import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -36,9 +35,8 @@ import java.util.Optional;
  */
 public final class ProtoJson {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
-    /** Writes tokens. Jackson's mapper could write the trees, but would keep 300 classes loaded in the agent. */
-    private static final JsonFactory JSON = new JsonFactory();
 
+    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int DURATION_DIGITS = 6;
 
     private ProtoJson() {}
@@ -67,12 +65,12 @@ public final class ProtoJson {
 
     /** The tree as text on one line. */
     public static String compact(JsonNode tree) {
-        return text(tree, false);
+        return text(tree, JSON.writer());
     }
 
     /** Returns the tree as indented text with no trailing newline. */
     public static String pretty(JsonNode tree) {
-        return text(tree, true);
+        return text(tree, JSON.writerWithDefaultPrettyPrinter());
     }
 
     /** Returns the message as indented UTF-8. List items are streamed, because a full tree would fill the heap. */
@@ -84,14 +82,14 @@ public final class ProtoJson {
                 if (field.isRepeated()) {
                     generator.writeArrayFieldStart(field.getJsonName());
                     for (Object item : (List<?>) message.getField(field)) {
-                        write(value(field, item).orElseGet(NODES::nullNode), generator);
+                        generator.writeTree(value(field, item).orElseGet(NODES::nullNode));
                     }
                     generator.writeEndArray();
                 } else {
                     Optional<JsonNode> value = single(message, field);
                     if (value.isPresent()) {
                         generator.writeFieldName(field.getJsonName());
-                        write(value.get(), generator);
+                        generator.writeTree(value.get());
                     }
                 }
             }
@@ -108,50 +106,11 @@ public final class ProtoJson {
                 : Optional.empty();
     }
 
-    private static String text(JsonNode tree, boolean indented) {
-        StringWriter text = new StringWriter();
-        try (JsonGenerator generator = JSON.createGenerator(text)) {
-            if (indented) {
-                generator.useDefaultPrettyPrinter();
-            }
-            write(tree, generator);
+    private static String text(JsonNode tree, ObjectWriter writer) {
+        try {
+            return writer.writeValueAsString(tree);
         } catch (IOException e) {
-            throw new UncheckedIOException(e); // An in-memory writer cannot fail.
-        }
-        return text.toString();
-    }
-
-    private static void write(JsonNode node, JsonGenerator generator) throws IOException {
-        switch (node.getNodeType()) {
-            case OBJECT -> {
-                generator.writeStartObject();
-                for (Map.Entry<String, JsonNode> member : node.properties()) {
-                    generator.writeFieldName(member.getKey());
-                    write(member.getValue(), generator);
-                }
-                generator.writeEndObject();
-            }
-            case ARRAY -> {
-                generator.writeStartArray();
-                for (JsonNode element : node) {
-                    write(element, generator);
-                }
-                generator.writeEndArray();
-            }
-            case STRING, BINARY -> generator.writeString(node.asText());
-            case NUMBER -> number(node, generator);
-            case BOOLEAN -> generator.writeBoolean(node.booleanValue());
-            default -> generator.writeNull();
-        }
-    }
-
-    private static void number(JsonNode node, JsonGenerator generator) throws IOException {
-        if (node.isIntegralNumber()) {
-            generator.writeNumber(node.bigIntegerValue());
-        } else if (node.isBigDecimal()) {
-            generator.writeNumber(node.decimalValue());
-        } else {
-            generator.writeNumber(node.doubleValue());
+            throw new UncheckedIOException(e); // A tree can always be written.
         }
     }
 

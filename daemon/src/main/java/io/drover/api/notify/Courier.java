@@ -10,7 +10,7 @@ import java.time.Duration;
 /** Carries notifications to one target. For one thread at a time. */
 public interface Courier {
     /** How long a server may take for each step. */
-    Duration PATIENCE = Duration.ofSeconds(15);
+    Duration STEP_TIMEOUT = Duration.ofSeconds(15);
 
     /**
      * Makes one attempt, and blocks until the server has accepted the notification.

@@ -54,8 +54,8 @@ record MailCourier(Email email, ServerTrust trust, Secrets secrets) implements C
         settings.put("mail.from", email.from());
         settings.put("mail.smtp.host", email.server().host());
         settings.put("mail.smtp.port", email.server().port());
-        settings.put("mail.smtp.connectiontimeout", (int) PATIENCE.toMillis());
-        settings.put("mail.smtp.timeout", (int) PATIENCE.toMillis());
+        settings.put("mail.smtp.connectiontimeout", (int) STEP_TIMEOUT.toMillis());
+        settings.put("mail.smtp.timeout", (int) STEP_TIMEOUT.toMillis());
         settings.put("mail.smtp.quitwait", false);
         settings.put("mail.smtp.sendpartial", true);
         settings.put("mail.smtp.starttls.enable", email.encryption() == Encryption.STARTTLS);

@@ -32,7 +32,7 @@ final class WebhookCourier implements Courier {
     public void deliver(Notification notification) throws IOException {
         URI url = url();
         HttpRequest.Builder request = HttpRequest.newBuilder(url)
-                .timeout(PATIENCE)
+                .timeout(STEP_TIMEOUT)
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(json(notification)));
         if (webhook.tokenFile().isPresent()) {

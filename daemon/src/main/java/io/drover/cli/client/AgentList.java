@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -48,9 +47,6 @@ public record AgentList(List<AgentAddress> agents, String origin, ChannelCredent
 
     /** Name of the file that {@code drover local up} writes. */
     public static final String LOCAL_FILE = "local.yaml";
-
-    /** The keys of a client file. */
-    public static final Set<String> KEYS = Set.of("agents", "directory", "credentials");
 
     public AgentList {
         agents = List.copyOf(agents);
@@ -102,12 +98,7 @@ public record AgentList(List<AgentAddress> agents, String origin, ChannelCredent
         } catch (IOException e) {
             return Optional.empty();
         }
-        YamlFile yaml = YamlFile.read(clientFile, KEYS);
-        Optional<String> name = yaml.value("credentials");
-        if (name.filter(String::isBlank).isPresent()) {
-            throw yaml.wrong("credentials", "'credentials' is empty (expected: the path of a PEM file)");
-        }
-        return name.map(clientFile::resolveSibling);
+        return ClientFile.read(clientFile).credentials().map(clientFile::resolveSibling);
     }
 
     private static ChannelCredentials load(Path file, Surroundings surroundings) {
@@ -156,8 +147,7 @@ public record AgentList(List<AgentAddress> agents, String origin, ChannelCredent
     }
 
     private static AgentList read(Path file) {
-        YamlFile yaml = YamlFile.read(file, KEYS);
-        return of(yaml.list("agents"), file.toString());
+        return of(ClientFile.read(file).agents(), file.toString());
     }
 
     private static AgentList of(List<String> texts, String origin) {

@@ -40,7 +40,7 @@ public final class ClusterClient implements AutoCloseable {
 
     private final List<AgentConnection> connections = new ArrayList<>();
     private final String origin;
-    private final Duration patience;
+    private final Duration timeout;
     private final Consumer<String> notes;
     private final CountDownLatch closed = new CountDownLatch(1);
     private int current;
@@ -48,13 +48,13 @@ public final class ClusterClient implements AutoCloseable {
     /**
      * Creates a client without connecting.
      *
-     * @param patience how long a change waits for a coordinator, and a watch for its agent to come back
+     * @param timeout how long a change waits for a coordinator, and a watch for its agent to come back
      * @param notes receives a message when a watch switches to another agent
      */
-    public ClusterClient(AgentList agents, Duration patience, Consumer<String> notes) {
+    public ClusterClient(AgentList agents, Duration timeout, Consumer<String> notes) {
         agents.agents().forEach(agent -> connections.add(new AgentConnection(agent, agents.credentials())));
         this.origin = agents.origin();
-        this.patience = patience;
+        this.timeout = timeout;
         this.notes = notes;
     }
 
@@ -84,7 +84,7 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /**
-     * Makes a mutating call. While there is no coordinator, retries for up to {@code patience}. Every attempt must
+     * Makes a mutating call. While there is no coordinator, retries for up to {@code timeout}. Every attempt must
      * carry the same request ID.
      *
      * @throws CommandException if the call is refused or no agent can answer it
@@ -96,14 +96,14 @@ public final class ClusterClient implements AutoCloseable {
     /**
      * Like {@link #write(Function)}, with a custom timeout.
      *
-     * @param within the per-agent timeout, capped at {@code patience}
+     * @param within the per-agent timeout, capped at {@code timeout}
      * @throws CommandException if the call is refused or no agent can answer it
      */
     public <T> T write(Function<ClusterServiceBlockingStub, T> call, Duration within) {
-        long end = System.nanoTime() + patience.toNanos();
+        long end = System.nanoTime() + timeout.toNanos();
         while (true) {
             List<Problem> problems = new ArrayList<>();
-            Optional<T> answer = round(call, shorter(within, patience), problems, any -> true);
+            Optional<T> answer = round(call, shorter(within, timeout), problems, any -> true);
             if (answer.isPresent()) {
                 return answer.get();
             }
@@ -120,7 +120,7 @@ public final class ClusterClient implements AutoCloseable {
      *
      * @param open opens the stream; called again after each loss, and every 30 seconds to detect a frozen agent
      * @param more receives each message; returns false to end the stream
-     * @throws CommandException if the call is refused, or no agent is available within {@code patience}
+     * @throws CommandException if the call is refused, or no agent is available within {@code timeout}
      */
     public <T> void follow(Function<ClusterServiceBlockingStub, Iterator<T>> open, Predicate<T> more) {
         long lastHeard = System.nanoTime();
@@ -138,7 +138,7 @@ public final class ClusterClient implements AutoCloseable {
             boolean windowPassed = problems.get(0).getKind() == ProblemKind.PROBLEM_KIND_FAILED;
             if (follower.heard || windowPassed) {
                 lastHeard = System.nanoTime();
-            } else if (System.nanoTime() - lastHeard > patience.toNanos()) {
+            } else if (System.nanoTime() - lastHeard > timeout.toNanos()) {
                 throw failure(problems);
             }
             if (windowPassed && follower.heard) {

@@ -25,7 +25,7 @@ final class HypervHosts {
     static final String NAME = "hyperv-hosts";
 
     private static final String PROGRAM_PROPERTY = "drover.command";
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
     private static final long LOOK_AGAIN_NANOS = Duration.ofMillis(100).toNanos();
 
     private HypervHosts() {}
@@ -82,7 +82,7 @@ final class HypervHosts {
 
     /** Waits for the emulator to report its hosts' addresses. */
     static Map<String, String> addresses(Path directory, Process process) throws IOException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + START_TIMEOUT.toNanos();
         while (System.nanoTime() < end && process.isAlive()) {
             String text = Files.readString(addressFile(directory));
             if (text.strip().endsWith("}")) {
@@ -93,7 +93,7 @@ final class HypervHosts {
         throw CommandException.of(
                 ExitCode.FAILED,
                 "the emulated Hyper-V hosts did not come up",
-                process.isAlive() ? "they said nothing for " + PATIENCE.toSeconds() + " s" : "the program ended",
+                process.isAlive() ? "they said nothing for " + START_TIMEOUT.toSeconds() + " s" : "the program ended",
                 "read its log: " + directory.resolve(NAME + ".log"));
     }
 

@@ -40,7 +40,7 @@ public final class LocalCluster {
      * @param guests number of guests to create
      * @param guestMemory bytes per guest
      * @param settings cluster settings by name, already checked
-     * @param patience the startup timeout for the cluster, and again for its guests
+     * @param timeout the startup timeout for the cluster, and again for its guests
      */
     public record Wish(
             Optional<Path> directory,
@@ -53,7 +53,7 @@ public final class LocalCluster {
             int guests,
             long guestMemory,
             Map<String, String> settings,
-            Duration patience) {
+            Duration timeout) {
         /** The port ranges of two services leave one digit for the node number. */
         public static final int GREATEST_NODES = 9;
     }
@@ -191,9 +191,9 @@ public final class LocalCluster {
     }
 
     private Up complete(Wish wish, GuestImages images, LocalPlan plan, AgentList agents) throws IOException {
-        try (ClusterClient client = new ClusterClient(agents, wish.patience, notes)) {
+        try (ClusterClient client = new ClusterClient(agents, wish.timeout, notes)) {
             LocalStartup startup = new LocalStartup(
-                    client, surroundings.account(), wish.settings, wish.patience, () -> failIfDead(plan), notes);
+                    client, surroundings.account(), wish.settings, wish.timeout, () -> failIfDead(plan), notes);
             startup.awaitNodes(plan.nodes().size());
             if (wish.guests > 0) {
                 startup.runGuests(

@@ -1,7 +1,7 @@
 package io.drover.cli.local;
 
 import io.drover.cli.client.AgentList;
-import io.drover.cli.client.YamlFile;
+import io.drover.cli.client.ClientFile;
 import io.drover.cli.shell.Surroundings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -152,6 +152,6 @@ final class LocalDirectory {
         if (!Files.exists(pointer)) {
             return Optional.empty();
         }
-        return YamlFile.read(pointer, AgentList.KEYS).value("directory").map(Path::of);
+        return ClientFile.read(pointer).directory().map(Path::of);
     }
 }

@@ -36,20 +36,20 @@ final class LocalStartup {
      * Does nothing yet.
      *
      * @param wanted the user's cluster settings by name
-     * @param patience the timeout for each step
+     * @param timeout the timeout for each step
      * @param check throws if waiting is pointless
      */
     LocalStartup(
             ClusterClient client,
             String account,
             Map<String, String> wanted,
-            Duration patience,
+            Duration timeout,
             Runnable check,
             Consumer<String> notes) {
         this.client = client;
         this.account = account;
         this.settings = new LocalSettings(wanted, this::store, notes);
-        this.poller = new ClusterPoller("the local cluster", client::status, patience, check);
+        this.poller = new ClusterPoller("the local cluster", client::status, timeout, check);
         this.notes = notes;
     }
 

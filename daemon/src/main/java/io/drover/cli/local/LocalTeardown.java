@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /** Inspects and tears down a local cluster. */
 public final class LocalTeardown {
     private static final Duration GUESTS_OFF = Duration.ofSeconds(30);
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
 
     private final LocalDirectory directory;
     private final Surroundings surroundings;
@@ -89,7 +89,7 @@ public final class LocalTeardown {
 
     /** Guests that their agents cannot turn off are killed with the agents. */
     private void turnGuestsOff() {
-        try (ClusterClient client = new ClusterClient(directory.agents(), PATIENCE, notes)) {
+        try (ClusterClient client = new ClusterClient(directory.agents(), EXIT_TIMEOUT, notes)) {
             LocalGuests.turnOff(client, surroundings.account());
             new ClusterPoller("the local cluster", client::status, GUESTS_OFF, () -> {}).until(LocalGuests::notOff);
             notes.accept("its guests are off");

@@ -1,5 +1,8 @@
 package io.drover.cli.output;
 
+import static io.drover.model.VmSpec.SETTINGS;
+
+import io.drover.platform.messages.SettingFields;
 import io.drover.proto.v1.Disk;
 import io.drover.proto.v1.MachineSpec;
 import io.drover.proto.v1.MigrationResult;
@@ -11,6 +14,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** One VM in full. */
 public final class VmDetails {
@@ -79,16 +83,17 @@ public final class VmDetails {
         details.line("boot image", spec.getBootImage());
         details.line("networks", String.join(", ", spec.getNetworksList()));
         details.line("MAC", String.join(", ", machine.getMacAddressesList()));
-        details.line("preferred", String.join(", ", spec.getPreferredOwnersList()));
-        details.line(
-                "possible",
-                spec.getPossibleOwnersCount() == 0 ? "any node" : String.join(", ", spec.getPossibleOwnersList()));
-        details.line("after", String.join(", ", spec.getStartAfterList()));
-        details.line("ready after", spec.hasReadyAfter() ? Quantities.duration(spec.getReadyAfter()) : "");
-        details.line("live", spec.getLiveMigratable() ? "yes" : "no");
-        details.line("failback", StateLabels.of(spec.getFailback()));
-        details.line("shut down", spec.getRestartAfterShutdown() ? "starts again" : "stays off");
-        details.line("max restarts", Integer.toUnsignedString(spec.getMaxRestarts()));
+        Map<String, Object> values = new SettingFields(SETTINGS, VmSpec.getDescriptor()).read(spec);
+        values.keySet().removeAll(List.of("memory", "cpus", "priority"));
+        values.values().removeIf(List.of()::equals);
+        // As "vm set" takes them.
+        List<String> settings = values.entrySet().stream()
+                .map(value ->
+                        value.getKey() + "=" + SETTINGS.named(value.getKey()).format(value.getValue()))
+                .toList();
+        for (int i = 0; i < settings.size(); i++) {
+            details.line(i == 0 ? "settings" : "", settings.get(i));
+        }
     }
 
     private static String migration(MigrationResult result) {

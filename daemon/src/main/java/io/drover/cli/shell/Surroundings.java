@@ -47,23 +47,13 @@ public record Surroundings(
                 environment,
                 Path.of(System.getProperty("user.home", ".")),
                 account(environment),
-                standardOutput(),
+                ProcessText.stream(System.out),
                 ProcessText.stream(System.err),
                 () -> terminal.map(Console::readLine),
                 terminal.isPresent(),
-                isAnsiTerminal(),
+                terminal.isPresent() && understandsAnsi(environment, System.getProperty("os.name", "")),
                 InstantSource.system(),
                 ZoneId.systemDefault());
-    }
-
-    /** Returns this process's standard output. */
-    public static PrintStream standardOutput() {
-        return ProcessText.stream(System.out);
-    }
-
-    /** Whether this process has a terminal that supports ANSI sequences. */
-    public static boolean isAnsiTerminal() {
-        return terminal().isPresent() && understandsAnsi(System.getenv(), System.getProperty("os.name", ""));
     }
 
     /** An environment variable, if it is set and not empty. */

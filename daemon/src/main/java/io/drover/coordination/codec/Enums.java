@@ -2,7 +2,6 @@ package io.drover.coordination.codec;
 
 import io.drover.model.AffinityRule;
 import io.drover.model.AssignmentRole;
-import io.drover.model.BalanceMode;
 import io.drover.model.DesiredState;
 import io.drover.model.DrainStatus;
 import io.drover.model.FailbackMode;
@@ -21,7 +20,6 @@ import io.drover.model.ProblemKind;
 import io.drover.model.Purpose;
 import io.drover.model.RuleScope;
 import io.drover.model.Severity;
-import io.drover.model.ShutdownPolicy;
 import io.drover.model.StepState;
 import io.drover.model.VmState;
 import io.drover.proto.v1.VmPriority;
@@ -30,14 +28,10 @@ import io.drover.proto.v1.VmPriority;
 public final class Enums {
     public static final EnumMapping<FencingState, io.drover.proto.v1.FencingState> FENCING_STATE =
             new EnumMapping<>(FencingState.class, io.drover.proto.v1.FencingState.class);
-    public static final EnumMapping<ShutdownPolicy, io.drover.proto.v1.ShutdownPolicy> SHUTDOWN_POLICY =
-            new EnumMapping<>(ShutdownPolicy.class, io.drover.proto.v1.ShutdownPolicy.class);
     public static final EnumMapping<AffinityRule.Kind, io.drover.proto.v1.AffinityKind> AFFINITY_KIND =
             new EnumMapping<>(AffinityRule.Kind.class, io.drover.proto.v1.AffinityKind.class);
     public static final EnumMapping<RuleScope, io.drover.proto.v1.RuleScope> RULE_SCOPE =
             new EnumMapping<>(RuleScope.class, io.drover.proto.v1.RuleScope.class);
-    public static final EnumMapping<BalanceMode, io.drover.proto.v1.BalanceMode> BALANCE_MODE =
-            new EnumMapping<>(BalanceMode.class, io.drover.proto.v1.BalanceMode.class);
     public static final EnumMapping<Maintenance.Stage, io.drover.proto.v1.MaintenanceStage> MAINTENANCE_STAGE =
             new EnumMapping<>(Maintenance.Stage.class, io.drover.proto.v1.MaintenanceStage.class);
     public static final EnumMapping<NodeMode, io.drover.proto.v1.NodeMode> NODE_MODE =

@@ -2,6 +2,7 @@ package io.drover.coordination.codec;
 
 import io.drover.coordination.Epoch;
 import io.drover.model.NodeId;
+import io.drover.platform.messages.Times;
 import io.drover.proto.v1.EpochRecord;
 import io.drover.proto.v1.Provenance;
 

@@ -8,6 +8,7 @@ import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.UnmanagedGuests;
 import io.drover.model.VmId;
+import io.drover.platform.messages.Times;
 import io.drover.proto.v1.AssignmentsRecord;
 import io.drover.proto.v1.LiveRecord;
 import io.drover.proto.v1.Provenance;
@@ -41,7 +42,7 @@ public final class NodeCodec {
                 .addAllDepartures(node.departures().stream().map(Times::toProto).toList())
                 .setWitness(node.witness())
                 .setMayHoldEarlierLease(node.mayHoldEarlierLease())
-                .setStrangers(toProto(node.strangers()));
+                .setStrangers(toProto(node.unmanaged()));
         if (!node.home().equals(NodeHome.UNKNOWN)) {
             message.setHome(io.drover.proto.v1.NodeHome.newBuilder()
                     .setFolder(node.home().folder())
@@ -89,10 +90,10 @@ public final class NodeCodec {
                 : Optional.empty();
     }
 
-    private static io.drover.proto.v1.Strangers toProto(UnmanagedGuests strangers) {
+    private static io.drover.proto.v1.Strangers toProto(UnmanagedGuests unmanaged) {
         return io.drover.proto.v1.Strangers.newBuilder()
-                .setIncarnation(strangers.incarnation())
-                .addAllVms(strangers.vms().stream().map(VmId::value).toList())
+                .setIncarnation(unmanaged.incarnation())
+                .addAllVms(unmanaged.vms().stream().map(VmId::value).toList())
                 .build();
     }
 

@@ -7,6 +7,7 @@ import io.drover.model.OperationStep;
 import io.drover.model.Purpose;
 import io.drover.model.StepPage;
 import io.drover.model.VmId;
+import io.drover.platform.messages.Times;
 import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.Provenance;
 import io.drover.proto.v1.StepPageRecord;

@@ -5,6 +5,7 @@ import io.drover.model.NodeId;
 import io.drover.model.PlacementPolicy;
 import io.drover.model.Rack;
 import io.drover.model.Racks;
+import io.drover.platform.messages.SettingFields;
 import io.drover.proto.v1.MaintenanceRecord;
 import java.util.HashMap;
 import java.util.List;
@@ -16,30 +17,22 @@ import java.util.Map;
  */
 public final class PlacementCodec {
 
+    private static final SettingFields FIELDS =
+            new SettingFields(PlacementPolicy.SETTINGS, io.drover.proto.v1.PlacementPolicy.getDescriptor());
+
     private PlacementCodec() {}
 
     /** Encodes a policy without its racks. */
     static io.drover.proto.v1.PlacementPolicy toProto(PlacementPolicy policy) {
-        return io.drover.proto.v1.PlacementPolicy.newBuilder()
-                .setVmsPerNode(policy.vmsPerNode())
-                .setCpuRatio(policy.cpuRatio())
-                .setSpareHosts(policy.spareHosts())
-                .setPreempt(policy.preempt())
-                .setBalance(Enums.BALANCE_MODE.toProto(policy.balance()))
-                .setLink(policy.link())
+        return FIELDS.write(PlacementPolicy.SETTINGS.values(policy), io.drover.proto.v1.PlacementPolicy.newBuilder())
                 .build();
     }
 
     static PlacementPolicy fromProto(io.drover.proto.v1.PlacementPolicy message, List<io.drover.proto.v1.Rack> racks) {
-        PlacementPolicy defaults = PlacementPolicy.DEFAULTS;
-        return new PlacementPolicy(
-                message.hasVmsPerNode() ? message.getVmsPerNode() : defaults.vmsPerNode(),
-                message.getCpuRatio(),
-                message.getSpareHosts(),
-                message.getPreempt(),
-                Enums.BALANCE_MODE.find(message.getBalance()).orElse(defaults.balance()),
-                message.getLink(),
-                Racks.of(racks.stream().map(PlacementCodec::fromProto).toList()));
+        return PlacementPolicy.SETTINGS
+                .with(PlacementPolicy.DEFAULTS, FIELDS.read(message))
+                .withRacks(
+                        Racks.of(racks.stream().map(PlacementCodec::fromProto).toList()));
     }
 
     public static List<io.drover.proto.v1.Rack> toProto(Racks racks) {

@@ -2,12 +2,14 @@ package io.drover.coordination.codec;
 
 import io.drover.model.AffinityRule;
 import io.drover.model.FailoverPolicy;
+import io.drover.model.FailoverPolicyBuilder;
 import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
 import io.drover.model.RuleScope;
 import io.drover.model.VmId;
 import io.drover.model.VoterSet;
-import io.drover.proto.v1.FailbackMode;
+import io.drover.platform.messages.SettingFields;
+import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Provenance;
 import io.drover.proto.v1.VoterSetRecord;
 import java.util.Collection;
@@ -20,32 +22,22 @@ import java.util.TreeSet;
  * Every {@code fromProto} throws {@link IllegalArgumentException} if a value is out of range.
  */
 public final class PolicyCodec {
+    private static final SettingFields LEASE =
+            new SettingFields(LeaseTerms.SETTINGS, io.drover.proto.v1.LeaseTerms.getDescriptor());
+    private static final SettingFields FAILOVER =
+            new SettingFields(FailoverPolicy.SETTINGS, io.drover.proto.v1.FailoverPolicy.getDescriptor());
+
     private PolicyCodec() {}
 
     /** Encodes lease terms with every field present. */
     public static io.drover.proto.v1.LeaseTerms toProto(LeaseTerms terms) {
-        return io.drover.proto.v1.LeaseTerms.newBuilder()
-                .setDuration(Times.toProto(terms.duration()))
-                .setRenewEvery(Times.toProto(terms.renewEvery()))
-                .setPauseBefore(Times.toProto(terms.pauseBefore()))
-                .setKeepPaused(Times.toProto(terms.keepPaused()))
-                .setKillTime(Times.toProto(terms.killTime()))
-                .setGranularity(Times.toProto(terms.granularity()))
-                .setDriftPpm(terms.driftPpm())
+        return LEASE.write(LeaseTerms.SETTINGS.values(terms), io.drover.proto.v1.LeaseTerms.newBuilder())
                 .build();
     }
 
     /** Decodes stored lease terms, clamping durations to their limits. */
     public static LeaseTerms fromProto(io.drover.proto.v1.LeaseTerms message) {
-        LeaseTerms defaults = LeaseTerms.DEFAULTS;
-        return LeaseTerms.stored(
-                message.hasDuration() ? Times.fromProto(message.getDuration()) : defaults.duration(),
-                message.hasRenewEvery() ? Times.fromProto(message.getRenewEvery()) : defaults.renewEvery(),
-                message.hasPauseBefore() ? Times.fromProto(message.getPauseBefore()) : defaults.pauseBefore(),
-                message.hasKeepPaused() ? Times.fromProto(message.getKeepPaused()) : defaults.keepPaused(),
-                message.hasKillTime() ? Times.fromProto(message.getKillTime()) : defaults.killTime(),
-                message.hasGranularity() ? Times.fromProto(message.getGranularity()) : defaults.granularity(),
-                message.hasDriftPpm() ? message.getDriftPpm() : defaults.driftPpm());
+        return LeaseTerms.stored(LEASE.read(message));
     }
 
     /** Encodes the failover policy with every field present. */
@@ -53,43 +45,22 @@ public final class PolicyCodec {
         io.drover.proto.v1.FailoverPolicy.Builder message = io.drover.proto.v1.FailoverPolicy.newBuilder()
                 .setDisarmed(!policy.armed())
                 .setDisarmReason(policy.disarmReason())
-                .setFailback(Enums.FAILBACK_MODE.toProto(policy.failback()))
-                .setShutdownPolicy(Enums.SHUTDOWN_POLICY.toProto(policy.shutdownPolicy()))
-                .setSuspectAfter(Times.toProto(policy.suspectAfter()))
-                .setStartsPerNode(policy.startsPerNode())
-                .setRestartWindow(Times.toProto(policy.restartWindow()))
-                .setQuarantineAfter(policy.quarantineAfter())
-                .setQuarantineWindow(Times.toProto(policy.quarantineWindow()))
-                .setQuarantineDuration(Times.toProto(policy.quarantineDuration()))
                 .setAcceptedEpoch(policy.acceptedEpoch());
         policy.armedAgainAt().map(Times::toProto).ifPresent(message::setArmedAgainAt);
-        return message.build();
+        return FAILOVER.write(FailoverPolicy.SETTINGS.values(policy), message).build();
     }
 
     public static FailoverPolicy fromProto(io.drover.proto.v1.FailoverPolicy message) {
-        FailoverPolicy defaults = FailoverPolicy.DEFAULTS;
-        boolean hasFailback = message.getFailback() != FailbackMode.FAILBACK_MODE_UNSPECIFIED;
-        boolean hasShutdownPolicy =
-                message.getShutdownPolicy() != io.drover.proto.v1.ShutdownPolicy.SHUTDOWN_POLICY_UNSPECIFIED;
-        return new FailoverPolicy(
-                !message.getDisarmed(),
-                message.hasArmedAgainAt() ? Optional.of(Times.fromProto(message.getArmedAgainAt())) : Optional.empty(),
-                message.getDisarmReason(),
-                hasFailback ? Enums.FAILBACK_MODE.fromProto(message.getFailback()) : defaults.failback(),
-                hasShutdownPolicy
-                        ? Enums.SHUTDOWN_POLICY.fromProto(message.getShutdownPolicy())
-                        : defaults.shutdownPolicy(),
-                message.hasSuspectAfter() ? Times.fromProto(message.getSuspectAfter()) : defaults.suspectAfter(),
-                message.hasStartsPerNode() ? message.getStartsPerNode() : defaults.startsPerNode(),
-                message.hasRestartWindow() ? Times.fromProto(message.getRestartWindow()) : defaults.restartWindow(),
-                message.hasQuarantineAfter() ? message.getQuarantineAfter() : defaults.quarantineAfter(),
-                message.hasQuarantineWindow()
-                        ? Times.fromProto(message.getQuarantineWindow())
-                        : defaults.quarantineWindow(),
-                message.hasQuarantineDuration()
-                        ? Times.fromProto(message.getQuarantineDuration())
-                        : defaults.quarantineDuration(),
-                message.getAcceptedEpoch());
+        return FailoverPolicyBuilder.builder(
+                        FailoverPolicy.SETTINGS.with(FailoverPolicy.DEFAULTS, FAILOVER.read(message)))
+                .armed(!message.getDisarmed())
+                .armedAgainAt(
+                        message.hasArmedAgainAt()
+                                ? Optional.of(Times.fromProto(message.getArmedAgainAt()))
+                                : Optional.empty())
+                .disarmReason(message.getDisarmReason())
+                .acceptedEpoch(message.getAcceptedEpoch())
+                .build();
     }
 
     public static io.drover.proto.v1.AffinityRule toProto(AffinityRule rule) {

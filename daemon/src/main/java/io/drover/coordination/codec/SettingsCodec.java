@@ -1,9 +1,11 @@
 package io.drover.coordination.codec;
 
 import io.drover.model.ClusterSettings;
+import io.drover.model.ClusterSettingsBuilder;
 import io.drover.model.FeatureLevel;
 import io.drover.model.ForcedQuorum;
 import io.drover.model.NodeId;
+import io.drover.platform.messages.SettingFields;
 import io.drover.proto.v1.ClusterSettingsRecord;
 import io.drover.proto.v1.ForcedQuorumRecord;
 import io.drover.proto.v1.Provenance;
@@ -11,6 +13,9 @@ import java.util.Optional;
 
 /** Converts the cluster settings to and from protobuf. */
 public final class SettingsCodec {
+    private static final SettingFields FIELDS =
+            new SettingFields(ClusterSettings.SETTINGS, ClusterSettingsRecord.getDescriptor());
+
     private SettingsCodec() {}
 
     /** Encodes the settings for storage. */
@@ -23,15 +28,7 @@ public final class SettingsCodec {
         ClusterSettingsRecord.Builder message = ClusterSettingsRecord.newBuilder();
         settings.forcedQuorum().map(SettingsCodec::toProto).ifPresent(message::setForcedQuorum);
         settings.maintenance().map(PlacementCodec::toProto).ifPresent(message::setMaintenance);
-        return message.setMigrationsPerNode(settings.migrationsPerNode())
-                .setMigrationsPerCluster(settings.migrationsPerCluster())
-                .setAttemptsPerStep(settings.attemptsPerStep())
-                .setRetryDelay(Times.toProto(settings.retryDelay()))
-                .setOperationsKept(Times.toProto(settings.operationsKept()))
-                .setMigrationBandwidth(settings.migrationBandwidth())
-                .setDowntimeLimit(Times.toProto(settings.downtimeLimit()))
-                .setMigrationTimeout(Times.toProto(settings.migrationTimeout()))
-                .setShutdownTimeout(Times.toProto(settings.shutdownTimeout()))
+        return FIELDS.write(ClusterSettings.SETTINGS.values(settings), message)
                 .setLease(PolicyCodec.toProto(settings.lease()))
                 .setFailover(PolicyCodec.toProto(settings.failover()))
                 .setLongestLease(PolicyCodec.toProto(settings.longestLease()))
@@ -48,31 +45,26 @@ public final class SettingsCodec {
      * @throws IllegalArgumentException if a value is out of range
      */
     public static ClusterSettings fromProto(ClusterSettingsRecord message) {
-        ClusterSettings defaults = ClusterSettings.DEFAULTS;
-        return new ClusterSettings(
-                message.hasMigrationsPerNode() ? message.getMigrationsPerNode() : defaults.migrationsPerNode(),
-                message.hasMigrationsPerCluster() ? message.getMigrationsPerCluster() : defaults.migrationsPerCluster(),
-                message.hasAttemptsPerStep() ? message.getAttemptsPerStep() : defaults.attemptsPerStep(),
-                message.hasRetryDelay() ? Times.fromProto(message.getRetryDelay()) : defaults.retryDelay(),
-                message.hasOperationsKept() ? Times.fromProto(message.getOperationsKept()) : defaults.operationsKept(),
-                message.hasMigrationBandwidth() ? message.getMigrationBandwidth() : defaults.migrationBandwidth(),
-                message.hasDowntimeLimit() ? Times.fromProto(message.getDowntimeLimit()) : defaults.downtimeLimit(),
-                message.hasMigrationTimeout()
-                        ? Times.fromProto(message.getMigrationTimeout())
-                        : defaults.migrationTimeout(),
-                message.hasShutdownTimeout()
-                        ? Times.fromProto(message.getShutdownTimeout())
-                        : defaults.shutdownTimeout(),
-                PolicyCodec.fromProto(message.getLease()),
-                PolicyCodec.fromProto(message.getFailover()),
-                message.getRulesList().stream().map(PolicyCodec::fromProto).toList(),
-                PolicyCodec.fromProto(message.hasLongestLease() ? message.getLongestLease() : message.getLease()),
-                Math.max(FeatureLevel.FIRST, message.getFeatureLevel()),
-                message.hasForcedQuorum() ? Optional.of(fromProto(message.getForcedQuorum())) : Optional.empty(),
-                PlacementCodec.fromProto(message.getPlacement(), message.getRacksList()),
-                message.hasMaintenance()
-                        ? Optional.of(PlacementCodec.fromProto(message.getMaintenance()))
-                        : Optional.empty());
+        return ClusterSettingsBuilder.builder(
+                        ClusterSettings.SETTINGS.with(ClusterSettings.DEFAULTS, FIELDS.read(message)))
+                .lease(PolicyCodec.fromProto(message.getLease()))
+                .failover(PolicyCodec.fromProto(message.getFailover()))
+                .rules(message.getRulesList().stream()
+                        .map(PolicyCodec::fromProto)
+                        .toList())
+                .longestLease(PolicyCodec.fromProto(
+                        message.hasLongestLease() ? message.getLongestLease() : message.getLease()))
+                .featureLevel(Math.max(FeatureLevel.FIRST, message.getFeatureLevel()))
+                .forcedQuorum(
+                        message.hasForcedQuorum()
+                                ? Optional.of(fromProto(message.getForcedQuorum()))
+                                : Optional.empty())
+                .placement(PlacementCodec.fromProto(message.getPlacement(), message.getRacksList()))
+                .maintenance(
+                        message.hasMaintenance()
+                                ? Optional.of(PlacementCodec.fromProto(message.getMaintenance()))
+                                : Optional.empty())
+                .build();
     }
 
     private static ForcedQuorumRecord toProto(ForcedQuorum forced) {

@@ -10,6 +10,9 @@ import io.drover.model.VmFailure;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
+import io.drover.model.VmSpecBuilder;
+import io.drover.platform.messages.SettingFields;
+import io.drover.platform.messages.Times;
 import io.drover.proto.v1.AssignedPhase;
 import io.drover.proto.v1.MigratingPhase;
 import io.drover.proto.v1.PlacedPhase;
@@ -22,6 +25,9 @@ import java.util.Optional;
  * rejects a name, number or enum value.
  */
 public final class VmCodec {
+    private static final SettingFields FIELDS =
+            new SettingFields(VmSpec.SETTINGS, io.drover.proto.v1.VmSpec.getDescriptor());
+
     private VmCodec() {}
 
     /** Encodes a VM record for storage. */
@@ -63,52 +69,33 @@ public final class VmCodec {
     public static io.drover.proto.v1.VmSpec toProto(VmSpec spec) {
         io.drover.proto.v1.VmSpec.Builder message = io.drover.proto.v1.VmSpec.newBuilder()
                 .setName(spec.id().value())
-                .setMemory(spec.memory())
-                .setCpus(spec.cpus())
                 .addAllNetworks(spec.networks())
-                .setPriority(Enums.PRIORITY.toProto(spec.priority()))
-                .addAllPreferredOwners(IdCodec.values(spec.preferredOwners()))
-                .addAllPossibleOwners(IdCodec.values(spec.possibleOwners()))
-                .setLiveMigratable(spec.liveMigratable())
-                .setFailback(Enums.FAILBACK_MODE.toProto(spec.failback()))
-                .setMaxRestarts(spec.maxRestarts())
-                .setMaxRelocates(spec.maxRelocates())
                 .setBootImage(spec.bootImage())
                 .setHypervisorId(spec.hypervisorId())
                 .setDefinition(spec.definition())
-                .setRestartAfterShutdown(spec.restartAfterShutdown())
-                .setResizePending(spec.isResizePending())
-                .addAllStartAfter(spec.startAfter().stream().map(VmId::value).toList());
-        if (!spec.readyAfter().isZero()) {
-            message.setReadyAfter(Times.toProto(spec.readyAfter()));
-        }
+                .setResizePending(spec.isResizePending());
+        FIELDS.write(VmSpec.SETTINGS.values(spec), message);
         spec.disks().forEach(disk -> message.addDisks(DeviceCodec.toProto(disk)));
         spec.machine().ifPresent(machine -> message.setMachine(DeviceCodec.toProto(machine)));
         return message.build();
     }
 
     public static VmSpec fromProto(io.drover.proto.v1.VmSpec message) {
-        return new VmSpec(
-                new VmId(message.getName()),
-                message.getMemory(),
-                message.getCpus(),
-                message.getDisksList().stream().map(DeviceCodec::fromProto).toList(),
-                message.getNetworksList(),
-                Enums.PRIORITY.fromProto(message.getPriority()),
-                IdCodec.nodes(message.getPreferredOwnersList()),
-                IdCodec.nodes(message.getPossibleOwnersList()),
-                message.getLiveMigratable(),
-                Enums.FAILBACK_MODE.fromProto(message.getFailback()),
-                message.getMaxRestarts(),
-                message.hasMaxRelocates() ? message.getMaxRelocates() : VmSpec.DEFAULT_RELOCATES,
-                message.getBootImage(),
-                message.getHypervisorId(),
-                message.getDefinition(),
-                message.getRestartAfterShutdown(),
-                message.getResizePending(),
-                message.getStartAfterList().stream().map(VmId::new).toList(),
-                Times.fromProto(message.getReadyAfter()),
-                message.hasMachine() ? Optional.of(DeviceCodec.fromProto(message.getMachine())) : Optional.empty());
+        VmSpec hardware = VmSpecBuilder.builder(VmSpec.of(new VmId(message.getName()), message.getMemory()))
+                .disks(message.getDisksList().stream()
+                        .map(DeviceCodec::fromProto)
+                        .toList())
+                .networks(message.getNetworksList())
+                .bootImage(message.getBootImage())
+                .hypervisorId(message.getHypervisorId())
+                .definition(message.getDefinition())
+                .isResizePending(message.getResizePending())
+                .machine(
+                        message.hasMachine()
+                                ? Optional.of(DeviceCodec.fromProto(message.getMachine()))
+                                : Optional.empty())
+                .build();
+        return VmSpec.SETTINGS.with(hardware, FIELDS.read(message));
     }
 
     public static io.drover.proto.v1.MigrationResult toProto(MigrationResult result) {

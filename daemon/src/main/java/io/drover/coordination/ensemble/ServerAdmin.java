@@ -19,9 +19,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Changes the ensemble through this host's server, and asks other servers how they are. Methods block. Thread-safe.
  *
- * @param patience how long a server may take to answer
+ * @param timeout how long a server may take to answer
  */
-record ServerAdmin(EmbeddedServer server, Optional<NodeTls> tls, Duration patience) {
+record ServerAdmin(EmbeddedServer server, Optional<NodeTls> tls, Duration timeout) {
     private static final Logger LOG = LoggerFactory.getLogger(ServerAdmin.class);
     private static final Duration SESSION = Duration.ofSeconds(5);
 
@@ -47,7 +47,7 @@ record ServerAdmin(EmbeddedServer server, Optional<NodeTls> tls, Duration patien
                     new ClientSettings(tls));
             try {
                 own.addAuthInfo("digest", secret.getBytes(StandardCharsets.US_ASCII));
-                return connected.await(ANSWERS_PER_SESSION * patience.toMillis(), TimeUnit.MILLISECONDS)
+                return connected.await(ANSWERS_PER_SESSION * timeout.toMillis(), TimeUnit.MILLISECONDS)
                         && question.ask(own);
             } finally {
                 own.close();
@@ -63,6 +63,6 @@ record ServerAdmin(EmbeddedServer server, Optional<NodeTls> tls, Duration patien
 
     /** Returns whether a server leads or follows. One that is not a member yet follows without a vote. */
     boolean isServing(ServerAddress address) {
-        return new ServerProbe(tls, patience).isServing(address);
+        return new ServerProbe(tls, timeout).isServing(address);
     }
 }

@@ -18,9 +18,9 @@ import javax.net.SocketFactory;
 /**
  * Asks servers how they are, with ZooKeeper's four-letter words. Methods block. Thread-safe.
  *
- * @param patience how long a server may take to connect, and then to answer
+ * @param timeout how long a server may take to connect, and then to answer
  */
-public record ServerProbe(Optional<NodeTls> tls, Duration patience) {
+public record ServerProbe(Optional<NodeTls> tls, Duration timeout) {
     /** Returns whether a server leads or follows. One that is not a member yet follows without a vote. */
     public boolean isServing(ServerAddress address) {
         return ask(address, "srvr").contains("Mode: ");
@@ -50,8 +50,8 @@ public record ServerProbe(Optional<NodeTls> tls, Duration patience) {
                 .<SocketFactory>map(own -> own.keys().context(AccessRole.AGENT).getSocketFactory())
                 .orElseGet(SocketFactory::getDefault);
         try (Socket socket = sockets.createSocket()) {
-            socket.connect(new InetSocketAddress(address.host(), address.clientPort()), (int) patience.toMillis());
-            socket.setSoTimeout((int) patience.toMillis());
+            socket.connect(new InetSocketAddress(address.host(), address.clientPort()), (int) timeout.toMillis());
+            socket.setSoTimeout((int) timeout.toMillis());
             socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

@@ -20,7 +20,7 @@ final class ActionResults {
     private static final BackOff COPY = new BackOff(Duration.ofMillis(50), BACK_OFF);
 
     /** About 40 s. */
-    private static final int LOCKED_PATIENCE = 8;
+    private static final int LOCKED_RETRIES = 8;
 
     /** Short, because little time is left when a lease is expiring. */
     private static final Duration PAUSE_AGAIN = Duration.ofMillis(200);
@@ -147,7 +147,7 @@ final class ActionResults {
                     action.failure() + " on " + core.self + ": " + text + (remedy.isEmpty() ? "" : "; " + remedy));
         }
         if (action.isByLease()) {
-            letGoAgain(vm, action);
+            selfFenceAgain(vm, action);
             return;
         }
         if (isHandOver) {
@@ -172,18 +172,18 @@ final class ActionResults {
         vm.trouble = "waiting: its storage is still held by another host (" + text + ")";
         vm.lockedTries++;
         vm.memory = vm.memory.withNotBefore(core.in(LOCKED.after(vm.lockedTries)));
-        if (vm.lockedTries > LOCKED_PATIENCE && (vm.is(GuestState.OFF) || vm.is(GuestState.SAVED))) {
+        if (vm.lockedTries > LOCKED_RETRIES && (vm.is(GuestState.OFF) || vm.is(GuestState.SAVED))) {
             // The stale local registration blocks the other host's handover, so the VM can only run elsewhere.
             count(vm, text);
         }
     }
 
-    private void letGoAgain(TrackedVm vm, PendingAction action) {
+    private void selfFenceAgain(TrackedVm vm, PendingAction action) {
         boolean isPause = action.kind() == PendingAction.Kind.PAUSE;
         vm.isPauseFailed |= isPause;
         if (isPause) {
             // The hypervisor may still pause the guest long after the call was abandoned.
-            core.lease.keepMark(core.in(NodeCore.CALL_PATIENCE));
+            core.lease.keepMark(core.in(NodeCore.CALL_TIMEOUT));
         }
         if (isPause && core.lease.hasEnded(core.now)) {
             vm.letGoAgainAt = core.now;

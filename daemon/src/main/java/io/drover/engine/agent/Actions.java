@@ -103,14 +103,14 @@ final class Actions {
     /** Calls the hypervisor. */
     void call(TrackedVm vm, PendingAction.Kind kind, String what, Duration grace) {
         long id = core.nextId();
-        vm.call = PendingAction.call(id, kind, what, core.in(NodeCore.CALL_PATIENCE.plus(grace)));
+        vm.call = PendingAction.call(id, kind, what, core.in(NodeCore.CALL_TIMEOUT.plus(grace)));
         core.decide(decision(vm, id, kind, grace));
     }
 
     /** Turns a guest off immediately, even if another call for it is in progress. */
     void cut(TrackedVm vm) {
         long id = core.nextId();
-        vm.cut = PendingAction.call(id, PendingAction.Kind.TURN_OFF, "", core.in(NodeCore.CALL_PATIENCE));
+        vm.cut = PendingAction.call(id, PendingAction.Kind.TURN_OFF, "", core.in(NodeCore.CALL_TIMEOUT));
         core.decide(decision(vm, id, PendingAction.Kind.TURN_OFF, Duration.ZERO));
     }
 
@@ -141,13 +141,14 @@ final class Actions {
      * @param what the message to report once it is stored; empty if already reported
      */
     void store(TrackedVm vm, SeenVm seen, Duty.Store store, String what) {
-        PendingAction action = PendingAction.store(core.nextId(), seen, store, what, core.in(NodeCore.PATIENCE));
+        PendingAction action =
+                PendingAction.store(core.nextId(), seen, store, what, core.in(NodeCore.RESPONSE_TIMEOUT));
         write(vm, action, seen, store.next());
     }
 
     /** Writes what a recovery has decided. */
     void recover(TrackedVm vm, SeenVm seen, Recovery.Write write) {
-        PendingAction action = PendingAction.recovery(core.nextId(), seen, write, core.in(NodeCore.PATIENCE));
+        PendingAction action = PendingAction.recovery(core.nextId(), seen, write, core.in(NodeCore.RESPONSE_TIMEOUT));
         write(vm, action, seen, write.next());
     }
 

@@ -50,7 +50,7 @@ final class ClusteredGuests {
 
     /** Returns whether a guest is known to be unmanaged, or to be one that no other node could be given. */
     boolean isOfOthers(TrackedVm vm) {
-        return vm.isForeign || (vm.record == null && listed != null && !listed.contains(vm.id));
+        return vm.isUnmanaged || (vm.record == null && listed != null && !listed.contains(vm.id));
     }
 
     /** Lists a guest whose record was read or written, or that is about to be received or sent. */
@@ -63,7 +63,7 @@ final class ClusteredGuests {
     /** Lists a guest that is about to get a record. */
     void expect(TrackedVm vm) {
         expected.put(vm.id, core.in(EXPECTED));
-        vm.isForeign = false;
+        vm.isUnmanaged = false;
         found(vm.id);
     }
 
@@ -95,7 +95,7 @@ final class ClusteredGuests {
         for (TrackedVm vm : core.vms.values()) {
             if (vm.record != null) {
                 found.add(vm.id);
-            } else if (!vm.isForeign) {
+            } else if (!vm.isUnmanaged) {
                 return;
             }
         }

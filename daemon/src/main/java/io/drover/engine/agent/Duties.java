@@ -256,8 +256,9 @@ public final class Duties {
         }
         boolean others = record.phase() instanceof Phase.Placed || record.phase() instanceof Phase.Migrating;
         if (isLeftOver(record, guest, now) && guest.state().get() == GuestState.RUNNING) {
-            return Optional.of(new Duty.TurnOffCopy("it is off by its record, and "
-                    + record.phase().node().orElseThrow() + " had it last: a start that hung here has come through"));
+            return Optional.of(new Duty.TurnOffCopy(
+                    "it is off by its record, and " + record.phase().node().orElseThrow()
+                            + " had it last: a start that hung here has finished after all"));
         }
         if (isBack(record) && guest.state().get() == GuestState.RUNNING) {
             return Optional.of(new Duty.Store(

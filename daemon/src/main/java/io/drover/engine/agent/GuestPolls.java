@@ -39,7 +39,7 @@ final class GuestPolls {
         isLookAgain = false;
         nextAt = Instant.MAX;
         looking = core.nextId();
-        givenUpAt = core.in(NodeCore.PATIENCE);
+        givenUpAt = core.in(NodeCore.RESPONSE_TIMEOUT);
         core.decide(new NodeDecision.Look(looking));
     }
 
@@ -128,7 +128,7 @@ final class GuestPolls {
             vm.isHeldByPerson = false;
             vm.isHeldByUnknown = false;
         }
-        if (vm.seen != null && vm.record == null && !vm.isForeign) {
+        if (vm.seen != null && vm.record == null && !vm.isUnmanaged) {
             reads.read(vm);
         }
     }

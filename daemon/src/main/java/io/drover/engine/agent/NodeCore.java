@@ -35,10 +35,10 @@ import java.util.TreeMap;
  */
 public final class NodeCore {
     /** Timeout for a response. After it, the record is read or the hypervisor polled again. */
-    public static final Duration PATIENCE = Duration.ofSeconds(30);
+    public static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
 
     /** Timeout for a hypervisor call, on top of any shutdown grace period. The call then counts as failed. */
-    public static final Duration CALL_PATIENCE = Duration.ofMinutes(5);
+    public static final Duration CALL_TIMEOUT = Duration.ofMinutes(5);
 
     /** Time limit for saving a guest once the lease is long expired. Others may be waiting for its storage. */
     public static final Duration SAVING = Duration.ofSeconds(20);
@@ -61,7 +61,7 @@ public final class NodeCore {
     private final SelfFencing selfFencing;
     private final StartQueue starts;
     private Instant wakeAt = Instant.MAX;
-    private Instant strangersAt = Instant.MAX;
+    private Instant unmanagedAt = Instant.MAX;
     private Instant leaseChangesAt = Instant.MAX;
     private Optional<NodeRecord> node = Optional.empty();
     private boolean isRevoked;
@@ -188,16 +188,16 @@ public final class NodeCore {
     }
 
     private void start(NodeEvent.Started started) {
-        core.lease.start(started.isHoldMarkSet(), started.inherited(), core.in(CALL_PATIENCE));
+        core.lease.start(started.isHoldMarkSet(), started.inherited(), core.in(CALL_TIMEOUT));
         core.clustered.start(started.clustered());
         started.lateStarts().forEach((vm, until) -> {
             TrackedVm tracked = core.tracked(vm);
             tracked.memory = tracked.memory.withLateStart(until);
         });
-        core.forgottenCallsUntil = core.lease.remembersNothing() ? core.in(PATIENCE) : core.now;
+        core.forgottenCallsUntil = core.lease.remembersNothing() ? core.in(RESPONSE_TIMEOUT) : core.now;
         leaseChangesAt = core.lease.changesAt(core.now);
         reconciler.distrustOffUntil(started.inherited().isPresent() ? core.in(START_TIME) : core.now);
-        strangersAt = core.in(STRANGERS);
+        unmanagedAt = core.in(STRANGERS);
         watched.readAll();
         polls.look();
     }
@@ -260,9 +260,9 @@ public final class NodeCore {
     private void tick() {
         watched.tick();
         polls.tick();
-        if (!core.now.isBefore(strangersAt)) {
-            strangersAt = core.in(STRANGERS);
-            reads.readStrangers();
+        if (!core.now.isBefore(unmanagedAt)) {
+            unmanagedAt = core.in(STRANGERS);
+            reads.readUnmanaged();
             core.vms.values().removeIf(vm -> vm.isOver(core.now));
             core.allChanged();
         }
@@ -282,7 +282,7 @@ public final class NodeCore {
 
     private Instant nextDue() {
         Instant due = TimeOrder.earlier(watched.dueAt(), polls.dueAt());
-        due = TimeOrder.earlier(due, TimeOrder.earlier(strangersAt, leaseChangesAt));
+        due = TimeOrder.earlier(due, TimeOrder.earlier(unmanagedAt, leaseChangesAt));
         due = TimeOrder.earlier(due, starts.dueAt());
         for (TrackedVm vm : core.vms.values()) {
             due = TimeOrder.earlier(due, vm.dueAt());

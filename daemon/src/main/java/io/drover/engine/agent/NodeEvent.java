@@ -14,7 +14,7 @@ import java.util.SortedSet;
 
 /**
  * An input to a {@link NodeCore}. A response to a {@link NodeDecision} carries that decision's id. Duplicate and late
- * responses are ignored. A request times out after {@link NodeCore#PATIENCE}.
+ * responses are ignored. A request times out after {@link NodeCore#TIMEOUT}.
  */
 public sealed interface NodeEvent {
     /**

@@ -44,7 +44,7 @@ final class RecordReads {
         core.vms.values().forEach(this::read);
     }
 
-    void readStrangers() {
+    void readUnmanaged() {
         for (TrackedVm vm : core.vms.values()) {
             if (!vm.isAssigned() && vm.seen != null) {
                 read(vm);
@@ -59,7 +59,7 @@ final class RecordReads {
         }
         vm.readAt = Instant.MAX;
         vm.reading = core.nextId();
-        vm.readingGivenUpAt = core.in(NodeCore.PATIENCE);
+        vm.readingGivenUpAt = core.in(NodeCore.RESPONSE_TIMEOUT);
         core.decide(new NodeDecision.ReadRecord(vm.id, vm.reading));
     }
 
@@ -97,7 +97,7 @@ final class RecordReads {
             vm.record = null;
             return;
         }
-        vm.isForeign = found.isEmpty();
+        vm.isUnmanaged = found.isEmpty();
         if (found.isEmpty()) {
             vm.record = null;
             vm.memory = LocalGuest.UNKNOWN;
@@ -124,7 +124,7 @@ final class RecordReads {
         }
         core.clustered.found(vm.id);
         vm.recordFrom = Math.max(vm.recordFrom, id);
-        vm.isForeign = false;
+        vm.isUnmanaged = false;
         if (!(found.record().phase() instanceof Phase.Migrating)) {
             vm.isInherited = false;
             vm.attempt = null;

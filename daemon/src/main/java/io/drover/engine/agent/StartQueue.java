@@ -61,7 +61,7 @@ final class StartQueue {
     private boolean isOver(TrackedVm vm, Instant since) {
         SeenVm seen = vm.record;
         if (seen == null
-                || !core.now.isBefore(since.plus(FailoverPolicy.START_PATIENCE))
+                || !core.now.isBefore(since.plus(FailoverPolicy.START_TIMEOUT))
                 || vm.is(GuestState.RUNNING)
                 || vm.lockedTries > 0) {
             return true;
@@ -86,7 +86,7 @@ final class StartQueue {
                 ? Instant.MAX
                 : starting.values().stream()
                         .min(Comparator.naturalOrder())
-                        .map(since -> since.plus(FailoverPolicy.START_PATIENCE))
+                        .map(since -> since.plus(FailoverPolicy.START_TIMEOUT))
                         .orElse(Instant.MAX);
     }
 }

@@ -28,7 +28,7 @@ final class TrackedVm {
     /** Id of the read or write that produced the record. */
     long recordFrom;
     /** The guest has no record, so it is unmanaged. */
-    boolean isForeign;
+    boolean isUnmanaged;
     /** The revision in the node's assignments; negative if the VM is not in them. */
     long assignedRevision = -1;
     /** Id of the read in progress; 0 if none. */

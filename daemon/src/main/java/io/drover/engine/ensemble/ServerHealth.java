@@ -15,7 +15,7 @@ public final class ServerHealth {
     private static final Duration ASK_EVERY = Duration.ofSeconds(10);
 
     /** Longer than a start or an election takes. */
-    private static final Duration PATIENCE = Duration.ofSeconds(45);
+    private static final Duration GRACE = Duration.ofSeconds(45);
 
     private Instant askedAt;
     private Instant wellAt;
@@ -38,7 +38,7 @@ public final class ServerHealth {
         askedAt = now;
         if (isServing.getAsBoolean()) {
             excuse(now);
-        } else if (warning.isEmpty() && !now.isBefore(wellAt.plus(PATIENCE))) {
+        } else if (warning.isEmpty() && !now.isBefore(wellAt.plus(GRACE))) {
             // The names of configured probes cannot contain a colon.
             warning = Optional.of(new ProbeStatus(
                     "zookeeper:server",

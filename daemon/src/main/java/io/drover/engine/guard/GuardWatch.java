@@ -19,7 +19,7 @@ import java.util.Set;
  */
 public final class GuardWatch {
     /** How long a guest's state may stay unknown after the lease expires. */
-    private static final long PATIENCE_NANOS = 200_000_000L;
+    private static final long UNKNOWN_LIMIT_NANOS = 200_000_000L;
 
     /** The guests in the host's memory, from the latest listing since the lease was last valid. */
     private List<VmId> present = List.of();
@@ -122,7 +122,7 @@ public final class GuardWatch {
             return known ? Optional.of("the lease has ended") : Optional.empty();
         }
         long since = unknownSince.computeIfAbsent(vm, unused -> now);
-        return now - since > PATIENCE_NANOS
+        return now - since > UNKNOWN_LIMIT_NANOS
                 ? Optional.of("the lease has ended, and it does not say whether it executes")
                 : Optional.empty();
     }

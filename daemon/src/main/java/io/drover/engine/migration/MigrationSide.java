@@ -14,13 +14,14 @@ import java.util.Optional;
  * State common to both sides of an attempt: the newest record read, the one compare-and-set that may be in flight, and
  * the output of the current step.
  *
- * <p>Fields are assigned only during a step, on a copy that has not been published yet.
+ * <p>Fields are assigned only during a step, on a copy that has not been published yet. They hold immutable values, which
+ * copies may share.
  */
-abstract class MigrationSide {
+abstract class MigrationSide implements Cloneable {
     final Attempt attempt;
     final MigrationTerms terms;
-    private final List<MigrationAction> actions = new ArrayList<>();
-    private final List<Reason> reasons = new ArrayList<>();
+    private List<MigrationAction> actions = new ArrayList<>();
+    private List<Reason> reasons = new ArrayList<>();
 
     VmRecord record;
     Duration now = Duration.ZERO;
@@ -44,18 +45,17 @@ abstract class MigrationSide {
         this.record = record;
     }
 
-    MigrationSide(MigrationSide from) {
-        attempt = from.attempt;
-        terms = from.terms;
-        record = from.record;
-        now = from.now;
-        isStreamOpen = from.isStreamOpen;
-        isCommitting = from.isCommitting;
-        isLeaseHeld = from.isLeaseHeld;
-        progress = from.progress;
-        ending = from.ending;
-        retryAt = from.retryAt;
-        losses = from.losses;
+    /** Returns the copy on which the next step works. */
+    final MigrationSide copyAt(Duration elapsed) {
+        try {
+            MigrationSide copy = (MigrationSide) clone();
+            copy.actions = new ArrayList<>();
+            copy.reasons = new ArrayList<>();
+            copy.now = elapsed;
+            return copy;
+        } catch (CloneNotSupportedException e) {
+            throw new AssertionError(e);
+        }
     }
 
     public final Attempt attempt() {

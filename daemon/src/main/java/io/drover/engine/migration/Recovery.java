@@ -35,15 +35,15 @@ import java.util.Optional;
  *   <tr><th>guest here</th><th>verdict</th></tr>
  *   <tr><td>running, or paused</td><td>commit: it has the right, or it would not have begun to run</td></tr>
  *   <tr><td>incomplete, or complete</td><td>destroy it, ask again: the source may run the guest. With an atomic
- *   hypervisor only after {@link #OFFER_PATIENCE}, as the guest may be about to run</td></tr>
+ *   hypervisor only after {@link #OFFER_TIMEOUT}, as the guest may be about to run</td></tr>
  *   <tr><td>nothing</td><td>leave the note, but only when the attempt was there at this agent's start or no offer came
- *   for {@link #OFFER_PATIENCE}; in the first case, unless the copy was destroyed by this process, as {@link
+ *   for {@link #OFFER_TIMEOUT}; in the first case, unless the copy was destroyed by this process, as {@link
  *   MigrationResult.Outcome#LOST}, because a host that was rebooted has lost what ran on it</td></tr>
  * </table>
  */
 public final class Recovery {
     /** How long a target waits for the offer of an attempt that is new to it. */
-    public static final Duration OFFER_PATIENCE = Duration.ofSeconds(30);
+    public static final Duration OFFER_TIMEOUT = Duration.ofSeconds(30);
 
     private static final String RESTARTED = "the agent of node %s was restarted during the migration";
 
@@ -159,7 +159,7 @@ public final class Recovery {
             return new Write(arrived(attempt, record), false, false);
         }
         boolean isWaitingForAtomic =
-                situation.isAtomic() && situation.waited().compareTo(OFFER_PATIENCE) < 0 && !attempt.hasNote(record);
+                situation.isAtomic() && situation.waited().compareTo(OFFER_TIMEOUT) < 0 && !attempt.hasNote(record);
         if (is(guest, GuestState.INCOMING) || is(guest, GuestState.ARRIVED)) {
             // Even a complete copy goes. A HandOver may have arrived, but the process that knew is gone, and without
             // one the source may run the guest. The note lets the source take it back either way.
@@ -170,11 +170,11 @@ public final class Recovery {
         if (attempt.hasNote(record)) {
             return new Wait(attempt.migrating().source() + " takes the guest back");
         }
-        if (situation.isNew() && situation.waited().compareTo(OFFER_PATIENCE) < 0) {
+        if (situation.isNew() && situation.waited().compareTo(OFFER_TIMEOUT) < 0) {
             return new Wait("for the offer of " + attempt.migrating().source());
         }
         String text = situation.isNew()
-                ? "no offer from node " + attempt.migrating().source() + " in " + OFFER_PATIENCE.toSeconds() + " s"
+                ? "no offer from node " + attempt.migrating().source() + " in " + OFFER_TIMEOUT.toSeconds() + " s"
                 : String.format(RESTARTED, attempt.self());
         // A guest that arrived before this process started may have run and then been lost with its host.
         boolean isSure = situation.isNew() || situation.hasDestroyed();

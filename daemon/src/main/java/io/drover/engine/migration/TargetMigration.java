@@ -1,6 +1,8 @@
 package io.drover.engine.migration;
 
 import io.drover.model.GuestState;
+import io.drover.model.MigrationFigures;
+import io.drover.model.MigrationResult;
 import io.drover.model.MoveProgress;
 import io.drover.model.Severity;
 import io.drover.model.VmRecord;
@@ -34,7 +36,7 @@ import java.util.Optional;
  *
  * <p>No state from {@code DISCARDING} on leads to a commit, unless a failed discard finds the guest running.
  */
-public final class TargetMigration extends TargetSettlement {
+public final class TargetMigration extends MigrationSide {
     /** The target's state. */
     public enum State {
         /** The hypervisor is preparing to receive. */
@@ -64,16 +66,16 @@ public final class TargetMigration extends TargetSettlement {
     private boolean isGivenUp;
     private Duration heardAt = Duration.ZERO;
 
+    private State state = State.PREPARING;
+    boolean isSourceKeeping;
+    private long bytes;
+    private Duration pausedFor = Duration.ZERO;
+    private Duration hypervisorTime = Duration.ZERO;
+    Optional<Duration> handedOverAt = Optional.empty();
+    private Optional<Duration> resumedAt = Optional.empty();
+
     private TargetMigration(Attempt attempt, MigrationTerms terms, VmRecord record) {
         super(attempt, terms, record);
-    }
-
-    private TargetMigration(TargetMigration from) {
-        super(from);
-        isHandedOver = from.isHandedOver;
-        isResumeFailed = from.isResumeFailed;
-        isGivenUp = from.isGivenUp;
-        heardAt = from.heardAt;
     }
 
     /**
@@ -101,8 +103,7 @@ public final class TargetMigration extends TargetSettlement {
      * @param elapsed monotonic time from the offer to the event
      */
     public MigrationStep<TargetMigration> on(MigrationEvent.ForTarget event, Duration elapsed) {
-        TargetMigration next = new TargetMigration(this);
-        next.now = elapsed;
+        TargetMigration next = (TargetMigration) copyAt(elapsed);
         if (next.state != State.FINISHED) {
             next.handle(event);
         }
@@ -262,8 +263,7 @@ public final class TargetMigration extends TargetSettlement {
         return now.minus(heardAt).compareTo(terms.promiseExpiry()) >= 0;
     }
 
-    @Override
-    void look() {
+    private void look() {
         state = State.LOOKING;
         retryAt = Optional.empty();
         act(GuestAct.LOOK);
@@ -316,8 +316,7 @@ public final class TargetMigration extends TargetSettlement {
         decideCommitting();
     }
 
-    @Override
-    void discard() {
+    private void discard() {
         state = State.DISCARDING;
         isGivenUp = true;
         retryAt = Optional.empty();
@@ -369,5 +368,152 @@ public final class TargetMigration extends TargetSettlement {
         ending = Optional.of(AttemptFailure.failed(text, failed.remedy()));
         isResumeFailed = true;
         look();
+    }
+
+    private void decideCommitting() {
+        if (isCommitting) {
+            return;
+        }
+        if (resumedAt.isEmpty()) {
+            decideBeforeResuming();
+        } else if (attempt.isCurrent(record)) {
+            commitArrival();
+        } else if (attempt.isWon(record)) {
+            arrived();
+        } else {
+            turnOff();
+        }
+    }
+
+    private void decideBeforeResuming() {
+        if (attempt.isCurrent(record) && !attempt.hasNote(record)) {
+            commitArrival();
+        } else if (!attempt.isWon(record) || !attempt.isArrived(record)) {
+            giveUp();
+        } else if (isLeaseHeld) {
+            resume();
+        }
+    }
+
+    private void commitArrival() {
+        if (isLeaseHeld) {
+            commit(record.arrivedAt(attempt.self(), attempt.incarnation(), moved()));
+        }
+    }
+
+    private void resume() {
+        state = State.RESUMING;
+        retryAt = Optional.empty();
+        act(GuestAct.RESUME);
+    }
+
+    private void giveUp() {
+        String text = "this attempt has been given up: the record says " + record.phase();
+        ending = ending.or(() -> Optional.of(AttemptFailure.failed(text, "")));
+        discard();
+    }
+
+    /** Continues the work that was waiting for the lease, starting with a fresh read. */
+    private void leaseHeld() {
+        isLeaseHeld = true;
+        if (state == State.COMMITTING) {
+            read();
+        }
+    }
+
+    private void arrived() {
+        if (isStreamOpen) {
+            act(new MigrationAction.SendCommitted(record.generation()));
+        }
+        finish(moved());
+    }
+
+    private void turnOff() {
+        String text = "the guest executes on " + attempt.self() + " but the record says " + record.phase()
+                + ": turning it off here";
+        ending = Optional.of(AttemptFailure.failed(text, ""));
+        state = State.TURNING_OFF;
+        retryAt = Optional.empty();
+        act(GuestAct.TURN_OFF);
+        tell(Severity.ERROR, text);
+    }
+
+    private void note() {
+        state = State.NOTING;
+        retryAt = Optional.empty();
+        read();
+    }
+
+    private void decideNoting() {
+        if (isCommitting) {
+            return;
+        }
+        AttemptFailure why = endingOr("the target gave up");
+        if (attempt.isCurrent(record) && !attempt.hasNote(record)) {
+            commit(record.withLastMigration(attempt.notMoved(why)));
+        } else {
+            finish(attempt.notMoved(why));
+        }
+    }
+
+    private void recordSeen(VmRecord seen) {
+        if (!adopt(seen)) {
+            retryLater();
+            return;
+        }
+        switch (state) {
+            case COMMITTING -> decideCommitting();
+            case NOTING -> decideNoting();
+            case RECEIVING -> {
+                if (!attempt.isCurrent(record) || attempt.hasNote(record)) {
+                    giveUp();
+                }
+            }
+            case PREPARING, LOOKING, RESUMING, DISCARDING, TELLING, TURNING_OFF, FINISHED -> {
+                /* The guest's state is needed first, or the record has been acted on. */
+            }
+        }
+    }
+
+    private void recordGone() {
+        if (state == State.NOTING) {
+            finish(attempt.notMoved(endingOr("the record of the VM is gone")));
+        } else if (state == State.COMMITTING) {
+            String text = "the record of the VM is gone; its guest is left as it is on " + attempt.self();
+            tell(Severity.ERROR, text);
+            finish(attempt.notMoved(AttemptFailure.hopeless(text, "add the VM again, or turn the guest off by hand")));
+        }
+    }
+
+    private void commitWon(VmRecord written) {
+        isCommitting = false;
+        recordSeen(written);
+    }
+
+    private void retry() {
+        switch (state) {
+            case COMMITTING, NOTING -> read();
+            case TELLING -> note();
+            // A copy that could not be destroyed may be running by now, so check it first.
+            case LOOKING, DISCARDING -> look();
+            case TURNING_OFF -> act(GuestAct.TURN_OFF);
+            case PREPARING, RECEIVING, RESUMING, FINISHED -> {
+                /* Nothing to repeat. */
+            }
+        }
+    }
+
+    private void finish(MigrationResult result) {
+        state = State.FINISHED;
+        finished(result);
+    }
+
+    /** Returns the result with the target's figures. The source later writes a more accurate blackout. */
+    private MigrationResult moved() {
+        Duration resume = handedOverAt
+                .flatMap(from -> resumedAt.map(to -> to.minus(from)))
+                .orElse(Duration.ZERO);
+        long sent = Math.max(bytes, progress.bytesSent());
+        return attempt.moved(new MigrationFigures(pausedFor.plus(resume), now, hypervisorTime, sent));
     }
 }

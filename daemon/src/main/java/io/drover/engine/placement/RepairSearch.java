@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 final class RepairSearch {
     /** The most combinations examined for each violation count. */
-    static final int PATIENCE = 20_000;
+    static final int COMBINATIONS_MAX = 20_000;
 
     private final List<Host> hosts;
     private final List<RepairUnit> units;
@@ -54,7 +54,7 @@ final class RepairSearch {
             looked = 0;
             bestCost = Long.MAX_VALUE;
             choose(0, 0, 0);
-            boolean complete = looked <= PATIENCE;
+            boolean complete = looked <= COMBINATIONS_MAX;
             if (bestCost < Long.MAX_VALUE && (complete || helpsAtOnce(before))) {
                 return new Answer(best, before, wrongAllowed);
             }
@@ -81,7 +81,7 @@ final class RepairSearch {
     }
 
     private void choose(int index, int wrong, long cost) {
-        if (wrong + leastAhead[index] > wrongAllowed || cost >= bestCost || ++looked > PATIENCE) {
+        if (wrong + leastAhead[index] > wrongAllowed || cost >= bestCost || ++looked > COMBINATIONS_MAX) {
             return;
         }
         if (index == units.size()) {

@@ -116,7 +116,7 @@ final class Envelopes {
     Request identify() {
         String xml = "<s:Envelope xmlns:s=\"" + WsmanNames.SOAP + "\" xmlns:i=\"" + WsmanNames.IDENTITY
                 + "\"><s:Header/><s:Body><i:Identify/></s:Body></s:Envelope>";
-        return new Request("asking who answers", "", xml);
+        return new Request("asking the server to identify itself", "", xml);
     }
 
     /** With WQL the resource must be all classes of the namespace. A real host rejects a single class. */

@@ -81,7 +81,7 @@ public final class WsmanSession implements CimSession {
     public CimIdentity identify(Duration within) {
         XmlElement identity = call(envelopes.identify(), true, Deadline.in(within));
         if (!identity.is(WsmanNames.IDENTITY, "IdentifyResponse")) {
-            throw CimException.protocol("who answers at " + settings.endpoint() + " says "
+            throw CimException.protocol("the server at " + settings.endpoint() + " answered with "
                     + RemoteText.of(identity.localName()) + " (expected: IdentifyResponse)");
         }
         return new CimIdentity(

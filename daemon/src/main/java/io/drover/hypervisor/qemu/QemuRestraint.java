@@ -29,6 +29,7 @@ public final class QemuRestraint implements Restraint {
 
     public QemuRestraint(HypervisorConfig.Qemu config) {
         this.root = GuestFolder.root(config.directory());
+        Json.prepare();
     }
 
     @Override

@@ -57,23 +57,23 @@ final class SpecFile {
         try {
             VmId id = new VmId(fields.path("id").asText());
             VmSpec usual = VmSpec.of(id, fields.path("memory").asLong());
-            VmSpec spec = new VmSpec(
-                    id,
-                    usual.memory(),
-                    fields.path("cpus").asInt(usual.cpus()),
-                    list(fields.path("disks"), SpecFile::disk),
-                    list(fields.path("networks"), JsonNode::asText),
-                    Priority.valueOf(
-                            fields.path("priority").asText(usual.priority().name())),
-                    list(fields.path("preferredOwners"), owner -> new NodeId(owner.asText())),
-                    list(fields.path("possibleOwners"), owner -> new NodeId(owner.asText())),
-                    fields.path("liveMigratable").asBoolean(usual.liveMigratable()),
-                    FailbackMode.valueOf(
-                            fields.path("failback").asText(usual.failback().name())),
-                    fields.path("maxRestarts").asInt(usual.maxRestarts()),
-                    fields.path("maxRelocates").asInt(usual.maxRelocates()),
-                    fields.path("bootImage").asText(usual.bootImage()),
-                    fields.path("hypervisorId").asText(usual.hypervisorId()));
+            VmSpec spec = VmSpecBuilder.builder(usual)
+                    .cpus(fields.path("cpus").asInt(usual.cpus()))
+                    .disks(list(fields.path("disks"), SpecFile::disk))
+                    .networks(list(fields.path("networks"), JsonNode::asText))
+                    .priority(Priority.valueOf(
+                            fields.path("priority").asText(usual.priority().name())))
+                    .preferredOwners(list(fields.path("preferredOwners"), owner -> new NodeId(owner.asText())))
+                    .possibleOwners(list(fields.path("possibleOwners"), owner -> new NodeId(owner.asText())))
+                    .liveMigratable(fields.path("liveMigratable").asBoolean(usual.liveMigratable()))
+                    .failback(FailbackMode.valueOf(
+                            fields.path("failback").asText(usual.failback().name())))
+                    .maxRestarts(fields.path("maxRestarts").asInt(usual.maxRestarts()))
+                    .maxRelocates(fields.path("maxRelocates").asInt(usual.maxRelocates()))
+                    .bootImage(fields.path("bootImage").asText(usual.bootImage()))
+                    .hypervisorId(fields.path("hypervisorId").asText(usual.hypervisorId()))
+                    .build();
+            VmSpec.SETTINGS.check(spec);
             return fields.has("machine")
                     ? VmSpecBuilder.builder(spec)
                             .machine(machine(fields.path("machine")))

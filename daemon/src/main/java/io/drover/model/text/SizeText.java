@@ -97,4 +97,10 @@ public final class SizeText {
                 : String.format(Locale.ROOT, "%.1f", number);
         return figure + BINARY[unit];
     }
+
+    /** Returns text that {@link #parse} reads as exactly this size; in a larger unit where that is exact. */
+    public static String exact(long bytes) {
+        String rounded = format(bytes);
+        return parse(rounded) == bytes ? rounded : bytes + " B";
+    }
 }

@@ -24,7 +24,7 @@ public final class Guard {
 
     private final Loop loop;
     private final GuardPage page;
-    private final Grip grip;
+    private final AsyncRestraint restraint;
     private final Feeding feeding;
     private final String version;
     private final Log log;
@@ -61,14 +61,14 @@ public final class Guard {
     public Guard(
             Loop loop,
             GuardPage page,
-            Grip grip,
+            AsyncRestraint restraint,
             Watchdog watchdog,
             Duration watchdogTimeout,
             String version,
             Log log) {
         this.loop = loop;
         this.page = page;
-        this.grip = grip;
+        this.restraint = restraint;
         this.version = version;
         this.log = log;
         this.holding = new Stopwatch(page::setHolding);
@@ -157,7 +157,7 @@ public final class Guard {
         listing = number;
         listedAt = loop.nanos();
         long askedAt = listedAt;
-        loop.when(grip.guests(), (found, failure) -> {
+        loop.when(restraint.guests(), (found, failure) -> {
             if (listing != number) {
                 return;
             }
@@ -215,10 +215,10 @@ public final class Guard {
         VmId vm = act.vm();
         if (act instanceof GuardWatch.Act.Hold) {
             holding.begin(vm, lookedAt);
-            loop.when(grip.hold(vm), (done, failure) -> held(vm, Optional.ofNullable(failure)));
+            loop.when(restraint.hold(vm), (done, failure) -> held(vm, Optional.ofNullable(failure)));
         } else if (act instanceof GuardWatch.Act.End end) {
             killing.begin(vm, lookedAt);
-            loop.when(grip.kill(vm), (done, failure) -> ended(vm, end.why(), Optional.ofNullable(failure)));
+            loop.when(restraint.kill(vm), (done, failure) -> ended(vm, end.why(), Optional.ofNullable(failure)));
         }
     }
 
@@ -257,7 +257,7 @@ public final class Guard {
         if (hasGuests()) {
             tell(
                     Severity.WARNING,
-                    "the watch ends while there are guests: a watchdog stays armed until another begins");
+                    "the guard stops while guests are running, so the watchdog stays armed until the next guard starts");
             return;
         }
         feeding.release();

@@ -10,7 +10,7 @@ public final class GuardCheck {
     static final Duration SILENCE = Duration.ofSeconds(2);
 
     /** How long a silent guard has to start or wake up before it is replaced. */
-    static final Duration PATIENCE = Duration.ofSeconds(30);
+    static final Duration SILENCE_LIMIT = Duration.ofSeconds(30);
 
     private final GuardPage page;
     private final String version;
@@ -53,7 +53,7 @@ public final class GuardCheck {
      */
     public synchronized Optional<String> reasonToReplace() {
         long now = nanos.getAsLong();
-        if (now - askedAt > PATIENCE.toNanos()) {
+        if (now - askedAt > SILENCE_LIMIT.toNanos()) {
             // The host was suspended. Its guard is also just waking up, and is needed most right now.
             patientSince = now;
         }
@@ -62,8 +62,8 @@ public final class GuardCheck {
         Optional<String> reason = Optional.empty();
         if (!isSilentFor(SILENCE, beat) && !page.isGuardOf(version)) {
             reason = Optional.of("its version differs from that of the agent");
-        } else if (isSilentFor(PATIENCE, beat) && nanos.getAsLong() - patientSince > PATIENCE.toNanos()) {
-            reason = Optional.of("it has not looked at the deadlines for " + PATIENCE.toSeconds() + " s");
+        } else if (isSilentFor(SILENCE_LIMIT, beat) && nanos.getAsLong() - patientSince > SILENCE_LIMIT.toNanos()) {
+            reason = Optional.of("it has not looked at the deadlines for " + SILENCE_LIMIT.toSeconds() + " s");
         }
         if (reason.isPresent()) {
             begin();

@@ -34,7 +34,7 @@ public final class LeaseKeeper {
     private static final Duration TIDY = Duration.ofSeconds(30);
 
     private final Loop loop;
-    private final LocalVoter desk;
+    private final LocalVoter localVoter;
     private final VoterAccess access;
     private final GuardPage page;
     private final GuardNotes guard;
@@ -70,7 +70,7 @@ public final class LeaseKeeper {
      * Creates a keeper that is idle until {@link #start}.
      *
      * @param loop a loop dedicated to the lease
-     * @param desk this node's voter
+     * @param localVoter this node's voter
      * @param access reaches all voters, including this node's
      * @param page where the guard reads the end of the lease
      * @param kept the record found on disk at startup
@@ -78,7 +78,7 @@ public final class LeaseKeeper {
      */
     public LeaseKeeper(
             Loop loop,
-            LocalVoter desk,
+            LocalVoter localVoter,
             VoterAccess access,
             GuardPage page,
             Disk disk,
@@ -87,7 +87,7 @@ public final class LeaseKeeper {
             NodeObserver observer,
             DoubleSupplier chance) {
         this.loop = loop;
-        this.desk = desk;
+        this.localVoter = localVoter;
         this.access = access;
         this.page = page;
         this.guard = new GuardNotes(page);
@@ -102,7 +102,7 @@ public final class LeaseKeeper {
         this.chance = chance;
         this.renewals = new RenewalCalls(loop, access, log, observer, this::voters);
         this.absence = new PlannedAbsence(loop, this::askAll);
-        this.vote = new OwnVote(access.self(), desk);
+        this.vote = new OwnVote(access.self(), localVoter);
         this.stateChange = new Alarm(loop, this::check);
         this.holder = new LeaseHolder(kept.incarnation(), kept.terms(), kept.voters());
         this.terms = kept.terms();
@@ -118,7 +118,7 @@ public final class LeaseKeeper {
         // Add jitter so that nodes do not all renew at once.
         long first = (long) (kept.terms().renewEvery().toNanos() * chance.getAsDouble());
         loop.after(Duration.ofNanos(first), this::renewAgainAndAgain);
-        loop.every(TIDY, () -> noted("tidy", desk.tidy()));
+        loop.every(TIDY, () -> noted("tidy", localVoter.tidy()));
     }
 
     private void renewAgainAndAgain() {
@@ -149,7 +149,7 @@ public final class LeaseKeeper {
     /** Switches renewals to the incarnation the node has joined as. */
     public void joined(long later) {
         if (later == 1) {
-            desk.isNew();
+            localVoter.isNew();
         }
         loop.execute(() -> {
             LeaseMoments left = count.inherited().orLater(count.own());
@@ -167,11 +167,11 @@ public final class LeaseKeeper {
     /** Passes the voter set from the records to the lease and to this node's voter. */
     public void votersAre(VoterSet found) {
         loop.execute(() -> learn(found));
-        noted("keep the voters", desk.learn(found));
+        noted("keep the voters", localVoter.learn(found));
     }
 
     /** Updates the estimate of how long self-fencing takes, so that it starts that much earlier. */
-    public void letsGo(Consumer<ReleaseEstimate> news) {
+    public void onReleaseEstimate(Consumer<ReleaseEstimate> news) {
         loop.execute(() -> {
             news.accept(release);
             releaseChanged();
@@ -185,7 +185,7 @@ public final class LeaseKeeper {
     }
 
     /** Returns a reason to refuse new guests if self-fencing already takes longer than the lease allows. */
-    public Optional<String> tooSlowToLetGo() {
+    public Optional<String> tooSlowToStop() {
         return isSlow ? Optional.of("needs longer to pause its VMs than lease.duration allows") : Optional.empty();
     }
 
@@ -195,7 +195,7 @@ public final class LeaseKeeper {
      * @param longest the longest terms that may still be in use
      */
     public void termsAre(LeaseTerms next, LeaseTerms longest) {
-        desk.longestLeaseIs(longest.duration());
+        localVoter.longestLeaseIs(longest.duration());
         loop.execute(() -> {
             LeaseTerms before = holder.terms();
             if (!next.equals(before)) {
@@ -208,7 +208,7 @@ public final class LeaseKeeper {
                 }
             }
         });
-        noted("keep the length of leases", desk.termsAre(next).thenRun(() -> loop.execute(() -> terms = next)));
+        noted("keep the length of leases", localVoter.termsAre(next).thenRun(() -> loop.execute(() -> terms = next)));
     }
 
     /** Updates node addresses. Nodes missing from the map keep their old address. */
@@ -294,7 +294,7 @@ public final class LeaseKeeper {
     private void askAll() {
         // Timers stop while the host is suspended, but the lease keeps running out.
         check();
-        learn(desk.voters());
+        learn(localVoter.voters());
         // The guard measures too, even while this node has not joined.
         releaseChanged();
         vote.judge(holder, loop.nanos());

@@ -32,8 +32,8 @@ public final class TimedGuests implements Guests {
         this.guests = guests;
         this.loop = loop;
         this.lease = lease;
-        this.pausing = new Stopwatch(taken -> lease.letsGo(estimate -> estimate.pausingTook(taken)));
-        this.turningOff = new Stopwatch(taken -> lease.letsGo(estimate -> estimate.turningOffTook(taken)));
+        this.pausing = new Stopwatch(taken -> lease.onReleaseEstimate(estimate -> estimate.pausingTook(taken)));
+        this.turningOff = new Stopwatch(taken -> lease.onReleaseEstimate(estimate -> estimate.turningOffTook(taken)));
     }
 
     private CompletionStage<Void> timed(Stopwatch watch, VmId vm, CompletionStage<Void> call) {
@@ -56,7 +56,7 @@ public final class TimedGuests implements Guests {
             long executing =
                     all.stream().filter(guest -> guest.state().isExecuting()).count();
             Duration time = Duration.ofNanos(loop.nanos() - askedAt);
-            lease.letsGo(estimate -> estimate.guestsAre((int) executing, time));
+            lease.onReleaseEstimate(estimate -> estimate.guestsAre((int) executing, time));
             return all;
         });
     }

@@ -70,6 +70,6 @@ public final class VoterAccess {
         return Optional.ofNullable(addresses.get(voter))
                 .map(call)
                 .orElseGet(() -> CompletableFuture.failedFuture(
-                        new IllegalStateException("nobody knows where " + voter + " is reached")));
+                        new IllegalStateException("it is unknown where " + voter + " is reached")));
     }
 }

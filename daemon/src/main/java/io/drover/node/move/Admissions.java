@@ -36,7 +36,7 @@ import java.util.stream.Collectors;
 /** Answers migration offers by gathering the facts and letting the engine decide. Runs on the node's loop. */
 final class Admissions {
     // The source's record may take a moment to become visible to this node.
-    private static final Duration RECORD_PATIENCE = Duration.ofSeconds(2);
+    private static final Duration RECORD_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration RECORD_RETRY = Duration.ofMillis(20);
     private static final int UNDER_WAY_MAX = 64;
     private static final int SPENT_MAX = 4096;
@@ -99,12 +99,12 @@ final class Admissions {
         private final MigrationOffer offer;
         private final MoveStreams.Stream stream;
         private final EarlyWords early = new EarlyWords();
-        private final Duration patienceEnds;
+        private final Duration timesOutAt;
 
         Offered(MigrationOffer offer, MoveStreams.Stream stream) {
             this.offer = offer;
             this.stream = stream;
-            this.patienceEnds = uptime().plus(RECORD_PATIENCE);
+            this.timesOutAt = uptime().plus(RECORD_TIMEOUT);
         }
 
         private Duration uptime() {
@@ -138,7 +138,7 @@ final class Admissions {
                             "node " + ports.self() + " cannot read the record: " + MoveSession.textOf(failure)));
                     return;
                 }
-                boolean isPatient = uptime().compareTo(patienceEnds) < 0 && !early.hasEnded();
+                boolean isPatient = uptime().compareTo(timesOutAt) < 0 && !early.hasEnded();
                 if (isPatient && AdmissionControl.isBehind(offer, found.map(Versioned::value))) {
                     ports.loop().after(RECORD_RETRY, this::read);
                 } else {

@@ -34,7 +34,7 @@ import java.util.function.Supplier;
  */
 public final class FencingRunner {
     /** How long to wait for a voter before retrying. */
-    private static final Duration VOTER_PATIENCE = Duration.ofSeconds(1);
+    private static final Duration VOTER_TIMEOUT = Duration.ofSeconds(1);
 
     /** The minimum pause before a query is repeated. */
     private static final Duration VOTER_PAUSE = Duration.ofMillis(200);
@@ -148,7 +148,7 @@ public final class FencingRunner {
             return;
         }
         Instant sentAt = time.instant();
-        CompletionStage<Duration> answer = voters.revoke(voter, duty.node(), duty.incarnation(), epoch, VOTER_PATIENCE);
+        CompletionStage<Duration> answer = voters.revoke(voter, duty.node(), duty.incarnation(), epoch, VOTER_TIMEOUT);
         when(question, () -> VOTER_PAUSE, answer.thenApply(left -> new Timed<>(left, time.instant())), timed -> {
             asking.revoked(voter, duty.node(), duty.incarnation(), sentAt, timed.at, timed.value);
             log.detail(() -> "fencing " + duty.node() + ": " + voter + " has revoked incarnation " + duty.incarnation()
@@ -164,7 +164,7 @@ public final class FencingRunner {
             return;
         }
         CompletionStage<VoterCalls.Announced> answer =
-                voters.announce(voter, announced, duty.revoked(), epoch, VOTER_PATIENCE);
+                voters.announce(voter, announced, duty.revoked(), epoch, VOTER_TIMEOUT);
         when(question, () -> VOTER_PAUSE, answer, found -> {
             asking.announced(voter, announced, found.version());
             if (!found.refusal().isEmpty()) {

@@ -125,7 +125,10 @@ final class WaitingRequests {
         } else if (outcome instanceof CommitOutcome.TooLarge tooLarge) {
             waiting.answer()
                     .completeExceptionally(new ProblemException(Problem.of(
-                            ProblemKind.USAGE, "the request is refused", tooLarge.text(), "ask for less at once")));
+                            ProblemKind.USAGE,
+                            "the request is refused",
+                            tooLarge.text(),
+                            "split the request into smaller ones")));
         } else if (outcome instanceof CommitOutcome.Unknown unknown) {
             waiting.answer()
                     .completeExceptionally(noCoordinator("it is unknown whether the request was stored ("

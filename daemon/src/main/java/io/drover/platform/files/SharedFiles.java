@@ -16,7 +16,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class SharedFiles {
     /** None of our own readers keeps a file open longer than this. */
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration RETRY_FOR = Duration.ofSeconds(1);
 
     private static final Duration PAUSE = Duration.ofMillis(5);
 
@@ -35,7 +35,7 @@ public final class SharedFiles {
      * @throws IOException if the move is refused for a second, which leaves both files unchanged
      */
     public static void replace(Path next, Path file) throws IOException {
-        Path unused = patiently(() -> {
+        Path unused = retrying(() -> {
             try {
                 return Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             } catch (AtomicMoveNotSupportedException e) {
@@ -49,8 +49,8 @@ public final class SharedFiles {
      *
      * @throws IOException the last failure; thrown immediately if the file does not exist
      */
-    public static <T> T patiently(Act<T> act) throws IOException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+    public static <T> T retrying(Act<T> act) throws IOException {
+        long end = System.nanoTime() + RETRY_FOR.toNanos();
         while (true) {
             try {
                 return act.run();

@@ -51,7 +51,7 @@ public final class CodeInMemory {
      */
     static void ofGuard(Restraint restraint) {
         load(
-                List.of(GuardProcess.class, Guard.class, HostGrip.class, restraint.getClass(), LOG.getClass()),
+                List.of(GuardProcess.class, Guard.class, ThreadedRestraint.class, restraint.getClass(), LOG.getClass()),
                 name -> !name.startsWith("io.drover.tls.") && !name.equals(CodeInMemory.class.getName()));
     }
 

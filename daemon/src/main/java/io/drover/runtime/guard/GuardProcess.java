@@ -111,7 +111,7 @@ public final class GuardProcess {
             Guard guard = new Guard(
                     loop,
                     page,
-                    new HostGrip(restraint, threads),
+                    new ThreadedRestraint(restraint, threads),
                     watchdog(config),
                     timeout,
                     Version.build(),

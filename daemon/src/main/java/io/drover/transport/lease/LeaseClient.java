@@ -1,10 +1,10 @@
 package io.drover.transport.lease;
 
 import io.drover.coordination.codec.PolicyCodec;
-import io.drover.coordination.codec.Times;
 import io.drover.model.NodeId;
 import io.drover.model.VoterSet;
 import io.drover.node.port.VoterCalls;
+import io.drover.platform.messages.Times;
 import io.drover.proto.v1.AnnounceRequest;
 import io.drover.proto.v1.AnnounceResponse;
 import io.drover.proto.v1.RenewRequest;

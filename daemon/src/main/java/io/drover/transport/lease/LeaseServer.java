@@ -1,7 +1,6 @@
 package io.drover.transport.lease;
 
 import io.drover.coordination.codec.PolicyCodec;
-import io.drover.coordination.codec.Times;
 import io.drover.engine.lease.LeaseVoter;
 import io.drover.model.NodeId;
 import io.drover.model.VoterSet;
@@ -9,6 +8,7 @@ import io.drover.node.lease.LocalVoter;
 import io.drover.node.lease.Renewal;
 import io.drover.node.port.Failures;
 import io.drover.node.port.VoterCalls;
+import io.drover.platform.messages.Times;
 import io.drover.proto.v1.AnnounceRequest;
 import io.drover.proto.v1.AnnounceResponse;
 import io.drover.proto.v1.LeaseServiceGrpc;
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class LeaseServer extends LeaseServiceGrpc.LeaseServiceImplBase {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseServer.class);
 
-    private final LocalVoter desk;
+    private final LocalVoter localVoter;
     private final InstantSource clock;
 
     /**
@@ -40,8 +40,8 @@ public final class LeaseServer extends LeaseServiceGrpc.LeaseServiceImplBase {
      *
      * @param clock the host's clock
      */
-    public LeaseServer(LocalVoter desk, InstantSource clock) {
-        this.desk = desk;
+    public LeaseServer(LocalVoter localVoter, InstantSource clock) {
+        this.localVoter = localVoter;
         this.clock = clock;
     }
 
@@ -49,7 +49,7 @@ public final class LeaseServer extends LeaseServiceGrpc.LeaseServiceImplBase {
     public void renew(RenewRequest request, StreamObserver<RenewResponse> out) {
         answer(
                 out,
-                () -> CompletableFuture.completedStage(toProto(desk.renew(new VoterCalls.Request(
+                () -> CompletableFuture.completedStage(toProto(localVoter.renew(new VoterCalls.Request(
                         new NodeId(request.getNode()),
                         request.getIncarnation(),
                         request.getVoterSetVersion(),
@@ -85,7 +85,8 @@ public final class LeaseServer extends LeaseServiceGrpc.LeaseServiceImplBase {
     public void revoke(RevokeRequest request, StreamObserver<RevokeResponse> out) {
         answer(
                 out,
-                () -> desk.revoke(new NodeId(request.getNode()), request.getIncarnation(), request.getEpoch())
+                () -> localVoter
+                        .revoke(new NodeId(request.getNode()), request.getIncarnation(), request.getEpoch())
                         .thenApply(left -> RevokeResponse.newBuilder()
                                 .setRevoked(true)
                                 .setLastPromiseEndsIn(Times.toProto(left))
@@ -98,7 +99,8 @@ public final class LeaseServer extends LeaseServiceGrpc.LeaseServiceImplBase {
             VoterSet announced = PolicyCodec.fromProto(request.getVoters());
             TreeMap<NodeId, Long> revoked = new TreeMap<>();
             request.getRevokedMap().forEach((node, incarnation) -> revoked.put(new NodeId(node), incarnation));
-            return desk.announce(announced, revoked, request.getEpoch())
+            return localVoter
+                    .announce(announced, revoked, request.getEpoch())
                     .thenApply(found -> AnnounceResponse.newBuilder()
                             .setVoterSetVersion(found.version())
                             .setRefusal(found.refusal())

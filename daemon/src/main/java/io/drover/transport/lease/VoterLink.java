@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The connections to one voter. Thread-safe.
  *
  * <p>When an answer is overdue, either the voter is busy or the connection is stuck in retransmission backoff after an
- * outage. A busy voter needs patience and a stuck connection needs replacing, and the two cannot be told apart. So the
+ * outage. A busy voter needs timeout and a stuck connection needs replacing, and the two cannot be told apart. So the
  * main connection is kept, and calls are also sent over a spare one that is replaced after each timeout. All calls to a
  * voter are idempotent.
  */

@@ -45,19 +45,9 @@ export const stop = (vm) =>
     { name: "turnOff", label: "Turn it off without a shutdown", type: "checkbox" },
   ]);
 
-export const setVm = (vm) =>
+export const setVm = (vm, settings) =>
   administer("Change", vm, "SetVm", ({ setting, value }) => ({ vm, values: { [setting]: value } }), [
-    {
-      name: "setting",
-      label: "Setting",
-      choices: {
-        priority: "Priority",
-        preferredOwners: "Preferred hosts",
-        possibleOwners: "Possible hosts",
-        memory: "Memory",
-        cpus: "Processors",
-      },
-    },
+    { name: "setting", label: "Setting", choices: Object.fromEntries(settings.map(({ name, meaning }) => [name, `${name}: ${meaning}`])) },
     { name: "value", label: "New value" },
   ]);
 

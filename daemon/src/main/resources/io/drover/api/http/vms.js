@@ -59,7 +59,7 @@ export const vm = (snapshot, { name = "" }) =>
       }
       ${vm.desired === "Off" || vm.state === "Failed" || vm.state === "Off" ? actions.start(vm.name) : nothing}
       ${vm.desired === "Running" ? actions.stop(vm.name) : nothing}
-      ${actions.setVm(vm.name)}
+      ${actions.setVm(vm.name, load("GetConfig").answer?.vmSettings ?? [])}
     </div>
   </div>
   <div class="columns">

@@ -186,7 +186,7 @@ class AuthorizationTest {
     }
 
     @Test
-    void strangersCanOnlyOfferAToken() throws IOException {
+    void aCallerWithoutACertificateCanOnlyOfferAToken() throws IOException {
         serve(TlsMode.REQUIRE);
         TlsKeys foreign = new TestPki(root.resolve("foreign")).keys("caller", AccessRole.AGENT);
         TlsChannelCredentials.Builder trusting =

@@ -142,7 +142,7 @@ class CallLimitsTest {
     }
 
     @Test
-    void strangerMayOfferTenTokens() throws IOException {
+    void aCallerWithoutACertificateMayOfferTenTokens() throws IOException {
         serve(ONE_CALL);
         Channel stranger = connect(
                 JoinToken.create(node.identity().certificate(), "node1:7443").channelCredentials());

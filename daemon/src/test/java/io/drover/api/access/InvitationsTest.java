@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.drover.config.ZooKeeperConfig.ServerAddress;
-import io.drover.coordination.codec.Times;
 import io.drover.model.NodeId;
+import io.drover.platform.messages.Times;
 import io.drover.proto.v1.CreateJoinTokenRequest;
 import io.drover.proto.v1.JoinRequest;
 import io.drover.proto.v1.JoinResponse;

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class EventJournalTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Instant NOW = Instant.parse("2026-01-01T12:00:00.123456Z");
     private static final NodeId NODE = new NodeId("node1");
 
@@ -186,7 +186,7 @@ class EventJournalTest {
     }
 
     @Test
-    void diskThatCannotBeWrittenLosesNoEventFromMemoryAndIsUsedAgainWhenItCan() throws IOException {
+    void eventsSurviveInMemoryWhileTheDiskCannotBeWritten() throws IOException {
         Path blocked = folder.resolve("blocked");
         Files.writeString(blocked, "a file where the folder should be");
         try (EventJournal journal = EventJournal.open(blocked, NODE, InstantSource.fixed(NOW))) {
@@ -196,7 +196,7 @@ class EventJournalTest {
             Files.delete(blocked);
 
             AtomicInteger next = new AtomicInteger(3);
-            await().atMost(PATIENCE).until(() -> {
+            await().atMost(TIMEOUT).until(() -> {
                 journal.append(reason(String.valueOf(next.getAndIncrement())));
                 return Files.exists(blocked.resolve("events.jsonl"));
             });
@@ -232,7 +232,7 @@ class EventJournalTest {
                         .hasValueSatisfying(first -> assertThat(text(first)).isEqualTo("251"));
 
                 append(journal, all + 1, all + 500);
-                await().atMost(PATIENCE).until(() -> Files.exists(folder.resolve("events.1.jsonl")));
+                await().atMost(TIMEOUT).until(() -> Files.exists(folder.resolve("events.1.jsonl")));
 
                 List<String> rest = drain(follower);
                 assertThat(rest)
@@ -312,7 +312,7 @@ class EventJournalTest {
     }
 
     private void awaitWritten(int lines) {
-        await().atMost(PATIENCE).until(() -> {
+        await().atMost(TIMEOUT).until(() -> {
             try (var all = Files.lines(current())) {
                 return all.count() == lines;
             }

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("integration")
 class PageServerTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -68,7 +68,7 @@ class PageServerTest {
         try (PageServer closed = PageServer.start(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.of(node), pages)) {
             HttpRequest request = HttpRequest.newBuilder(URI.create("https://localhost:" + closed.port() + "/metrics"))
-                    .timeout(PATIENCE)
+                    .timeout(TIMEOUT)
                     .build();
             HttpClient known = HttpClient.newBuilder()
                     .sslContext(viewer.context(AccessRole.AGENT))
@@ -223,11 +223,11 @@ class PageServerTest {
         for (int i = 0; i < 20; i++) {
             slow.add(client.sendAsync(request("/status.json").build(), BodyHandlers.ofString()));
         }
-        await().atMost(PATIENCE).until(() -> pages.waiting.get() == Routes.SLOW_PAGES_MAX);
+        await().atMost(TIMEOUT).until(() -> pages.waiting.get() == Routes.SLOW_PAGES_MAX);
 
         assertThat(get("/healthz").statusCode()).isEqualTo(200);
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() ->
                         slow.stream().filter(CompletableFuture::isDone).count() == slow.size() - Routes.SLOW_PAGES_MAX);
         pages.release.countDown();
@@ -246,7 +246,7 @@ class PageServerTest {
             for (int i = 0; i < 8; i++) {
                 Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port());
                 idle.add(socket);
-                socket.setSoTimeout((int) PATIENCE.toMillis());
+                socket.setSoTimeout((int) TIMEOUT.toMillis());
                 socket.getOutputStream()
                         .write("GET /status.json HTTP/1.1\r\nHost: localhost\r\n\r\n"
                                 .getBytes(StandardCharsets.US_ASCII));
@@ -310,13 +310,13 @@ class PageServerTest {
 
     private HttpRequest.Builder request(String path) {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + path))
-                .timeout(PATIENCE);
+                .timeout(TIMEOUT);
     }
 
     /** Sends a path as it is: the client above would tidy it up. */
     private String rawStatus(String requestLine) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
-            socket.setSoTimeout((int) PATIENCE.toMillis());
+            socket.setSoTimeout((int) TIMEOUT.toMillis());
             socket.getOutputStream()
                     .write((requestLine + "\r\nHost: localhost\r\nConnection: close\r\n\r\n")
                             .getBytes(StandardCharsets.US_ASCII));

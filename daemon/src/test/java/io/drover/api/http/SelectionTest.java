@@ -30,7 +30,7 @@ class SelectionTest {
     }
 
     @Test
-    void whatIsWrongInALargeClusterIsOnTheFirstPageAndTheTotalsAreWhole() {
+    void problemsAndTotalsOfALargeClusterAreOnTheFirstPage() {
         GetStatusResponse.Builder status = cluster(1_000, 40);
         status.getNodesBuilder(999).setState(NodeState.NODE_STATE_DOWN);
         status.getVmsBuilder(39_999).setState(VmState.VM_STATE_FAILED);

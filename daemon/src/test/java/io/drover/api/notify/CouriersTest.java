@@ -127,7 +127,7 @@ class CouriersTest {
     }
 
     @Test
-    void mailIsNotSentInTheClearOrToAStranger() {
+    void mailIsNotSentUnencryptedOrToAnUntrustedServer() {
         assertMailFails(Encryption.STARTTLS, Encryption.NONE, "STARTTLS is required");
         host = "localhost";
         assertMailFails(Encryption.STARTTLS, Encryption.STARTTLS, "localhost found");

@@ -90,7 +90,7 @@ class NotifierTest {
     }
 
     @Test
-    void whatADeadSenderCouldNotDeliverIsSentByTheNext() {
+    void theNextSenderDeliversWhatADeadOneCouldNot() {
         isTargetUp = false;
         last(30, DOWN);
         kill("hv1");

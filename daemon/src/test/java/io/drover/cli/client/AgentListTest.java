@@ -46,9 +46,10 @@ class AgentListTest {
         write(".drover/client.yaml", "agents: [hv1:0]\n");
         refused("agent address 'hv1:0' is not valid");
         write(".drover/client.yaml", "agent: hv1\n");
-        refused(file + ":1:1: unknown key 'agent', did you mean 'agents'? (known: agents, credentials, directory)");
+        refused(file
+                + ":1:1: agent: unknown key, did you mean 'agents'? (expected: one of agents, credentials, directory)");
         environment.put(AgentList.FILE_VARIABLE, home.resolve("gone.yaml").toString());
-        refused("gone.yaml' cannot be read");
+        refused("gone.yaml:1:1: there is no such file");
     }
 
     private void refused(String what) {

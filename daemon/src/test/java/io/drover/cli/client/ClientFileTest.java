@@ -47,6 +47,6 @@ class ClientFileTest {
     @Test
     void emptyCredentialsAreRefusedWithTheirLine() {
         assertThatThrownBy(() -> read("agents: hv1\ncredentials:\n", StandardCharsets.UTF_8))
-                .hasMessageContaining("client.yaml:2:1: 'credentials' is empty");
+                .hasMessageContaining("client.yaml:2:1: credentials: has no value");
     }
 }

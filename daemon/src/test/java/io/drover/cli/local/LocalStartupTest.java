@@ -106,7 +106,7 @@ class LocalStartupTest {
                         failure -> assertThat(failure.code()).isEqualTo(ExitCode.REFUSED));
     }
 
-    private void start(Map<String, String> settings, Duration patience) throws IOException {
+    private void start(Map<String, String> settings, Duration timeout) throws IOException {
         Server server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .addService(agent)
                 .build()
@@ -115,8 +115,8 @@ class LocalStartupTest {
                 List.of(new AgentAddress("127.0.0.1", server.getPort())),
                 "the test",
                 InsecureChannelCredentials.create());
-        try (ClusterClient client = new ClusterClient(agents, patience, note -> {})) {
-            LocalStartup startup = new LocalStartup(client, "alice", settings, patience, () -> {}, note -> {});
+        try (ClusterClient client = new ClusterClient(agents, timeout, note -> {})) {
+            LocalStartup startup = new LocalStartup(client, "alice", settings, timeout, () -> {}, note -> {});
             startup.awaitNodes(1);
             startup.runGuests(
                     List.of(VmSpec.newBuilder().setName("vm1").setMemory(MEMORY).build()), List.of("node1"));

@@ -21,6 +21,7 @@ import io.drover.model.Phase;
 import io.drover.model.Purpose;
 import io.drover.model.StopRequest;
 import io.drover.model.VmRecord;
+import io.drover.platform.messages.Times;
 import io.drover.proto.v1.ClusterSettingsRecord;
 import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.Provenance;

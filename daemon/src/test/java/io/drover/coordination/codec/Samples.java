@@ -5,6 +5,7 @@ import io.drover.model.AffinityRule;
 import io.drover.model.Assignments;
 import io.drover.model.BalanceMode;
 import io.drover.model.ClusterSettings;
+import io.drover.model.ClusterSettingsBuilder;
 import io.drover.model.DesiredState;
 import io.drover.model.DiskSpec;
 import io.drover.model.DrainStatus;
@@ -179,44 +180,44 @@ final class Samples {
     }
 
     static ClusterSettings settings() {
-        return new ClusterSettings(
-                        3,
-                        9,
-                        4,
+        return ClusterSettingsBuilder.builder(ClusterSettings.DEFAULTS)
+                .migrationsPerNode(3)
+                .migrationsPerCluster(9)
+                .attemptsPerStep(4)
+                .retryDelay(Duration.ofSeconds(2))
+                .operationsKept(Duration.ofDays(1))
+                .migrationBandwidth(1_000_000)
+                .migrationTimeout(Duration.ofMinutes(5))
+                .shutdownTimeout(Duration.ofSeconds(30))
+                .lease(new LeaseTerms(
+                        Duration.ofSeconds(8),
+                        Duration.ofSeconds(1),
                         Duration.ofSeconds(2),
-                        Duration.ofDays(1),
-                        1_000_000,
-                        Duration.ofMillis(50),
-                        Duration.ofMinutes(5),
-                        Duration.ofSeconds(30),
-                        new LeaseTerms(
-                                Duration.ofSeconds(8),
-                                Duration.ofSeconds(1),
-                                Duration.ofSeconds(2),
-                                Duration.ofSeconds(9),
+                        Duration.ofSeconds(9),
+                        Duration.ofSeconds(3),
+                        Duration.ofMillis(20),
+                        200))
+                .failover(new FailoverPolicy(
+                                false,
+                                Optional.of(AT),
+                                "new switches",
+                                FailbackMode.IMMEDIATE,
+                                ShutdownPolicy.FREEZE,
                                 Duration.ofSeconds(3),
-                                Duration.ofMillis(20),
-                                200),
-                        new FailoverPolicy(
-                                        false,
-                                        Optional.of(AT),
-                                        "new switches",
-                                        FailbackMode.IMMEDIATE,
-                                        ShutdownPolicy.FREEZE,
-                                        Duration.ofSeconds(3),
-                                        7,
-                                        Duration.ofHours(2),
-                                        5,
-                                        Duration.ofHours(3),
-                                        Duration.ofHours(4),
-                                        0)
-                                .accepting(9),
-                        List.of(new AffinityRule(
-                                "apart",
-                                AffinityRule.Kind.SEPARATE,
-                                List.of(new VmId("sql1"), new VmId("sql2")),
-                                true,
-                                RuleScope.RACK)))
+                                7,
+                                Duration.ofHours(2),
+                                5,
+                                Duration.ofHours(3),
+                                Duration.ofHours(4),
+                                0)
+                        .accepting(9))
+                .rules(List.of(new AffinityRule(
+                        "apart",
+                        AffinityRule.Kind.SEPARATE,
+                        List.of(new VmId("sql1"), new VmId("sql2")),
+                        true,
+                        RuleScope.RACK)))
+                .build()
                 .withPlacement(new PlacementPolicy(
                         50,
                         4,

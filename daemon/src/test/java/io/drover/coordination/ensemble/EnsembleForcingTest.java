@@ -69,7 +69,7 @@ class EnsembleForcingTest {
 
     private void force(TestEnsemble ensemble, int id, Set<Integer> kept) throws IOException {
         EnsembleForcing forcing = forcing(ensemble, id);
-        EnsembleForcing.Shrinking plan = patiently()
+        EnsembleForcing.Shrinking plan = retrying()
                 .until(
                         () -> forcing.plan().orElseThrow(),
                         found -> found.after().servers().keySet().equals(kept));
@@ -79,7 +79,7 @@ class EnsembleForcingTest {
     }
 
     private static void create(TestEnsemble ensemble, int id, String path) {
-        patiently()
+        retrying()
                 .untilAsserted(() -> with(ensemble, id, client -> {
                     if (client.exists(path, false) == null) {
                         client.create(path, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -89,7 +89,7 @@ class EnsembleForcingTest {
 
     private static void awaitOneEnsemble(TestEnsemble ensemble, String... records) {
         for (int id : ensemble.servers().keySet()) {
-            patiently()
+            retrying()
                     .untilAsserted(() -> with(ensemble, id, client -> {
                         assertThat(ServerList.read(client).servers()).isEqualTo(ensemble.servers());
                         assertThat(client.getChildren("/", false))
@@ -99,7 +99,7 @@ class EnsembleForcingTest {
         }
     }
 
-    private static ConditionFactory patiently() {
+    private static ConditionFactory retrying() {
         return await().atMost(Duration.ofMinutes(2))
                 .pollInterval(Duration.ofMillis(500))
                 .ignoreExceptions();

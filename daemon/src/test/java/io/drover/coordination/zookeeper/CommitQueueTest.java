@@ -36,7 +36,7 @@ class CommitQueueTest {
     }
 
     @Test
-    void whatWritesTheSameAssignmentsWaitsAndGoesTogether() {
+    void commitsToTheSameAssignmentsAreQueuedAndBatched() {
         PendingCommit first = ofCoordinator("vm1", HV1);
         assertThat(queue.next()).containsExactly(first);
         PendingCommit second = ofCoordinator("vm2", HV1);

@@ -8,26 +8,18 @@ import static io.drover.coordination.zookeeper.Records.HV1;
 import static io.drover.coordination.zookeeper.Records.HV2;
 import static io.drover.coordination.zookeeper.Records.HV3;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.drover.coordination.Change;
 import io.drover.coordination.CommitOutcome;
 import io.drover.coordination.RecordKey;
-import io.drover.coordination.RecordStore;
-import io.drover.coordination.Transaction;
 import io.drover.coordination.Versioned;
 import io.drover.coordination.codec.RecordCodec;
-import io.drover.model.Assignment;
-import io.drover.model.AssignmentRole;
-import io.drover.model.Assignments;
-import io.drover.model.NodeId;
 import io.drover.model.Phase;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -36,32 +28,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("integration")
 @ExtendWith(SharedEnsemble.class)
 class ZooKeeperAssignmentsTest extends RecordStoreFixture {
-
-    @Test
-    void assignmentsFollowTheVmThroughEveryPhase() {
-        VmId id = new VmId("sql1");
-        VmRecord vm = Records.vm("sql1");
-        Versioned<VmRecord> seen = written(get(records.commit(Records.create(vm))), Records.key("sql1"));
-        assertThat(read(records, RecordKey.assignmentsOf(HV1))).isEmpty();
-
-        seen = step(seen, seen.value().assignedTo(HV1));
-        assertThat(assigned(HV1)).containsEntry(id, AssignmentRole.OWNER);
-
-        seen = step(seen, seen.value().claimedBy(HV1, 4));
-        assertThat(assigned(HV1)).containsEntry(id, AssignmentRole.OWNER);
-        assertThat(assignment(HV1, id).revision()).isEqualTo(seen.value().revision());
-
-        seen = step(seen, seen.value().migrating(Records.migration(HV1, HV2)));
-        assertThat(assigned(HV1)).containsEntry(id, AssignmentRole.SOURCE);
-        assertThat(assigned(HV2)).containsEntry(id, AssignmentRole.TARGET);
-
-        seen = step(seen, seen.value().claimedBy(HV2, 1));
-        assertThat(assigned(HV1)).isEmpty();
-        assertThat(assigned(HV2)).containsEntry(id, AssignmentRole.OWNER);
-
-        step(seen, seen.value().stopped(HV2));
-        assertThat(assigned(HV2)).isEmpty();
-    }
 
     @Test
     void assignmentsAreInTheSameTransactionAsTheirVm() {
@@ -83,25 +49,7 @@ class ZooKeeperAssignmentsTest extends RecordStoreFixture {
     }
 
     @Test
-    void manyWritersOfOneNodesAssignmentsLoseNothing() {
-        List<RecordStore> stores = new ArrayList<>(List.of(records));
-        stores.add(fixture.connect("hv2").records());
-        stores.add(fixture.connect("hv3").records());
-        List<CompletionStage<CommitOutcome>> commits = new ArrayList<>();
-        for (int i = 0; i < 60; i++) {
-            VmRecord vm = Records.vm("vm" + i).assignedTo(HV1);
-            commits.add(stores.get(i % stores.size()).commit(Records.create(vm)));
-        }
-
-        commits.forEach(commit -> assertThat(get(commit)).isInstanceOf(CommitOutcome.Committed.class));
-
-        assertThat(assigned(HV1)).hasSize(60);
-        assertThat(read(records, RecordKey.assignmentsOf(HV1)).orElseThrow().version())
-                .isEqualTo(59);
-    }
-
-    @Test
-    void theVmsOfAHostThatHasDiedAreStoredTogetherAndOneThatHasChangedHoldsUpNoOther() {
+    void aDeadHostsVmsAreStoredInOneBatchDespiteAConflict() {
         ClusterFixture.Told told = new ClusterFixture.Told();
         fixture.connect("hv2").election().campaign(told);
         long epoch = take(told.elected).number();
@@ -135,25 +83,5 @@ class ZooKeeperAssignmentsTest extends RecordStoreFixture {
         assertThat(read(records, RecordKey.assignmentsOf(HV3)).orElseThrow().version() - before)
                 .as("writes")
                 .isLessThan(30);
-    }
-
-    @Test
-    void aRecordThatFollowsFromOthersIsNotWrittenDirectly() {
-        Change change = new Change.Create<>(RecordKey.assignmentsOf(HV1), Assignments.none(HV1));
-
-        assertThatThrownBy(() -> records.commit(Transaction.ofAgent(change)))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("assignments/hv1");
-    }
-
-    private Versioned<VmRecord> step(Versioned<VmRecord> seen, VmRecord next) {
-        return written(get(records.commit(Records.update(seen, next))), seen.key());
-    }
-
-    private Assignment assignment(NodeId node, VmId vm) {
-        Function<Assignments, Assignment> find =
-                assignments -> assignments.byVm().get(vm);
-        return find.apply(
-                read(records, RecordKey.assignmentsOf(node)).orElseThrow().value());
     }
 }

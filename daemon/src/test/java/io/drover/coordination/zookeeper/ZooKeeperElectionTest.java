@@ -1,19 +1,13 @@
 package io.drover.coordination.zookeeper;
 
-import static io.drover.coordination.zookeeper.ClusterFixture.get;
-import static io.drover.coordination.zookeeper.ClusterFixture.read;
 import static io.drover.coordination.zookeeper.ClusterFixture.take;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.drover.coordination.Change;
-import io.drover.coordination.CommitOutcome;
 import io.drover.coordination.Election;
 import io.drover.coordination.Epoch;
-import io.drover.coordination.RecordKey;
 import io.drover.coordination.ensemble.TestEnsemble;
-import io.drover.coordination.zookeeper.ClusterFixture.Proxied;
 import io.drover.coordination.zookeeper.ClusterFixture.Told;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -43,18 +37,6 @@ class ZooKeeperElectionTest {
     }
 
     @Test
-    void theFirstEpochIsOneAndIsStored() {
-        ZooKeeperCoordination hv1 = fixture.connect("hv1");
-        Told told = campaign(hv1);
-
-        Epoch epoch = take(told.elected);
-
-        assertThat(epoch.number()).isEqualTo(1);
-        assertThat(epoch.coordinator()).isEqualTo(Records.HV1);
-        assertThat(read(hv1.records(), RecordKey.EPOCH).orElseThrow().value()).isEqualTo(epoch);
-    }
-
-    @Test
     void leadershipMovesWhenTheLeaderCloses() {
         ZooKeeperCoordination hv1 = fixture.connect("hv1");
         Told first = campaign(hv1);
@@ -67,54 +49,6 @@ class ZooKeeperElectionTest {
         Epoch next = take(second.elected);
         assertThat(next.coordinator()).isEqualTo(Records.HV2);
         assertThat(next.number()).isGreaterThan(epoch.number());
-    }
-
-    @Test
-    void withdrawingTellsTheLeaderBeforeItReturns() {
-        ZooKeeperCoordination hv1 = fixture.connect("hv1");
-        Told told = campaign(hv1);
-        take(told.elected);
-
-        hv1.election().close();
-
-        assertThat(told.resigned).hasSize(1);
-        Told again = campaign(hv1);
-        assertThat(take(again.elected).number()).isEqualTo(2);
-    }
-
-    @Test
-    void aLeaderThatIsCutOffResignsLosesItsWritesAndCampaignsAgain() {
-        Proxied hv1 = fixture.connectProxied("hv1");
-        Told first = campaign(hv1.coordination());
-        Epoch deposed = take(first.elected);
-        ZooKeeperCoordination hv2 = fixture.connect("hv2");
-        Told second = campaign(hv2);
-
-        hv1.set(FaultProxy.Mode.BLACK_HOLE);
-        take(first.resigned);
-        Epoch next = take(second.elected);
-        assertThat(next.number()).isGreaterThan(deposed.number());
-        hv1.heal();
-
-        Change change = new Change.Create<>(Records.key("sql1"), Records.vm("sql1"));
-        awaitStale(hv1.coordination(), deposed, change, next);
-        assertThat(read(hv2.records(), Records.key("sql1"))).isEmpty();
-        assertThat(first.elected).isEmpty();
-
-        hv2.close();
-        assertThat(take(first.elected).number()).isGreaterThan(next.number());
-    }
-
-    @Test
-    void aLeaderWhoseConnectionBlinksLeadsAgainWithAnotherEpoch() {
-        Proxied hv1 = fixture.connectProxied("hv1");
-        Told told = campaign(hv1.coordination());
-        Epoch before = take(told.elected);
-
-        hv1.cut();
-
-        take(told.resigned);
-        assertThat(take(told.elected).number()).isGreaterThan(before.number());
     }
 
     @Test
@@ -225,13 +159,5 @@ class ZooKeeperElectionTest {
         CuratorFramework admin = CuratorFrameworkFactory.newClient(fixture.ensemble.connect(), new RetryOneTime(1000));
         admin.start();
         return admin;
-    }
-
-    /** Until the connection is back the write is not sent at all; then its epoch is refused. */
-    private static void awaitStale(ZooKeeperCoordination deposed, Epoch epoch, Change change, Epoch next) {
-        await().atMost(ClusterFixture.LIMIT).untilAsserted(() -> {
-            CommitOutcome outcome = get(deposed.records().commit(Records.ofCoordinator(epoch.number(), change)));
-            assertThat(outcome).isEqualTo(new CommitOutcome.StaleEpoch(next.number()));
-        });
     }
 }

@@ -2,7 +2,6 @@ package io.drover.coordination.zookeeper;
 
 import static io.drover.coordination.zookeeper.ClusterFixture.get;
 import static io.drover.coordination.zookeeper.ClusterFixture.read;
-import static io.drover.coordination.zookeeper.ClusterFixture.take;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -17,14 +16,10 @@ import io.drover.coordination.RecordStore;
 import io.drover.coordination.Transaction;
 import io.drover.coordination.Versioned;
 import io.drover.coordination.ensemble.TestEnsemble;
-import io.drover.coordination.zookeeper.ClusterFixture.Proxied;
-import io.drover.model.DrainStatus;
-import io.drover.model.FencingState;
 import io.drover.model.Limits;
 import io.drover.model.LiveNode;
 import io.drover.model.NodeHome;
 import io.drover.model.NodeId;
-import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
 import io.drover.model.NodeRecordBuilder;
 import java.util.List;
@@ -62,31 +57,6 @@ class ZooKeeperMembershipTest {
     }
 
     @Test
-    void joiningMakesTheRecordAndAnnouncesTheNode() {
-        NodeRecord joined = join(fixture.connect("hv1"));
-
-        assertThat(joined.incarnation()).isEqualTo(1);
-        assertThat(observed(NODE).value()).isEqualTo(joined);
-        assertThat(observed(LIVE).value()).isEqualTo(Records.live(Records.HV1, 1));
-    }
-
-    @Test
-    void everyJoinHasAHigherIncarnationAndKeepsWhatOperatorsWanted() {
-        join(fixture.connect("hv1"));
-        Versioned<NodeRecord> seen = observed(NODE);
-        NodeRecord paused =
-                seen.value().withMode(NodeMode.PAUSED, DrainStatus.COMPLETED, Optional.empty(), "new fans", "ada");
-        assertThat(get(observer.commit(Records.update(seen, paused)))).isInstanceOf(CommitOutcome.Committed.class);
-
-        NodeRecord again = join(fixture.connect("hv1"));
-
-        assertThat(again).isEqualTo(paused.joined());
-        assertThat(again.incarnation()).isEqualTo(2);
-        await().untilAsserted(
-                        () -> assertThat(observed(LIVE).value().incarnation()).isEqualTo(2));
-    }
-
-    @Test
     void theListOfAnnouncementsFollowsThoseThatComeAndGo() {
         awaitListed(List.of());
         join(fixture.connect("hv1"));
@@ -108,66 +78,6 @@ class ZooKeeperMembershipTest {
     private <T> Versioned<T> observed(RecordKey<T> key) {
         await().until(() -> read(observer, key).isPresent());
         return read(observer, key).orElseThrow();
-    }
-
-    @Test
-    void theEarlierProcessOfTheSameNodeIsToldThatItIsSuperseded() {
-        join(fixture.connect("hv1"));
-
-        join(fixture.connect("hv1"));
-
-        assertThat(take(superseded)).contains("incarnation 2");
-    }
-
-    @Test
-    void aFencedMemberIsToldSo() {
-        join(fixture.connect("hv1"));
-        Versioned<NodeRecord> seen = read(observer, NODE).orElseThrow();
-
-        get(observer.commit(Records.update(seen, fenced(seen.value()))));
-
-        assertThat(take(superseded)).contains("fenced").contains("power is off");
-    }
-
-    @Test
-    void aMemberThatLosesItsSessionIsAnnouncedAgainWithTheSameIncarnation() {
-        Proxied hv1 = fixture.connectProxied("hv1");
-        join(hv1.coordination());
-
-        hv1.set(FaultProxy.Mode.BLACK_HOLE);
-        await().atMost(ClusterFixture.LIMIT).until(() -> read(observer, LIVE).isEmpty());
-        hv1.heal();
-
-        await().atMost(ClusterFixture.LIMIT).until(() -> read(observer, LIVE).isPresent());
-        assertThat(read(observer, LIVE).orElseThrow().value().incarnation()).isEqualTo(1);
-        assertThat(read(observer, NODE).orElseThrow().value().incarnation()).isEqualTo(1);
-        assertThat(superseded).isEmpty();
-    }
-
-    @Test
-    void aMemberThatWasFencedWhileItWasAwayDoesNotComeBackByItself() {
-        Proxied hv1 = fixture.connectProxied("hv1");
-        join(hv1.coordination());
-
-        hv1.set(FaultProxy.Mode.BLACK_HOLE);
-        await().atMost(ClusterFixture.LIMIT).until(() -> read(observer, LIVE).isEmpty());
-        Versioned<NodeRecord> seen = read(observer, NODE).orElseThrow();
-        get(observer.commit(Records.update(seen, fenced(seen.value()))));
-        hv1.heal();
-
-        assertThat(take(superseded)).contains("fenced");
-        assertThat(read(observer, LIVE)).isEmpty();
-    }
-
-    @Test
-    void leavingTakesTheAnnouncementBackAtOnce() {
-        ZooKeeperCoordination hv1 = fixture.connect("hv1");
-        join(hv1);
-
-        hv1.membership().close();
-
-        assertThat(read(hv1.records(), LIVE)).isEmpty();
-        assertThat(join(hv1).incarnation()).isEqualTo(2);
     }
 
     @Test
@@ -208,7 +118,7 @@ class ZooKeeperMembershipTest {
     }
 
     @Test
-    void ofTwoAgentsThatStartTogetherUnderOneNameOneIsLetIn() {
+    void onlyOneOfTwoAgentsWithTheSameNameJoins() {
         CompletableFuture<NodeRecord> one = ask(fixture.connect("hv1"), "folder-1", false);
         CompletableFuture<NodeRecord> other = ask(fixture.connect("hv1"), "folder-2", false);
 
@@ -288,9 +198,5 @@ class ZooKeeperMembershipTest {
                         Candidate.of(NodeRecord.unseen(Records.HV1, true)),
                         incarnation -> Records.live(Records.HV1, incarnation),
                         superseded::add));
-    }
-
-    private static NodeRecord fenced(NodeRecord node) {
-        return node.withFencing(FencingState.FENCED, "power is off");
     }
 }

@@ -28,7 +28,7 @@ class ClusteredGuestsTest {
     }
 
     /** The node is cut off from everything, and its agent is started anew. */
-    private void beginsAnewAlone() {
+    private void beginsAgainAlone() {
         world.isStoreAway = true;
         world.rejoin(Optional.empty());
         world.settle();
@@ -50,21 +50,21 @@ class ClusteredGuestsTest {
     }
 
     @Test
-    void whoHasNeitherLeaseNorRecordsHoldsTheClustersGuestsOnly() {
+    void withoutLeaseOrRecordsOnlyClusteredGuestsArePaused() {
         runsOneOfEach();
 
-        beginsAnewAlone();
+        beginsAgainAlone();
 
         assertThat(world.guest(CLUSTERED)).isNotEqualTo(Optional.of(GuestState.RUNNING));
         assertThat(world.guest(OWN)).contains(GuestState.RUNNING);
     }
 
     @Test
-    void whoHasLostTheListAsWellHoldsAll() {
+    void withoutTheListOfClusteredGuestsAllArePaused() {
         runsOneOfEach();
         world.clustered = Optional.empty();
 
-        beginsAnewAlone();
+        beginsAgainAlone();
 
         assertThat(world.guest(CLUSTERED)).isNotEqualTo(Optional.of(GuestState.RUNNING));
         assertThat(world.guest(OWN)).isNotEqualTo(Optional.of(GuestState.RUNNING));
@@ -95,7 +95,7 @@ class ClusteredGuestsTest {
     }
 
     @Test
-    void aListThatWasLostIsMadeAnewOnceEveryGuestIsKnown() {
+    void aListThatWasLostIsRecreatedOnceEveryGuestIsKnown() {
         runsOneOfEach();
         world.clustered = Optional.empty();
         world.isStoreAway = true;
@@ -172,7 +172,7 @@ class ClusteredGuestsTest {
 
     /** A node without memory takes the lease for the cause of every pause that it finds, until it knows better. */
     @Test
-    void aGuestThatItsOwnerHadPausedKeepsItsMemoryWhenItIsPutIntoTheCluster() {
+    void aPausedGuestKeepsItsMemoryWhenItIsAdded() {
         world.guests.put(OWN, GuestState.PAUSED);
         world.started();
         world.pass(Duration.ofSeconds(30));

@@ -234,7 +234,7 @@ class DutiesTest extends DutiesFixture {
     }
 
     @Test
-    void theNextAttemptAndAnotherOperationAreSentAnew() {
+    void theNextAttemptAndAnotherOperationAreSentAgain() {
         VmRecord record = record(phase("leaving"));
         LocalGuest running = guest(GuestState.RUNNING);
 
@@ -253,7 +253,7 @@ class DutiesTest extends DutiesFixture {
     }
 
     @Test
-    void whatRunsThoughItsVmIsOffIsTurnedOffIfAStartOfItMayHaveComeThroughLate() {
+    void aStoppedVmThatALateCallMayHaveStartedIsTurnedOff() {
         VmRecord stopped =
                 record(phase("stopped")).withDesired(DesiredState.OFF).stopped(SELF);
         LocalGuest running = guest(GuestState.RUNNING);
@@ -268,7 +268,7 @@ class DutiesTest extends DutiesFixture {
 
     /** As long as it executes here, nobody else may have it. */
     @Test
-    void whatRunsThoughItsVmWasToBeStartedElsewhereStaysUnlessAStartOfItHasFailedHere() {
+    void aGuestAssignedElsewhereIsLeftAloneUnlessAStartFailedHere() {
         VmRecord stopped =
                 record(phase("stopped")).withDesired(DesiredState.RUNNING).stopped(SELF);
         LocalGuest running = guest(GuestState.RUNNING);

@@ -65,7 +65,7 @@ class HandOverTest {
 
     /** The host that has the right one keeps it, since this host has the VM already: only a third host gets it. */
     @Test
-    void whoWaitsWithAStaleRegistrationGivesTheVmBack() {
+    void aNodeWithAStaleRegistrationGivesTheVmBack() {
         world.hasRegistrations = true;
         isStoppedHere();
         world.locked.add(VM);
@@ -107,7 +107,7 @@ class HandOverTest {
     }
 
     @Test
-    void whatFailsIsToldOnceAndTriedAgainEverMoreSeldom() {
+    void aFailureIsReportedOnceAndRetriedWithBackOff() {
         world.hasRegistrations = true;
         isStoppedHere();
         isGivenTo(OTHER);
@@ -180,7 +180,7 @@ class HandOverTest {
 
     /** The next owner has started the VM from its disks, and they do not fit the memory here any more. */
     @Test
-    void savedMemoryThatStayedHereDoesNotGoToWhoeverComesAfterTheNextOwner() {
+    void outdatedSavedMemoryIsNotHandedToALaterOwner() {
         world.hasRegistrations = true;
         isStoppedHere();
         world.guests.put(VM, GuestState.SAVED);

@@ -59,7 +59,7 @@ class LeaseHoldTest {
     }
 
     @Test
-    void whatWasReadBeforeALossOfTheLeaseDoesNotCountAfterIt() {
+    void recordsAreReadAgainAfterTheLeaseWasLost() {
         lease.become(LeaseState.HELD, 5);
         assertThat(lease.isFresh(1))
                 .as("nobody can have had anything in between")
@@ -75,7 +75,7 @@ class LeaseHoldTest {
     }
 
     @Test
-    void whoLeavesBeginsNothingThoughItHoldsTheLease() {
+    void aLeavingNodeStartsNothingDespiteItsLease() {
         lease.become(LeaseState.HELD, 1);
         assertThat(lease.mayBegin()).isTrue();
 

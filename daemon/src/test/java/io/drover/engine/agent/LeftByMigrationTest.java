@@ -33,7 +33,7 @@ class LeftByMigrationTest {
     /** The target says that it holds nothing, and that the guest has never run there. */
     private static VmRecord notedByTarget(VmRecord record) {
         Recovery.Situation nothing =
-                new Recovery.Situation(Optional.empty(), false, true, Recovery.OFFER_PATIENCE, false);
+                new Recovery.Situation(Optional.empty(), false, true, Recovery.OFFER_TIMEOUT, false);
         return ((Recovery.Write) Recovery.decide(OTHER, 1, record, nothing)).next();
     }
 
@@ -96,7 +96,7 @@ class LeftByMigrationTest {
     }
 
     @Test
-    void guestThatIsTakenBackDoesNotGoOnIfOthersHaveGotItWhileTheLeaseWasGone() {
+    void aGuestThatIsTakenBackStaysPausedIfItFailedOverMeanwhile() {
         hasLeftForNowhere();
         world.start(Optional.empty());
         world.become(LeaseState.HELD);
@@ -114,7 +114,7 @@ class LeftByMigrationTest {
     }
 
     @Test
-    void guestThatIsTakenBackDoesNotGoOnIfItsRecordIsKnownToHaveChangedSince() {
+    void aGuestThatIsTakenBackStaysPausedIfItsRecordHasChanged() {
         hasLeftForNowhere();
         world.start(Optional.empty());
         world.become(LeaseState.HELD);
@@ -149,7 +149,7 @@ class LeftByMigrationTest {
     void targetThatHasWaitedInVainTakesNoOfferOfThatAttemptAnyMore() {
         world.started();
         world.change(migrating(OTHER, SELF, 1));
-        world.pass(Recovery.OFFER_PATIENCE.minusSeconds(1));
+        world.pass(Recovery.OFFER_TIMEOUT.minusSeconds(1));
         assertThat(world.told).doesNotContain(new NodeDecision.VoidAttempt(VM, OPERATION, 1));
         assertThat(world.record(VM).lastMigration()).isEmpty();
 
@@ -170,7 +170,7 @@ class LeftByMigrationTest {
         world.settle();
         world.give(new NodeEvent.MigrationEnded(VM));
 
-        world.pass(Recovery.OFFER_PATIENCE.minusSeconds(1));
+        world.pass(Recovery.OFFER_TIMEOUT.minusSeconds(1));
 
         assertThat(world.record(VM).lastMigration()).isEmpty();
     }

@@ -64,7 +64,7 @@ class NamesakeTest {
     }
 
     @Test
-    void whatIsNotKnownByAnIdentifierLearnsNoneOfTwo() {
+    void anAmbiguousIdentifierIsNotRecorded() {
         world.runsHere(VM);
         isNamesake(GuestState.RUNNING);
         world.hypervisorId = ID;
@@ -75,7 +75,7 @@ class NamesakeTest {
     }
 
     @Test
-    void whatWasSeenBeforeTheRecordWasReadIsNotTakenForTheClusters() {
+    void aGuestSeenBeforeItsRecordIsNotTakenForTheClusteredOne() {
         isNamesake(GuestState.OFF);
         world.isStoreAway = true;
         world.guests.put(VM, GuestState.RUNNING);

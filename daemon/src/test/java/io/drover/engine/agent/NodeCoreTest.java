@@ -34,7 +34,7 @@ class NodeCoreTest extends NodeCoreFixture {
     }
 
     @Test
-    void whatRunsHereIsPutOnRecordAsItsHypervisorKnowsIt() {
+    void aRunningGuestsIdentityIsRecordedFromItsHypervisor() {
         world.hypervisorId = "A1";
         world.definition = "/vms/a";
         isRunningHere();
@@ -105,7 +105,7 @@ class NodeCoreTest extends NodeCoreFixture {
     }
 
     @Test
-    void aGuestThatShutsDownAfterItsStopWasCalledOffStartsAgainWithoutAFailure() {
+    void aShutdownAfterACancelledStopRestartsWithoutAFailure() {
         isRunningHere();
         world.change(record().withStopRequest(StopRequest.of(OPERATION, false)));
         while (!world.isAsked(NodeDecision.Stop.class)) {
@@ -225,7 +225,7 @@ class NodeCoreTest extends NodeCoreFixture {
         world.give(new NodeEvent.Tick());
         NodeEvent late = world.act(world.next(NodeDecision.Look.class));
         world.guests.put(VM, GuestState.PAUSED);
-        world.pass(NodeCore.PATIENCE);
+        world.pass(NodeCore.RESPONSE_TIMEOUT);
         assertThat(world.core.guests()).extracting(GuestStatus::state).containsExactly(GuestState.PAUSED);
         world.give(late);
 
@@ -270,7 +270,7 @@ class NodeCoreTest extends NodeCoreFixture {
 
     /** Its hypervisor may have begun it long after it was said to have failed, and another node is to start it now. */
     @Test
-    void aStartThatComesThroughLongAfterItFailedIsUndoneAlsoOnceOthersHaveHadTheVm() {
+    void aVeryLateStartIsUndoneEvenAfterTheVmHasMoved() {
         world.started();
         world.failing.put(GuestControl.RESTORE, 100);
         world.change(world.added(VM).assignedTo(SELF));

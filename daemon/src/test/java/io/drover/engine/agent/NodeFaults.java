@@ -59,7 +59,7 @@ final class NodeFaults extends NodeWorld {
         for (int round = 0; round < 8; round++) {
             regain();
             List.copyOf(store.values()).forEach(seen -> note(seen.record()));
-            pass(NodeCore.CALL_PATIENCE.plus(Duration.ofMinutes(5)));
+            pass(NodeCore.CALL_TIMEOUT.plus(Duration.ofMinutes(5)));
             endSessions();
             check();
         }
@@ -173,7 +173,7 @@ final class NodeFaults extends NodeWorld {
 
     private void regain() {
         if (isRejoining) {
-            joinAnew();
+            joinAgain();
         } else if (isTakenOver) {
             give(new NodeEvent.Revoked());
         } else if (lease != LeaseState.HELD) {
@@ -214,13 +214,13 @@ final class NodeFaults extends NodeWorld {
 
     private void processMoves() {
         if (isRejoining) {
-            joinAnew();
+            joinAgain();
         } else if (lease == LeaseState.HELD) {
             rejoin(left());
         }
     }
 
-    private void joinAnew() {
+    private void joinAgain() {
         isTakenOver = false;
         rejoin(left());
     }

@@ -35,7 +35,7 @@ class NodeLeaseLossTest extends NodeCoreFixture {
     }
 
     @Test
-    void whatTheLeaseHasEndedMayStartAgainUntilItIsReadThatItWasTakenOut() {
+    void aSelfFencedGuestMayRestartUntilItsRemovalIsRead() {
         isRunningHere();
         assertThat(world.core.mayStart()).isEmpty();
 
@@ -51,7 +51,7 @@ class NodeLeaseLossTest extends NodeCoreFixture {
     }
 
     @Test
-    void whatIsBeingStartedMayStartAlthoughItWasTakenOutMeanwhile() {
+    void aStartInProgressCountsAfterTheVmIsRemoved() {
         world.started().change(world.added(VM).assignedTo(SELF));
         while (!world.isAsked(NodeDecision.Start.class)) {
             world.give(world.act(world.asked.removeFirst()));
@@ -67,7 +67,7 @@ class NodeLeaseLossTest extends NodeCoreFixture {
     }
 
     @Test
-    void whoHasLostItsDiskPutsOnRecordThatTheLeaseMayHavePausedAGuest() {
+    void aNodeWithAnEmptyDiskAssumesThatItsLeasePausedTheGuests() {
         isRunningHere();
         world.become(LeaseState.ENDING);
         world.settle();
@@ -116,7 +116,7 @@ class NodeLeaseLossTest extends NodeCoreFixture {
     }
 
     @Test
-    void aVmThatWentAroundAndCameBackStartsFromItsDisksAndNotFromAnOldMemory() {
+    void aVmThatReturnsBootsFromItsDisksAndNotFromOldMemory() {
         isRunningHere();
         world.become(LeaseState.ENDING);
         world.settle();
@@ -158,7 +158,7 @@ class NodeLeaseLossTest extends NodeCoreFixture {
     }
 
     @Test
-    void whatCannotBeSavedIsTurnedOffAndThatIsNoFailureOfTheVm() {
+    void aGuestThatCannotBeSavedIsTurnedOffWithoutAFailure() {
         leaseIsGone();
         world.failing.put(GuestControl.SAVE, 1);
         world.become(LeaseState.GIVEN_UP);
@@ -194,7 +194,7 @@ class NodeLeaseLossTest extends NodeCoreFixture {
         world.become(LeaseState.NONE);
         world.asked.clear();
         world.guests.put(VM, GuestState.OFF);
-        world.pass(NodeCore.CALL_PATIENCE);
+        world.pass(NodeCore.CALL_TIMEOUT);
 
         world.become(LeaseState.HELD);
         world.settle();
@@ -252,7 +252,7 @@ class NodeLeaseLossTest extends NodeCoreFixture {
         VmId second = NodeWorld.vm(2);
         world.change(world.added(second).assignedTo(SELF));
         world.settle();
-        world.pass(NodeCore.PATIENCE);
+        world.pass(NodeCore.RESPONSE_TIMEOUT);
         world.guests.put(second, GuestState.PAUSED);
         world.pass(Duration.ofSeconds(2));
         world.become(LeaseState.ENDING);
@@ -267,7 +267,7 @@ class NodeLeaseLossTest extends NodeCoreFixture {
 
     /** Else the next process would take it for a failure of the VM that it is off. */
     @Test
-    void whatIsTurnedOffAtTheEndOfTheLeaseWithoutAPauseBeforeIsMarkedToo() {
+    void theHoldMarkIsAlsoSetForAGuestTurnedOffWithoutAPause() {
         isRunningHere();
         world.change(record().withDesired(DesiredState.OFF).withStopRequest(StopRequest.of(OPERATION, false)));
         while (!world.isAsked(NodeDecision.Stop.class)) {
@@ -286,12 +286,12 @@ class NodeLeaseLossTest extends NodeCoreFixture {
 
     /** The person's pause ended when the guest went on; the next one is the lease's. */
     @Test
-    void aGuestThatAPersonLetGoOnWhileThereWasNoLeaseGoesOnWhenItIsBack() {
+    void aGuestResumedByHandWithoutALeaseResumesWhenTheLeaseIsBack() {
         isRunningHere();
         VmId second = NodeWorld.vm(2);
         world.change(world.added(second).assignedTo(SELF));
         world.settle();
-        world.pass(NodeCore.PATIENCE);
+        world.pass(NodeCore.RESPONSE_TIMEOUT);
         world.guests.put(second, GuestState.PAUSED);
         world.pass(Duration.ofSeconds(2));
         world.become(LeaseState.ENDING);

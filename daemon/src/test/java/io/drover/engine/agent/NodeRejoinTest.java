@@ -63,7 +63,7 @@ class NodeRejoinTest extends NodeCoreFixture {
 
         assertThat(world.phase(VM)).isEqualTo(new Phase.Placed(SELF, 2));
         assertThat(world.guest(VM)).contains(GuestState.RUNNING);
-        world.pass(NodeCore.CALL_PATIENCE);
+        world.pass(NodeCore.CALL_TIMEOUT);
         assertThat(world.isMarked).isFalse();
     }
 
@@ -75,7 +75,7 @@ class NodeRejoinTest extends NodeCoreFixture {
         world.rejoin(Optional.empty());
         world.become(LeaseState.HELD);
         world.settle();
-        world.pass(NodeCore.CALL_PATIENCE.minusSeconds(10));
+        world.pass(NodeCore.CALL_TIMEOUT.minusSeconds(10));
         assertThat(world.guest(VM)).contains(GuestState.RUNNING);
 
         world.guests.put(VM, GuestState.PAUSED);
@@ -105,7 +105,7 @@ class NodeRejoinTest extends NodeCoreFixture {
     @Test
     void aNodeThatKnowsOfNoMarkLeavesAPausedGuestAlone() {
         isRunningHere();
-        world.pass(NodeCore.PATIENCE);
+        world.pass(NodeCore.RESPONSE_TIMEOUT);
         world.guests.put(VM, GuestState.PAUSED);
         world.pass(Duration.ofSeconds(2));
         Instant pausesAt = world.now.plusSeconds(3);
@@ -118,7 +118,7 @@ class NodeRejoinTest extends NodeCoreFixture {
     }
 
     @Test
-    void aRevokedIncarnationJoinsAnewAsSoonAsTheRecordsAnswer() {
+    void aRevokedIncarnationRejoinsAsSoonAsTheRecordsAnswer() {
         isRunningHere();
         world.isStoreAway = true;
         world.give(new NodeEvent.Revoked());
@@ -133,7 +133,7 @@ class NodeRejoinTest extends NodeCoreFixture {
     }
 
     @Test
-    void aFencedIncarnationJoinsAnewOnceItHasContactToItsVoters() {
+    void aFencedIncarnationRejoinsOnceItHasContactToItsVoters() {
         isRunningHere();
         world.become(LeaseState.ENDING);
         world.become(LeaseState.NONE);
@@ -150,7 +150,7 @@ class NodeRejoinTest extends NodeCoreFixture {
 
     /** It was fenced while it was away, and a copy of its configuration had its name for a while. */
     @Test
-    void anIncarnationWhoseNameAnotherHostHasGotJoinsAnewOnceItHasGivenUpItsGuests() {
+    void aSupersededNodeRejoinsOnceItHasGivenUpItsGuests() {
         isRunningHere();
         world.become(LeaseState.ENDING);
         world.become(LeaseState.NONE);
@@ -166,7 +166,7 @@ class NodeRejoinTest extends NodeCoreFixture {
 
     /** Its host was suspended as it joined, and was fenced before it had a lease. */
     @Test
-    void anIncarnationThatNeverHadALeaseJoinsAnewThoughAnotherHostHasHadItsName() {
+    void aSupersededNodeThatNeverHadALeaseRejoins() {
         world.start(Optional.empty());
         world.joinElsewhere();
         world.settle();
@@ -179,7 +179,7 @@ class NodeRejoinTest extends NodeCoreFixture {
     }
 
     @Test
-    void whoIsAboutToJoinAnewBeginsNothing() {
+    void aNodeThatIsAboutToRejoinStartsNothing() {
         isRunningHere();
         world.fence(FencingState.FENCING);
         world.settle();

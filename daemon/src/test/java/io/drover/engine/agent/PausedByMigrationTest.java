@@ -24,7 +24,7 @@ class PausedByMigrationTest {
     @BeforeEach
     void runsHere() {
         world.runsHere(VM);
-        world.pass(NodeCore.PATIENCE);
+        world.pass(NodeCore.RESPONSE_TIMEOUT);
     }
 
     @Test
@@ -52,7 +52,7 @@ class PausedByMigrationTest {
     }
 
     @Test
-    void theNextAgentResumesAGuestWhoseSessionEndedBetweenTakingItBackAndResumingIt() {
+    void theNextAgentResumesAGuestThatWasTakenBackButNotResumed() {
         world.give(new NodeEvent.MigrationBegan(VM));
         world.give(new NodeEvent.MigrationHolds(VM));
         world.pass(Duration.ofSeconds(2));

@@ -55,7 +55,7 @@ class PromptReactionsTest {
     }
 
     @Test
-    void aPauseThatFailsAfterTheEndOfTheLeaseIsFollowedByATurnOffWithoutALook() {
+    void aPauseThatFailsAfterExpiryIsFollowedByATurnOffAtOnce() {
         world.runsHere(VM);
         world.failing.put(GuestControl.PAUSE, 9);
         world.become(LeaseState.NONE);

@@ -59,7 +59,7 @@ class QuickMoveTest {
     }
 
     @Test
-    void whatCannotBeSavedRunsOnAndNobodyAsksForItAnyMore() {
+    void aGuestThatCannotBeSavedKeepsRunningAndTheRequestIsWithdrawn() {
         world.hasRegistrations = true;
         world.runsHere(VM);
         world.failing.put(GuestControl.SAVE, 1);

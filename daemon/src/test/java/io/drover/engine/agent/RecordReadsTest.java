@@ -89,7 +89,7 @@ class RecordReadsTest {
     @Test
     void whatIsNotAnsweredOrFailsIsReadAgain() {
         readings.read(vm);
-        core.now = START.plus(NodeCore.PATIENCE);
+        core.now = START.plus(NodeCore.RESPONSE_TIMEOUT);
         readings.tick(vm);
         assertThat(core.take()).containsExactly(read(1), read(2));
 
@@ -104,25 +104,25 @@ class RecordReadsTest {
     }
 
     @Test
-    void whatHasNoRecordIsForeignAndWhatIsHereWithoutBeingAssignedIsLookedAtAgain() {
+    void aGuestWithoutARecordIsUnmanagedAndAnUnassignedOneIsReread() {
         readings.read(vm);
         readings.answered(vm, 1, found(PLACED));
         readings.read(vm);
         readings.answered(vm, 2, Optional.empty());
-        assertThat(vm.isForeign).isTrue();
+        assertThat(vm.isUnmanaged).isTrue();
         assertThat(vm.record).isNull();
         core.take();
 
-        readings.readStrangers();
+        readings.readUnmanaged();
         assertThat(core.take()).as("it is not here").isEmpty();
         vm.see(List.of(new GuestStatus(VM, GuestState.RUNNING, 0, false, "")));
-        readings.readStrangers();
+        readings.readUnmanaged();
         assertThat(core.take()).containsExactly(read(3));
         readings.answered(vm, 3, found(ASSIGNED));
-        assertThat(vm.isForeign).isFalse();
+        assertThat(vm.isUnmanaged).isFalse();
 
         vm.assignedRevision = 1;
-        readings.readStrangers();
+        readings.readUnmanaged();
         assertThat(core.take()).as("it is assigned").isEmpty();
     }
 }

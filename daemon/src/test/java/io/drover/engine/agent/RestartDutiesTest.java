@@ -13,7 +13,6 @@ import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
 import io.drover.model.VmSpecBuilder;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RestartDutiesTest extends DutiesFixture {
 
     @Test
-    void aGuestThatIsFoundNotRunningIsCountedAsAFailureBeforeItIsStartedAgain() {
+    void aStoppedGuestCountsAsAFailureBeforeItRestarts() {
         VmRecord record = record(phase("placed"));
         Duty.Store failure = (Duty.Store) next(record, guest(GuestState.OFF)).orElseThrow();
 
@@ -128,21 +127,7 @@ class RestartDutiesTest extends DutiesFixture {
 
     private static VmRecord withRestarts(int most) {
         VmSpec spec = ADDED.spec();
-        VmSpec limited = new VmSpec(
-                spec.id(),
-                spec.memory(),
-                1,
-                List.of(),
-                List.of(),
-                spec.priority(),
-                List.of(),
-                List.of(),
-                true,
-                spec.failback(),
-                most,
-                spec.maxRelocates(),
-                "",
-                "");
+        VmSpec limited = VmSpec.of(spec.id(), spec.memory()).withMaxRestarts(most);
         return record(VmRecord.added(limited, DesiredState.RUNNING), phase("placed"));
     }
 

@@ -27,7 +27,7 @@ class TakingOverTest {
     }
 
     @Test
-    void guestsArePausedAtTheVeryMomentAtWhichTheInheritedLeaseIsAboutToEnd() {
+    void guestsArePausedJustBeforeTheInheritedLeaseEnds() {
         world.runsHere(VM);
         world.rejoin(leaseLeft(Duration.ofMillis(2345)));
 
@@ -38,7 +38,7 @@ class TakingOverTest {
     }
 
     @Test
-    void startThatComesThroughAfterItsIncarnationAndAfterTheVmWasStoppedIsUndone() {
+    void aLateStartOfAnEarlierIncarnationIsUndone() {
         world.started();
         world.change(world.added(VM).assignedTo(SELF));
         while (!world.isAsked(NodeDecision.Start.class)) {
@@ -114,7 +114,7 @@ class TakingOverTest {
     }
 
     @Test
-    void nothingIsReceivedBeforeTheNodeKnowsWhatItOwnsNorWhenItJoinsAnew() {
+    void noMigrationIsAcceptedBeforeTheAssignmentsAreRead() {
         world.isStoreAway = true;
         world.start(Optional.empty());
         assertThat(world.core.hasLooked()).isFalse();

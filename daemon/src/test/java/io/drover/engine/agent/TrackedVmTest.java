@@ -70,7 +70,7 @@ class TrackedVmTest {
 
     /** The new owner's host has it as well. */
     @Test
-    void whatIsHereAfterItWasHandedOverTwiceIsStaleUnlessItHasMemory() {
+    void aRegistrationLeftAfterTwoHandOversIsStaleUnlessItHasMemory() {
         vm.see(List.of(guest("A", GuestState.SAVED)));
         vm.handedOver(NOW);
         assertThat(vm.isStale()).isFalse();
@@ -96,7 +96,7 @@ class TrackedVmTest {
     }
 
     @Test
-    void whatTheHypervisorHasJustDoneCountsBeforeTheNextLook() {
+    void aFinishedCallCountsBeforeTheNextPoll() {
         assertThat(vm.isOff()).isTrue();
         vm.becomes(GuestState.RUNNING);
         assertThat(vm.seen).as("nobody knows what it is").isNull();

@@ -22,15 +22,15 @@ import java.util.TreeSet;
 final class FakeCoordinatorShell {
     private static final NodeId COORDINATOR = new NodeId("coordinator");
 
-    private final ClusterModelState cluster;
+    private final ClusterModel cluster;
     private final TreeMap<NodeId, NodeView.Heard> heard = new TreeMap<>();
     private final TreeSet<NodeId> switchedOff = new TreeSet<>();
     private final TreeMap<String, String> unreadable = new TreeMap<>();
     private EvidenceCollector takeovers = new EvidenceCollector(COORDINATOR, List.of());
     private long epoch = 1;
-    private Instant since = ClusterModelState.START.minusSeconds(3600);
+    private Instant since = ClusterModel.START.minusSeconds(3600);
 
-    FakeCoordinatorShell(ClusterModelState cluster) {
+    FakeCoordinatorShell(ClusterModel cluster) {
         this.cluster = cluster;
     }
 

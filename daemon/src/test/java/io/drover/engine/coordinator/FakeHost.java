@@ -236,7 +236,7 @@ public final class FakeHost {
     }
 
     /** The agent goes on, in a new incarnation, since nothing is promised to the old one any more. */
-    void joinAnew() {
+    void joinAgain() {
         incarnation++;
         agent.joined();
         lease.joined(incarnation);

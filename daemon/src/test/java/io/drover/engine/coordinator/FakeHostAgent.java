@@ -85,7 +85,7 @@ final class FakeHostAgent {
         boolean isFenced = host.inContact() && cluster.nodes().get(id).fencing() != FencingState.CLEAR;
         if (host.inContact() && (isFenced || host.lease().isRevoked())) {
             holdEverything();
-            host.joinAnew();
+            host.joinAgain();
             host.lease().renew();
             return;
         }

@@ -5,12 +5,11 @@ import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.engine.coordinator.status.VmStates;
 import io.drover.model.AffinityRule;
 import io.drover.model.ClusterSettings;
+import io.drover.model.ClusterSettingsBuilder;
 import io.drover.model.DesiredState;
 import io.drover.model.DrainStatus;
 import io.drover.model.FailbackMode;
-import io.drover.model.FailoverPolicy;
 import io.drover.model.HealthLevel;
-import io.drover.model.LeaseTerms;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
@@ -101,19 +100,13 @@ final class History {
             hosts.add("hv" + i);
             cluster.host("hv" + i, 16L << random.nextInt(3));
         }
-        cluster.settings(new ClusterSettings(
-                1 + random.nextInt(3),
-                1 + random.nextInt(4),
-                1 + random.nextInt(3),
-                Duration.ofSeconds(1),
-                Duration.ofDays(7),
-                0,
-                Duration.ofMillis(100),
-                Duration.ofMinutes(30),
-                Duration.ofSeconds(10),
-                LeaseTerms.DEFAULTS,
-                FailoverPolicy.DEFAULTS,
-                List.of()));
+        cluster.settings(ClusterSettingsBuilder.builder(ClusterSettings.DEFAULTS)
+                .migrationsPerNode(1 + random.nextInt(3))
+                .migrationsPerCluster(1 + random.nextInt(4))
+                .attemptsPerStep(1 + random.nextInt(3))
+                .downtimeLimit(Duration.ofMillis(100))
+                .shutdownTimeout(Duration.ofSeconds(10))
+                .build());
         cluster.failback(any(List.of(FailbackMode.values()))).shutdown(any(List.of(ShutdownPolicy.values())));
         cluster.roundsOfMove(1 + random.nextInt(5));
         int vms = 1 + random.nextInt(9);

@@ -1,6 +1,5 @@
 package io.drover.engine.coordinator;
 
-import io.drover.model.FailbackMode;
 import io.drover.model.NodeId;
 import io.drover.model.Priority;
 import io.drover.model.VmId;
@@ -63,20 +62,14 @@ public final class Specs {
             List<NodeId> possible,
             boolean live,
             int restarts) {
-        return new VmSpec(
-                spec.id(),
-                spec.memory(),
-                spec.cpus(),
-                spec.disks(),
-                networks,
-                priority,
-                preferred,
-                possible,
-                live,
-                FailbackMode.POLICY,
-                restarts,
-                VmSpec.DEFAULT_RELOCATES,
-                "",
-                "");
+        return VmSpec.of(spec.id(), spec.memory())
+                .withCpus(spec.cpus())
+                .withDisks(spec.disks())
+                .withNetworks(networks)
+                .withPriority(priority)
+                .withPreferredOwners(preferred)
+                .withPossibleOwners(possible)
+                .withLiveMigratable(live)
+                .withMaxRestarts(restarts);
     }
 }

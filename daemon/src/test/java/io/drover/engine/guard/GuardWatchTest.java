@@ -96,7 +96,7 @@ class GuardWatchTest {
     }
 
     @Test
-    void whatExecutesAfterTheEndIsEndedAtOnceAndWhatStandsIsLeft() {
+    void afterExpiryRunningGuestsAreKilledAndPausedOnesAreLeft() {
         acts(Duty.KILL);
         found(ONE, EXECUTES);
         found(TWO, STANDS);

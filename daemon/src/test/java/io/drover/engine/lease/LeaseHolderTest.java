@@ -39,7 +39,7 @@ class LeaseHolderTest {
     }
 
     @Test
-    void theCountBeginsWhenTheRequestWasSentAndLeavesRoomForTheDriftOfBothClocks() {
+    void aLeaseCountsFromTheRequestAndAllowsForDrift() {
         holder.granted(A, seconds(10));
         holder.granted(B, seconds(10));
         long length = new Drift(TERMS.driftPpm()).shortest(TERMS.duration()).toNanos();
@@ -95,7 +95,7 @@ class LeaseHolderTest {
     }
 
     @Test
-    void whatWasPromisedBeforeARevocationLivesOnUntilItEnds() {
+    void aPromiseOutlastsARevocationUntilItExpires() {
         holder.granted(A, 0);
         holder.granted(B, 0);
         holder.revoked();

@@ -45,7 +45,7 @@ class LeaseVoterTest {
     }
 
     @Test
-    void whatIsRevokedIsNeverPromisedAgainAndTheNextIncarnationIs() {
+    void aRevokedIncarnationGetsNoPromiseButTheNextOneDoes() {
         voter.renew(NODE, 4, 3, Duration.ZERO, 0);
         assertThat(voter.revoke(NODE, 4)).isTrue();
         assertThat(voter.revoke(NODE, 4)).isFalse();
@@ -74,7 +74,7 @@ class LeaseVoterTest {
     }
 
     @Test
-    void whatTheProcessBeforeMayHavePromisedOutlastsAShorterPromiseOfThisOne() {
+    void anEarlierProcessesPromiseOutlastsAShorterNewOne() {
         LeaseTerms shorter = UsualTerms.lasting(Duration.ofSeconds(3));
         LeaseVoter restarted = new LeaseVoter(A, shorter, voter.memory(), Duration.ofSeconds(10), 0);
         restarted.renew(NODE, 1, 3, Duration.ZERO, seconds(1));
@@ -83,7 +83,7 @@ class LeaseVoterTest {
 
     /** An agent that was stopped in order was promised a minute. Its next one says when it counts on that no more. */
     @Test
-    void whatEarlierIncarnationsWerePromisedEndsWhenTheNextOneSaysSo() {
+    void promisesToEarlierIncarnationsEndWhenTheNextOneGivesThemUp() {
         voter.renew(NODE, 1, 3, Duration.ofSeconds(60), 0);
         voter.renew(NODE, 2, 3, Duration.ZERO, seconds(10));
         assertThat(voter.promiseEndsIn(NODE, seconds(10))).isEqualTo(Duration.ofSeconds(50));
@@ -150,7 +150,7 @@ class LeaseVoterTest {
     }
 
     @Test
-    void aVoterIsNeededByWhoeverAskedLatelyAndWasNotPromisedEnoughToDoWithoutIt() {
+    void aVoterIsNeededByNodesThatRecentlyDependedOnIt() {
         Duration lately = Duration.ofSeconds(2);
         Duration enough = Duration.ofSeconds(30);
         voter.renew(A, 1, 3, Duration.ZERO, seconds(10));
@@ -172,7 +172,7 @@ class LeaseVoterTest {
     }
 
     @Test
-    void restoredRecordsAreOlderThanWhatAVoterRemembersThoughTheirEpochIsTheSame() {
+    void aVoterRecognisesRestoredRecordsOfTheSameEpoch() {
         Instant first = Instant.parse("2030-01-01T00:00:00Z");
         voter.epochIs(3, first, first);
         voter.epochIs(3, first, first);
@@ -190,14 +190,14 @@ class LeaseVoterTest {
     }
 
     @Test
-    void whoCountsByAnOlderSetIsToldTheNewerOne() {
+    void aNodeWithAnOlderSetIsSentTheNewerOne() {
         assertThat(voter.renew(NODE, 1, 2, Duration.ZERO, 0)).isEqualTo(new LeaseVoter.Answer.OtherVoters(THREE));
         assertThat(voter.promiseEndsIn(NODE, 0).isNegative()).isTrue();
         assertThat(voter.renew(NODE, 1, 4, Duration.ZERO, 0)).isEqualTo(GRANTED);
     }
 
     @Test
-    void whoIsNoMemberOrKnowsNobodyDoesNotVote() {
+    void aNodeOutsideTheSetDoesNotVote() {
         LeaseVoter stranger = new LeaseVoter(D, TERMS, VoterMemory.EMPTY.knowing(THREE), 0);
         assertThat(stranger.renew(NODE, 1, 3, Duration.ZERO, 0)).isInstanceOf(LeaseVoter.Answer.NotVoting.class);
         LeaseVoter blank = new LeaseVoter(A, TERMS, VoterMemory.EMPTY, 0);
@@ -248,7 +248,7 @@ class LeaseVoterTest {
 
     /** The coordinator goes by its first answer, and counts on it that nothing is granted by that set here. */
     @Test
-    void theWordByWhichItWasAddedChangesNothingOnceItHasSaidThatItTakesNoPart() {
+    void aRepeatedAdditionDoesNotReviveAVoterThatWithdrew() {
         LeaseVoter blank = new LeaseVoter(D, TERMS, VoterMemory.EMPTY, 0);
         VoterSet four = THREE.with(D);
         VoterSet later = four.nowKnown().without(C).nowKnown();

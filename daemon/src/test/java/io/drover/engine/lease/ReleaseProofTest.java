@@ -44,7 +44,7 @@ class ReleaseProofTest {
     }
 
     @Test
-    void whoDoesNotVoteDoesNotCount() {
+    void promisesOfNonVotersDoNotCount() {
         assertThat(ReleaseProof.at(THREE, Map.of(A, END, D, END), TERMS)).isEmpty();
     }
 

@@ -42,14 +42,14 @@ class ReleaseTimeTest {
     }
 
     @Test
-    void aFewGuestsAreLetGoOfAsTheSettingsSay() {
+    void aFewGuestsArePausedAsTheSettingsSay() {
         LeaseHolder holder = holder(ReleaseTime.of(1, UNKNOWN, UNKNOWN));
         assertThat(millis(holder.pausesAt())).isEqualTo(2500);
         assertThat(millis(holder.endsAt())).isEqualTo(3500);
     }
 
     @Test
-    void manyGuestsAreLetGoOfEarlier() {
+    void manyGuestsArePausedEarlier() {
         LeaseHolder holder = holder(ReleaseTime.of(61, UNKNOWN, UNKNOWN));
         assertThat(millis(holder.pausesAt())).isEqualTo(3500 - 500 - (500 + 60 * 15));
         assertThat(millis(holder.endsAt())).isEqualTo(3500);
@@ -79,7 +79,7 @@ class ReleaseTimeTest {
     }
 
     @Test
-    void whoNeedsMoreThanALeaseLeavesAsksForALongerOne() {
+    void aSlowHostAsksForALongerLease() {
         assertThat(ReleaseTime.of(1, UNKNOWN, UNKNOWN).lease(TERMS)).isEqualTo(TERMS.duration());
         Optional<Measured> paused = Optional.of(new Measured(1, Duration.ofSeconds(4)));
         LeaseHolder holder = holder(ReleaseTime.of(1, paused, UNKNOWN));
@@ -128,7 +128,7 @@ class ReleaseTimeTest {
 
     /** One voter that answers again makes no majority, and puts no end off. */
     @Test
-    void whatTakesLessThanBeforeCountsOnlyOnceAMajorityHasRenewed() {
+    void aShorterPauseTimeCountsOnlyAfterAMajorityHasRenewed() {
         NodeId second = new NodeId("b");
         NodeId third = new NodeId("c");
         TreeSet<NodeId> voters = new TreeSet<>(List.of(VOTER, second, third));

@@ -34,7 +34,7 @@ class VoterMemoryTest {
     }
 
     @Test
-    void aLongPromiseFromBeforeARestartEndsEarlyOnlyByTheWordOfALaterIncarnation() {
+    void onlyALaterIncarnationEndsALongPromiseEarly() {
         Duration lease = LeaseTerms.DEFAULTS.duration();
         Duration minute = Duration.ofMinutes(1);
         LeaseVoter voter = new LeaseVoter(

@@ -71,7 +71,7 @@ class AdmissionControlTest {
     }
 
     @Test
-    void ofAnOfferThatNobodyMakesEverythingIsNamedAtOnceWhateverTheRecordSays() {
+    void allFaultsOfAnInvalidOfferAreNamedAtOnce() {
         AdmissionControl.Target bad = new AdmissionControl.Target(
                 B,
                 Optional.of("it is draining"),
@@ -101,21 +101,10 @@ class AdmissionControlTest {
     @Test
     void aMissingNetworkIsNamed() {
         MigrationOffer offer = new MigrationOffer(
-                new io.drover.model.VmSpec(
-                        VM,
-                        MEMORY,
-                        1,
-                        List.of(),
-                        List.of("lan", "dmz"),
-                        MIGRATING.spec().priority(),
-                        List.of(),
-                        List.of(),
-                        true,
-                        MIGRATING.spec().failback(),
-                        3,
-                        3,
-                        "",
-                        ""),
+                io.drover.model.VmSpec.of(VM, MEMORY)
+                        .withNetworks(List.of("lan", "dmz"))
+                        .withPriority(MIGRATING.spec().priority())
+                        .withFailback(MIGRATING.spec().failback()),
                 OFFER.generation(),
                 OFFER.revision(),
                 A,

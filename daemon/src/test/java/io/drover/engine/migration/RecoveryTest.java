@@ -104,7 +104,7 @@ class RecoveryTest {
 
     /** A host that was rebooted has lost what ran on it, and the copy at the source is out of date. */
     @Test
-    void aRestartedTargetFearsThatTheGuestHasRunUnlessItDestroyedTheCopyItself() {
+    void aRestartedTargetAssumesTheGuestRanUnlessItDestroyedTheCopy() {
         assertThat(noted(restarted(B, MIGRATING, null, false))).isEqualTo(MigrationResult.Outcome.LOST);
         assertThat(noted(fresh(B, MIGRATING, null, 30))).isEqualTo(MigrationResult.Outcome.FAILED);
         Recovery.Situation destroyed =
@@ -190,7 +190,7 @@ class RecoveryTest {
     }
 
     @Test
-    void aDepartedCopyIsDestroyedIfTheMoveThatFailedLastLeftFromAnotherNode() {
+    void aDepartedCopyIsDestroyedIfTheLastFailedMoveHadAnotherSource() {
         VmRecord placedOnB = TAKEN_BACK
                 .assignedTo(B)
                 .claimedBy(B, 7)

@@ -105,7 +105,7 @@ class SourceMigrationTest {
     }
 
     @Test
-    void aGuestThatDepartedAfterTheStreamBrokeIsResumedOnlyOnceTheRecordIsWon() {
+    void afterABrokenStreamTheGuestResumesOnlyOnceTheRecordIsWon() {
         Source source = Source.sending()
                 .on(new MigrationEvent.GuestPaused())
                 .on(new MigrationEvent.StreamBroken("gone"))
@@ -308,7 +308,7 @@ class SourceMigrationTest {
     }
 
     @Test
-    void aRecordThatNamesTheSourceByAnothersWriteIsNotResumedByThisSession() {
+    void theSourceDoesNotResumeOnAnotherNodesWrite() {
         Source source = Source.handedOver().on(new MigrationEvent.RecordSeen(TAKEN_BACK));
         assertThat(source.last).singleElement().isInstanceOf(MigrationAction.Finish.class);
     }

@@ -61,7 +61,7 @@ class TargetMigrationTest {
     }
 
     @Test
-    void whatWasReceivedUnderAnExpiredPromiseIsDiscardedAndTheSourceIsTold() {
+    void aCopyUnderAnExpiredReservationIsDiscardedAndReported() {
         Target target = Target.receiving().after(30_000).on(new MigrationEvent.Timer());
         assertThat(target.last).containsExactly(act(GuestAct.DISCARD));
         target.on(new MigrationEvent.ActDone(GuestAct.DISCARD));
@@ -71,7 +71,7 @@ class TargetMigrationTest {
     }
 
     @Test
-    void aHandOverThatComesAfterThePromiseHasEndedIsAnsweredWithTargetFailed() {
+    void aHandOverAfterTheReservationExpiredFails() {
         Target target = Target.receiving().after(30_000).on(new MigrationEvent.Timer());
         assertThat(target.on(new MigrationEvent.HandedOver(Duration.ZERO, Duration.ZERO, 0)).last)
                 .isEmpty();
@@ -155,7 +155,7 @@ class TargetMigrationTest {
     // ---- the stream breaks before the hand-over
 
     @Test
-    void whatWasReceivedIsDiscardedHoweverCompleteAndNoted() {
+    void evenACompleteCopyIsDiscardedAndNoted() {
         Target target = Target.receiving().on(BROKEN);
         assertThat(target.last).containsExactly(act(GuestAct.DISCARD));
         target.on(new MigrationEvent.ActDone(GuestAct.DISCARD));

@@ -2,10 +2,8 @@ package io.drover.engine.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.FailbackMode;
 import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
-import io.drover.model.Priority;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import java.util.ArrayList;
@@ -54,21 +52,10 @@ class PlacementTest {
     }
 
     private static VmSpec vm(long gib, String networks, String preferred, String possible) {
-        return new VmSpec(
-                new VmId("vm1"),
-                gib * GIB,
-                1,
-                List.of(),
-                networks.isEmpty() ? List.of() : List.of(networks.split("\\+", -1)),
-                Priority.MEDIUM,
-                nodes(preferred),
-                nodes(possible),
-                true,
-                FailbackMode.POLICY,
-                3,
-                3,
-                "",
-                "");
+        return VmSpec.of(new VmId("vm1"), gib * GIB)
+                .withNetworks(networks.isEmpty() ? List.of() : List.of(networks.split("\\+", -1)))
+                .withPreferredOwners(nodes(preferred))
+                .withPossibleOwners(nodes(possible));
     }
 
     @ParameterizedTest(name = "{6}")

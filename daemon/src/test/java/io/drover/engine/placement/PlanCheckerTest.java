@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.engine.placement.PlanChecker.Move;
 import io.drover.engine.placement.PlanChecker.Veto;
 import io.drover.model.AffinityRule;
-import io.drover.model.FailbackMode;
 import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
-import io.drover.model.Priority;
 import io.drover.model.Racks;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
@@ -38,21 +36,7 @@ class PlanCheckerTest {
     }
 
     private static VmSpec vm(String name, long gib, List<String> networks, List<NodeId> possible) {
-        return new VmSpec(
-                new VmId(name),
-                gib * GIB,
-                1,
-                List.of(),
-                networks,
-                Priority.MEDIUM,
-                List.of(),
-                possible,
-                true,
-                FailbackMode.POLICY,
-                3,
-                3,
-                "",
-                "");
+        return VmSpec.of(new VmId(name), gib * GIB).withNetworks(networks).withPossibleOwners(possible);
     }
 
     private static Move move(VmSpec vm, String source, String target) {

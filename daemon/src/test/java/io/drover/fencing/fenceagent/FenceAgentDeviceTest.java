@@ -142,7 +142,7 @@ class FenceAgentDeviceTest {
     }
 
     @Test
-    void programThatAnswersIsReadyBeforeItIsAskedAgainAndHasNotBeenToldAnything() throws IOException {
+    void theProgramIsStartedInAdvanceWithoutInput() throws IOException {
         Path log = folder.resolve("log");
         FenceAgentDevice device = agent("exec >>%s; echo started; cat".formatted(log));
 

@@ -2,11 +2,13 @@ package io.drover.fencing.redfish;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.tls.SelfSigned;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -22,8 +24,8 @@ class FenceRedfishOracleTest {
 
     @Test
     void independentClientUnderstandsTheFakeService() throws Exception {
-        Certificates certificate = Certificates.of(folder, "ip:127.0.0.1");
-        try (FakeRedfish service = new FakeRedfish(certificate.server())) {
+        SelfSigned certificate = SelfSigned.of(folder, "ip:127.0.0.1");
+        try (FakeRedfish service = new FakeRedfish(certificate.having(Optional.empty()))) {
             FakeRedfish.Computer system = service.add("1", UUID.randomUUID());
             Path authority = certificate.pem();
 

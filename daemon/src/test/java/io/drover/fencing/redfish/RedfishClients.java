@@ -4,6 +4,7 @@ import io.drover.config.FencingConfig;
 import io.drover.config.FencingConfig.Identity;
 import io.drover.config.FencingConfig.Trust;
 import io.drover.fencing.FencingDevice;
+import io.drover.tls.SelfSigned;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -18,10 +19,10 @@ final class RedfishClients {
     static final UUID ENROLLED = UUID.fromString("4c4c4544-0042-3510-8056-b7c04f4d4a32");
 
     private final FakeRedfish service;
-    private final Certificates certificate;
+    private final SelfSigned certificate;
     private final Supplier<Path> password;
 
-    RedfishClients(FakeRedfish service, Certificates certificate, Supplier<Path> password) {
+    RedfishClients(FakeRedfish service, SelfSigned certificate, Supplier<Path> password) {
         this.service = service;
         this.certificate = certificate;
         this.password = password;

@@ -15,6 +15,7 @@ import io.drover.fencing.PowerReading;
 import io.drover.fencing.redfish.FakeRedfish.Computer;
 import io.drover.fencing.redfish.FakeRedfish.Strange;
 import io.drover.model.PowerState;
+import io.drover.tls.SelfSigned;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ class RedfishDeviceTest extends FencingDeviceContract {
     @TempDir
     static Path certificatesFolder;
 
-    private static Certificates certificate;
+    private static SelfSigned certificate;
 
     private FakeRedfish service;
     private Computer system;
@@ -52,12 +53,12 @@ class RedfishDeviceTest extends FencingDeviceContract {
 
     @BeforeAll
     static void makeCertificate() throws IOException, GeneralSecurityException {
-        certificate = Certificates.of(certificatesFolder, "ip:127.0.0.1,dns:localhost");
+        certificate = SelfSigned.of(certificatesFolder, "ip:127.0.0.1,dns:localhost");
     }
 
     @BeforeEach
     void start() throws IOException, GeneralSecurityException {
-        service = new FakeRedfish(certificate.server());
+        service = new FakeRedfish(certificate.having(Optional.empty()));
         clients = new RedfishClients(service, certificate, this::password);
         service.add("1", ANOTHER);
         system = service.add("2", ENROLLED);
@@ -301,7 +302,7 @@ class RedfishDeviceTest extends FencingDeviceContract {
     @Test
     void certificateOfAnotherAuthorityIsRefusedBeforeAnythingIsSent() throws Exception {
         // It has the same name: only the signature tells the two apart.
-        Certificates other = Certificates.of(folder, "ip:127.0.0.1");
+        SelfSigned other = SelfSigned.of(folder, "ip:127.0.0.1");
 
         PowerReading reading = clients.trusting(new Trust.CaFile(other.pem())).read(limit());
 
@@ -312,8 +313,8 @@ class RedfishDeviceTest extends FencingDeviceContract {
 
     @Test
     void certificateForAnotherHostIsRefusedBeforeAnythingIsSent() throws Exception {
-        Certificates elsewhere = Certificates.of(folder, "dns:bmc7.example,ip:127.0.0.7");
-        try (FakeRedfish impostor = new FakeRedfish(elsewhere.server())) {
+        SelfSigned elsewhere = SelfSigned.of(folder, "dns:bmc7.example,ip:127.0.0.7");
+        try (FakeRedfish impostor = new FakeRedfish(elsewhere.having(Optional.empty()))) {
             FencingDevice device = clients.device(impostor.url(), new Trust.CaFile(elsewhere.pem()));
 
             assertThat(device.read(limit()).words()).contains("No subject alternative names matching IP address");
@@ -323,8 +324,8 @@ class RedfishDeviceTest extends FencingDeviceContract {
 
     @Test
     void pinnedCertificateIsTrustedWhateverItsNamesAndNoOtherIs() throws Exception {
-        Certificates elsewhere = Certificates.of(folder, "dns:bmc7.example");
-        try (FakeRedfish pinned = new FakeRedfish(elsewhere.server())) {
+        SelfSigned elsewhere = SelfSigned.of(folder, "dns:bmc7.example");
+        try (FakeRedfish pinned = new FakeRedfish(elsewhere.having(Optional.empty()))) {
             pinned.add("2", ENROLLED);
 
             assertThat(clients.device(pinned.url(), new Trust.Fingerprint(elsewhere.fingerprint()))

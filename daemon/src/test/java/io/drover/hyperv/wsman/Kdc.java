@@ -24,7 +24,7 @@ public final class Kdc {
     /** The realm. */
     public static final String REALM = "DROVER.TEST";
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Path folder;
     private final int port;
@@ -115,7 +115,7 @@ public final class Kdc {
                 .redirectOutput(folder.resolve("kdc.out").toFile())
                 .start();
         process = started;
-        Awaitility.await().atMost(PATIENCE).until(() -> {
+        Awaitility.await().atMost(TIMEOUT).until(() -> {
             if (!started.isAlive()) {
                 throw new IOException("krb5kdc has ended: " + Files.readString(folder.resolve("kdc.out")));
             }
@@ -141,7 +141,7 @@ public final class Kdc {
                 running.destroyForcibly().waitFor();
             }
             // faketime is replaced by its command, so that there is no one else to wait for.
-            Awaitility.await().atMost(PATIENCE).until(() -> !isListening());
+            Awaitility.await().atMost(TIMEOUT).until(() -> !isListening());
         }
     }
 
@@ -177,7 +177,7 @@ public final class Kdc {
     private void run(List<String> command) throws IOException, InterruptedException {
         Path output = Files.createTempFile(folder, "command", ".out");
         Process running = builder(command).redirectOutput(output.toFile()).start();
-        if (!running.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS) || running.exitValue() != 0) {
+        if (!running.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS) || running.exitValue() != 0) {
             running.destroyForcibly();
             throw new IOException(command + " failed: " + Files.readString(output));
         }

@@ -2,6 +2,7 @@ package io.drover.hyperv.wsman;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.tls.SelfSigned;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -47,7 +48,7 @@ abstract class KerberosFixture {
                 Stream.concat(names.stream(), Stream.of("localhost"))
                         .map(each -> "127.0.0.1 " + each)
                         .toList());
-        TlsFiles.of(folder, names.stream().map(each -> "dns:" + each).collect(Collectors.joining(",")));
+        SelfSigned.of(folder, names.stream().map(each -> "dns:" + each).collect(Collectors.joining(",")));
         try (Stream<Path> found = Files.walk(folder)) {
             store = found.filter(each -> each.endsWith("store.p12")).findFirst().orElseThrow();
         }

@@ -3,6 +3,7 @@ package io.drover.hyperv.wsman;
 import com.sun.net.httpserver.HttpExchange;
 import io.drover.hyperv.wsman.WsmanAuthentication.Kerberos;
 import io.drover.hyperv.wsman.WsmanAuthentication.Ticket;
+import io.drover.tls.SelfSigned;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -62,7 +63,7 @@ final class KerberosProbe {
             default -> Ticket.ofProcess(true);
         };
         int next = args[1].equals("keytab") ? 4 : 3;
-        TlsFiles tls = TlsFiles.load(Path.of(args[next + 2]));
+        SelfSigned tls = SelfSigned.load(Path.of(args[next + 2]));
         Optional<Subject> service = ticket instanceof Ticket.OfSystem || Boolean.getBoolean(Jgss.NATIVE)
                 ? Optional.empty()
                 : Optional.of(acceptor(args[next], args[next + 1]));

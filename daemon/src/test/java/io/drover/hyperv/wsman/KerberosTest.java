@@ -158,7 +158,7 @@ class KerberosTest extends KerberosFixture {
     }
 
     @Test
-    void aTicketThatHadExpiredInItsCacheFromTheBeginningIsSaidToHaveExpired() throws Exception {
+    void anExpiredTicketInTheCacheIsReportedAsExpired() throws Exception {
         Path cache = kdc.kinit(CLIENT, clientKeytab, "2s", "expired");
         Instant end = TicketCache.end(cache).orElseThrow();
         assertThat(end).isBetween(Instant.now().minusSeconds(60), Instant.now().plusSeconds(60));
@@ -186,7 +186,7 @@ class KerberosTest extends KerberosFixture {
     }
 
     @Test
-    void aTicketFromAKeytabIsFetchedAnewWhenItExpires() throws Exception {
+    void aTicketFromAKeytabIsFetchedAgainWhenItExpires() throws Exception {
         kdc.add("brief@" + Kdc.REALM);
         kdc.kadmin("modprinc -maxlife 6seconds brief@" + Kdc.REALM);
         Path keytab = kdc.keytab("brief@" + Kdc.REALM, "brief.keytab");

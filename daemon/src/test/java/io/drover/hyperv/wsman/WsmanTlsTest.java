@@ -9,6 +9,7 @@ import io.drover.hyperv.wsman.WsmanAuthentication.Basic;
 import io.drover.hyperv.wsman.WsmanAuthentication.ClientCertificate;
 import io.drover.hyperv.wsman.WsmanAuthentication.Kerberos;
 import io.drover.hyperv.wsman.WsmanAuthentication.Ticket;
+import io.drover.tls.SelfSigned;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -35,13 +36,13 @@ class WsmanTlsTest {
     @TempDir
     static Path folder;
 
-    private static TlsFiles localhost;
-    private static TlsFiles other;
+    private static SelfSigned localhost;
+    private static SelfSigned other;
 
     @BeforeAll
     static void certificates() throws IOException, GeneralSecurityException {
-        localhost = TlsFiles.of(folder, "dns:localhost");
-        other = TlsFiles.of(folder, "dns:other.example");
+        localhost = SelfSigned.of(folder, "dns:localhost");
+        other = SelfSigned.of(folder, "dns:other.example");
     }
 
     private static WsmanSettings settings(ScriptedHost host, WsmanAuthentication authentication, SSLContext tls) {

@@ -1,6 +1,6 @@
 package io.drover.hypervisor.qemu;
 
-import static io.drover.hypervisor.qemu.QemuHosts.PATIENCE;
+import static io.drover.hypervisor.qemu.QemuHosts.TIMEOUT;
 import static io.drover.hypervisor.qemu.QemuHosts.VM;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -105,7 +105,7 @@ class QemuDiskMoveTest {
 
     private StorageRecord.Outcome moveOnHost() throws Exception {
         StorageRecord told = new StorageRecord();
-        hosts.host("a").migration().moveStorage(VM, plan, PATIENCE, told);
+        hosts.host("a").migration().moveStorage(VM, plan, TIMEOUT, told);
         return told.await();
     }
 
@@ -147,7 +147,7 @@ class QemuDiskMoveTest {
         SendRecord told = new SendRecord();
         LiveMigration.Outgoing sending =
                 hosts.host("a").migration().send(VM, incoming.endpoint(), QemuHosts.options(plan, SLOW), told);
-        await().atMost(PATIENCE).until(() -> !told.steps().isEmpty());
+        await().atMost(TIMEOUT).until(() -> !told.steps().isEmpty());
 
         sending.cancel();
 
@@ -162,10 +162,10 @@ class QemuDiskMoveTest {
         start("raw");
         SendRecord told =
                 hosts.send("a", hosts.host("b").migration().receive(vm, plan).endpoint(), plan, SLOW);
-        await().atMost(PATIENCE).until(() -> !told.steps().isEmpty());
+        await().atMost(TIMEOUT).until(() -> !told.steps().isEmpty());
         run("kill", "-STOP", Files.readString(hosts.folder("b").pidFile()).strip());
         // The progress stands still once a write to the target is stuck.
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .during(Duration.ofSeconds(2))
                 .until(() -> told.steps().size() > 3);
         hosts.awaitCounting("a");
@@ -215,7 +215,7 @@ class QemuDiskMoveTest {
         new DiskCopies(folder.resolve("a")).begin(vm, move);
         DiskMirrors mirrors = new DiskMirrors(guest, List.of(move));
         mirrors.start(move, DiskFiles.node(move.id(), move.copy()), 0);
-        await().atMost(PATIENCE).until(() -> mirrors.poll().isReady());
+        await().atMost(TIMEOUT).until(() -> mirrors.poll().isReady());
         mirrors.freeze();
         if (hasNoted) {
             DiskCopies.noteSwitch(move);
@@ -243,7 +243,7 @@ class QemuDiskMoveTest {
         freezeAndDie(true);
         List<Long> written = GuestDisk.counters(Path.of(vm.disks().get(0).path()), GuestImage.DISK_SECTORS);
         long nextWrite = Collections.max(written) + GuestDisk.TICKS_PER_SECTOR;
-        await().atMost(PATIENCE).until(() -> hosts.counter("a") > nextWrite);
+        await().atMost(TIMEOUT).until(() -> hosts.counter("a") > nextWrite);
         hosts.killGuest("a");
         assertThat(countersOn(vm.movedTo(plan).disks().get(0)))
                 .isEqualTo(countersOn(vm.disks().get(0)))
@@ -269,7 +269,7 @@ class QemuDiskMoveTest {
                 QemuHosts.options(plan, 0),
                 false);
         shipment.begin();
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> shipment.advance().isEmpty()
                         && guest.observe().orElseThrow().migration().equals(RunState.BEFORE_SWITCH_OVER));
         guest.close();

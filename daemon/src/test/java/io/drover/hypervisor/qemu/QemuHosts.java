@@ -27,7 +27,7 @@ import java.util.TreeSet;
 /** QEMU hosts in one folder, for tests with one counting guest. */
 final class QemuHosts implements AutoCloseable {
     static final VmId VM = new VmId("vm");
-    static final Duration PATIENCE = Duration.ofSeconds(60);
+    static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final Path folder;
     private final Map<String, QemuHypervisor> hosts = new TreeMap<>();
@@ -72,7 +72,7 @@ final class QemuHosts implements AutoCloseable {
     /** Waits until the guest has counted on for a while, and returns how far it is. */
     long awaitCounting(String name) throws IOException {
         long before = counter(name);
-        await().atMost(PATIENCE).until(() -> counter(name) > before + 3 * GuestDisk.TICKS_PER_SECTOR);
+        await().atMost(TIMEOUT).until(() -> counter(name) > before + 3 * GuestDisk.TICKS_PER_SECTOR);
         return counter(name);
     }
 
@@ -90,7 +90,7 @@ final class QemuHosts implements AutoCloseable {
     }
 
     static SendOptions options(StoragePlan plan, long bandwidth) {
-        return new SendOptions(bandwidth, Duration.ofMillis(50), PATIENCE, plan, () -> {});
+        return new SendOptions(bandwidth, Duration.ofMillis(50), TIMEOUT, plan, () -> {});
     }
 
     /** Moves the guest, and returns what the source was told. */

@@ -1,6 +1,6 @@
 package io.drover.hypervisor.qemu;
 
-import static io.drover.hypervisor.qemu.QemuHosts.PATIENCE;
+import static io.drover.hypervisor.qemu.QemuHosts.TIMEOUT;
 import static io.drover.hypervisor.qemu.QemuHosts.VM;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -90,7 +90,7 @@ class QemuMachineTest {
                 .disks(List.of(basic.disks().get(0), new DiskSpec(variables.toString(), DiskSpec.UEFI_VARIABLES)))
                 .build();
         hosts.host("a").start(wanted);
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> Files.readString(hosts.folder("a").serialLogs().get(0), StandardCharsets.ISO_8859_1)
                         .contains("BdsDxe"));
         VmSpec recorded =
@@ -168,7 +168,7 @@ class QemuMachineTest {
         SendRecord told =
                 hosts.send("a", hosts.host("b").migration().receive(vm).endpoint(), StoragePlan.NONE, 1024);
 
-        await().atMost(PATIENCE).until(() -> !told.steps().isEmpty());
+        await().atMost(TIMEOUT).until(() -> !told.steps().isEmpty());
         assertThat(told.wasPaused()).isTrue();
         hosts.host("a").migration().abandonSending(VM);
         hosts.host("a").control(VM, GuestControl.RESUME);
@@ -186,10 +186,10 @@ class QemuMachineTest {
         CompletableFuture<Boolean> isStillHere =
                 CompletableFuture.supplyAsync(() -> console.attach(InputStream.nullInputStream(), shown, false));
 
-        await().atMost(PATIENCE).until(() -> shown.size() > 100);
+        await().atMost(TIMEOUT).until(() -> shown.size() > 100);
         hosts.host("a").stop(VM, Duration.ZERO);
 
-        assertThat(isStillHere).succeedsWithin(PATIENCE).isEqualTo(false);
+        assertThat(isStillHere).succeedsWithin(TIMEOUT).isEqualTo(false);
         assertThat(Files.readString(hosts.folder("a").serialLogs().get(0)))
                 .contains(shown.toString(StandardCharsets.US_ASCII));
     }

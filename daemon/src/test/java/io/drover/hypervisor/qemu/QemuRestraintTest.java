@@ -154,7 +154,7 @@ class QemuRestraintTest {
     }
 
     @Test
-    void guestThatMayArriveAnyMomentCountsAsExecutingAndDoesNotRunOnceItIsHeld() {
+    void anIncomingGuestCountsAsRunningAndStaysPausedOnceHeld() {
         LiveMigration.Incoming incoming = agent.migration().receive(vm());
         assertThat(guard.guests()).containsOnlyKeys(VM);
         assertThat(executes()).isTrue();

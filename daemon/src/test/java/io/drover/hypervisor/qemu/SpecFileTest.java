@@ -24,21 +24,19 @@ class SpecFileTest {
 
     @Test
     void nothingOfASpecificationIsLost() throws IOException {
-        VmSpec spec = new VmSpec(
-                new VmId("vm1"),
-                5L << 30,
-                4,
-                List.of(new DiskSpec("/disks/a b.raw", "raw"), new DiskSpec("/disks/ü\".qcow2", "qcow2")),
-                List.of("lan", "storage"),
-                Priority.HIGH,
-                List.of(new NodeId("n2"), new NodeId("n1")),
-                List.of(new NodeId("n1"), new NodeId("n2"), new NodeId("n3")),
-                false,
-                FailbackMode.NONE,
-                7,
-                0,
-                "/boot.img",
-                "8d3f");
+        VmSpec spec = VmSpec.of(new VmId("vm1"), 5L << 30)
+                .withCpus(4)
+                .withDisks(List.of(new DiskSpec("/disks/a b.raw", "raw"), new DiskSpec("/disks/ü\".qcow2", "qcow2")))
+                .withNetworks(List.of("lan", "storage"))
+                .withPriority(Priority.HIGH)
+                .withPreferredOwners(List.of(new NodeId("n2"), new NodeId("n1")))
+                .withPossibleOwners(List.of(new NodeId("n1"), new NodeId("n2"), new NodeId("n3")))
+                .withLiveMigratable(false)
+                .withFailback(FailbackMode.NONE)
+                .withMaxRestarts(7)
+                .withMaxRelocates(0)
+                .withBootImage("/boot.img")
+                .withHypervisorId("8d3f");
         assertThat(SpecFile.read(SpecFile.write(spec, SINCE))).isEqualTo(spec);
         VmSpec plain = VmSpec.of(new VmId("vm2"), 1L << 20);
         assertThat(SpecFile.read(SpecFile.write(plain, SINCE))).isEqualTo(plain);

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Guests in a guard's hands. Calls have ended when they return, but for those of a guest that hangs. */
-final class FakeGuests implements Grip {
+final class FakeGuests implements AsyncRestraint {
     enum State {
         RUNS,
         HELD,

@@ -34,7 +34,7 @@ class GuardCheckTest {
     @Test
     void missingGuardIsTroubleFromTheBeginningAndHasItsTimeToCome() {
         assertThat(check.trouble()).contains("has no guard to pause its VMs if its agent hangs");
-        pass(GuardCheck.PATIENCE);
+        pass(GuardCheck.SILENCE_LIMIT);
         assertThat(check.reasonToReplace()).isEmpty();
 
         looks(MINE, Duration.ofMillis(25));
@@ -49,7 +49,7 @@ class GuardCheckTest {
         pass(GuardCheck.SILENCE);
         assertThat(check.trouble()).isPresent();
         assertThat(check.reasonToReplace()).as("it may wake up").isEmpty();
-        pass(GuardCheck.PATIENCE);
+        pass(GuardCheck.SILENCE_LIMIT);
 
         assertThat(check.reasonToReplace()).contains("it has not looked at the deadlines for 30 s");
         pass(Duration.ofSeconds(1));
@@ -67,7 +67,7 @@ class GuardCheckTest {
         assertThat(check.reasonToReplace()).as("it holds the guests now").isEmpty();
         pass(Duration.ofSeconds(1));
         assertThat(check.reasonToReplace()).isEmpty();
-        pass(GuardCheck.PATIENCE);
+        pass(GuardCheck.SILENCE_LIMIT);
         assertThat(check.reasonToReplace()).as("it does not wake up").isPresent();
     }
 

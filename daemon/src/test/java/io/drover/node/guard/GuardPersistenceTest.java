@@ -184,7 +184,7 @@ class GuardPersistenceTest {
     }
 
     /** A guest that is held at first. */
-    private static final class OneGuest implements Grip {
+    private static final class OneGuest implements AsyncRestraint {
         private boolean isThere = true;
         private CompletionStage<Boolean> answer = CompletableFuture.completedStage(false);
         private int holdFailures;

@@ -81,7 +81,7 @@ class GuardTest extends GuardFixture {
     }
 
     @Test
-    void guestThatAnAgentLetsGoTooLateIsKilled() {
+    void aGuestThatItsAgentResumesTooLateIsKilled() {
         guard();
         file.write(deadlines);
         until(12);
@@ -220,7 +220,7 @@ class GuardTest extends GuardFixture {
     }
 
     @Test
-    void howLongGuestsTakeToBeTurnedOffIsMeasuredAnewWithEachLease() {
+    void howLongGuestsTakeToBeTurnedOffIsMeasuredAgainWithEachLease() {
         guests.changeTakes = Duration.ofMillis(200);
         guard();
         file.write(deadlines);

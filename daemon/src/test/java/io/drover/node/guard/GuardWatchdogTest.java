@@ -92,7 +92,7 @@ class GuardWatchdogTest {
     }
 
     @Test
-    void watchdogIsNotFedOnceTheLeaseEndsWhileNobodyCanTellWhichGuestsThereAre() {
+    void theWatchdogStarvesAfterExpiryIfGuestsCannotBeListed() {
         Guard guard = guard(dog, Duration.ofSeconds(2));
         page.write(deadlines);
         page.setStopped(true);

@@ -105,7 +105,8 @@ class LeaseAcrossRestartsTest extends LeaseKeeperFixture {
 
         assertThat(promised).isCompleted();
         assertThat(keeper.left().orElseThrow()).isGreaterThan(Duration.ofSeconds(55));
-        assertThat(desks.get(C).revoke(A, 1, 1).toCompletableFuture().join()).isGreaterThan(Duration.ofSeconds(55));
+        assertThat(localVoters.get(C).revoke(A, 1, 1).toCompletableFuture().join())
+                .isGreaterThan(Duration.ofSeconds(55));
     }
 
     /** Otherwise a host that dies soon after would be waited for as if its agent were still away. */
@@ -119,7 +120,8 @@ class LeaseAcrossRestartsTest extends LeaseKeeperFixture {
         loop.pass(TERMS.renewEvery().multipliedBy(4));
 
         assertThat(keeper.inherited(2).orElseThrow().endsIn()).isLessThanOrEqualTo(TERMS.duration());
-        assertThat(desks.get(C).revoke(A, 2, 1).toCompletableFuture().join()).isLessThanOrEqualTo(TERMS.duration());
+        assertThat(localVoters.get(C).revoke(A, 2, 1).toCompletableFuture().join())
+                .isLessThanOrEqualTo(TERMS.duration());
     }
 
     @Test
@@ -166,7 +168,7 @@ class LeaseAcrossRestartsTest extends LeaseKeeperFixture {
     }
 
     private void askAs(NodeId node, Duration wanted) {
-        desks.get(A).renew(node, 1, voters.version(), wanted);
+        localVoters.get(A).renew(node, 1, voters.version(), wanted);
         loop.pass(TERMS.renewEvery());
     }
 
@@ -178,7 +180,7 @@ class LeaseAcrossRestartsTest extends LeaseKeeperFixture {
         assertThat(first.isHoldMarkSet()).isFalse();
         first.setHoldMark(true);
         first.keepClustered(guests);
-        assertThat(desks.get(B).revoke(A, 1, 1)).isCompleted();
+        assertThat(localVoters.get(B).revoke(A, 1, 1)).isCompleted();
         loop.pass(TERMS.renewEvery());
         assertThat(first.isRevoked()).isTrue();
 

@@ -52,7 +52,7 @@ abstract class LeaseKeeperFixture {
 
     final TestLoop loop = new TestLoop();
     private final TestLog log = new TestLog();
-    final Map<NodeId, LocalVoter> desks = new TreeMap<>();
+    final Map<NodeId, LocalVoter> localVoters = new TreeMap<>();
     private final Map<NodeId, String> addresses = new TreeMap<>();
     final Set<NodeId> silent = new HashSet<>();
     final Told told = new Told();
@@ -71,10 +71,10 @@ abstract class LeaseKeeperFixture {
     void begin() throws IOException {
         for (NodeId node : List.of(A, B, C)) {
             TestDisk voters = new TestDisk();
-            LocalVoter desk = new LocalVoter(node, TERMS, voters.voter(), voters, loop::nanos);
-            assertThat(desk.open()).isCompleted();
-            desk.isNew();
-            desks.put(node, desk);
+            LocalVoter localVoter = new LocalVoter(node, TERMS, voters.voter(), voters, loop::nanos);
+            assertThat(localVoter.open()).isCompleted();
+            localVoter.isNew();
+            localVoters.put(node, localVoter);
             addresses.put(node, node + ":7400");
             announce(this.voters.with(node));
         }
@@ -82,8 +82,9 @@ abstract class LeaseKeeperFixture {
     }
 
     void announce(VoterSet next) {
-        desks.values()
-                .forEach(desk -> assertThat(desk.announce(next, Map.of(), 1))
+        localVoters
+                .values()
+                .forEach(localVoter -> assertThat(localVoter.announce(next, Map.of(), 1))
                         .isCompletedWithValue(new VoterCalls.Announced(next.version(), "")));
         voters = next.nowKnown();
     }
@@ -101,7 +102,7 @@ abstract class LeaseKeeperFixture {
 
     LeaseKeeper keeper() {
         Disk.LeaseRecord kept = disk.lease();
-        LocalVoter own = desks.get(A);
+        LocalVoter own = localVoters.get(A);
         VoterAccess access = new VoterAccess(A, own, new Wire(), kept.addresses());
         LeaseKeeper keeper = new LeaseKeeper(loop, own, access, file, disk, kept, log, told, () -> 0.5);
         keeper.onChange(() -> told.changed(keeper));
@@ -131,7 +132,7 @@ abstract class LeaseKeeperFixture {
                 String address, Duration deadline, Function<LocalVoter, CompletionStage<T>> question) {
             NodeId voter = new NodeId(address.substring(0, address.indexOf(':')));
             if (!silent.contains(voter)) {
-                return question.apply(desks.get(voter));
+                return question.apply(localVoters.get(voter));
             }
             CompletableFuture<T> answer = new CompletableFuture<>();
             loop.after(deadline, () -> answer.completeExceptionally(new TimeoutException()));
@@ -153,20 +154,22 @@ abstract class LeaseKeeperFixture {
             return ask(
                     address,
                     deadline,
-                    desk -> delayed(
-                            desk.renew(request).toRenewed().at(loop.instant().minus(othersBehind))));
+                    localVoter -> delayed(localVoter
+                            .renew(request)
+                            .toRenewed()
+                            .at(loop.instant().minus(othersBehind))));
         }
 
         @Override
         public CompletionStage<Duration> revoke(
                 String address, NodeId node, long incarnation, long epoch, Duration deadline) {
-            return ask(address, deadline, desk -> desk.revoke(node, incarnation, epoch));
+            return ask(address, deadline, localVoter -> localVoter.revoke(node, incarnation, epoch));
         }
 
         @Override
         public CompletionStage<Announced> announce(
                 String address, VoterSet voters, Map<NodeId, Long> revoked, long epoch, Duration deadline) {
-            return ask(address, deadline, desk -> desk.announce(voters, revoked, epoch));
+            return ask(address, deadline, localVoter -> localVoter.announce(voters, revoked, epoch));
         }
     }
 

@@ -77,7 +77,7 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
     void revocationIsToldOnceAndTheNextIncarnationIsPromised() {
         LeaseKeeper keeper = held(1);
 
-        assertThat(desks.get(B).revoke(A, 1, 1)).isCompleted();
+        assertThat(localVoters.get(B).revoke(A, 1, 1)).isCompleted();
         loop.pass(TERMS.duration().dividedBy(2));
 
         assertThat(told.revoked).containsExactly(1L);
@@ -94,7 +94,7 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
     void newerVotersAreLearnedFromAnAnswer() {
         LeaseKeeper keeper = held(1);
         VoterSet next = voters.without(C);
-        assertThat(desks.get(B).announce(next, Map.of(), 1)).isCompleted();
+        assertThat(localVoters.get(B).announce(next, Map.of(), 1)).isCompleted();
 
         loop.pass(TERMS.renewEvery());
 
@@ -124,15 +124,15 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
         assertThat(told.margins)
                 .hasSizeGreaterThan(5)
                 .allSatisfy(margin -> assertThat(margin).isPositive().isLessThan(TERMS.duration()));
-        assertThat(desks.get(B).granted()).isPositive();
+        assertThat(localVoters.get(B).granted()).isPositive();
 
         silent.add(C);
         loop.pass(TERMS.renewEvery().multipliedBy(2));
         assertThat(told.answers).contains("c SILENT").doesNotContain("b REVOKED");
-        assertThat(desks.get(B).revoke(A, keeper.incarnation(), 1)).isCompleted();
+        assertThat(localVoters.get(B).revoke(A, keeper.incarnation(), 1)).isCompleted();
         loop.pass(TERMS.renewEvery());
         assertThat(told.answers).contains("b REVOKED");
-        assertThat(desks.get(B).refused()).isPositive();
+        assertThat(localVoters.get(B).refused()).isPositive();
     }
 
     @Test
@@ -145,7 +145,7 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
 
     /** What was to ring at its end has stood still as long as the host. */
     @Test
-    void leaseThatEndedWhileTheHostWasSuspendedIsSaidToBeOverAtTheNextRenewalThoughNobodyAnswers() {
+    void aLeaseThatExpiredDuringSuspendEndsAtTheNextRenewal() {
         held(1);
         announce(voters.without(A));
         loop.pass(TERMS.renewEvery().multipliedBy(3));
@@ -220,7 +220,7 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
     void newerVotersAreAskedWithoutWaitingForTheNextRenewal() {
         LeaseKeeper keeper = held(1);
         VoterSet next = voters.without(C);
-        assertThat(desks.get(B).announce(next, Map.of(), 1)).isCompleted();
+        assertThat(localVoters.get(B).announce(next, Map.of(), 1)).isCompleted();
         told.answers.clear();
 
         keeper.renew();

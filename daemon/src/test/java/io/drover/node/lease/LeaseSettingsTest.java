@@ -41,7 +41,7 @@ class LeaseSettingsTest {
     private final TestLoop loop = new TestLoop();
     private final GuardPage page = new GuardPage();
     private final TestDisk voterDisk = new TestDisk();
-    private final LocalVoter desk = new LocalVoter(SELF, TERMS, voterDisk.voter(), voterDisk, loop::nanos);
+    private final LocalVoter localVoter = new LocalVoter(SELF, TERMS, voterDisk.voter(), voterDisk, loop::nanos);
 
     @TempDir
     private Path folder;
@@ -51,8 +51,8 @@ class LeaseSettingsTest {
 
     @BeforeEach
     void holdALease() {
-        assertThat(desk.open()).isCompleted();
-        assertThat(desk.announce(VoterSet.NONE.with(SELF), Map.of(), 1)).isCompleted();
+        assertThat(localVoter.open()).isCompleted();
+        assertThat(localVoter.announce(VoterSet.NONE.with(SELF), Map.of(), 1)).isCompleted();
         disk = new NodeDisk(folder, folder, BOOT);
         keeper = keeper(Disk.LeaseRecord.NOTHING);
         keeper.start();
@@ -67,7 +67,7 @@ class LeaseSettingsTest {
     }
 
     private LeaseKeeper keeper(Disk.LeaseRecord kept) {
-        return keeper(desk, kept);
+        return keeper(localVoter, kept);
     }
 
     private LeaseKeeper keeper(LocalVoter own, Disk.LeaseRecord kept) {
@@ -76,9 +76,9 @@ class LeaseSettingsTest {
     }
 
     private long renewalsWithin(Duration time) {
-        long before = desk.granted();
+        long before = localVoter.granted();
         loop.pass(time);
-        return desk.granted() - before;
+        return localVoter.granted() - before;
     }
 
     @Test
@@ -109,7 +109,7 @@ class LeaseSettingsTest {
         keeper.termsAre(QUICKER, QUICKER);
         keeper.votersAre(two);
         assertThat(keeper.voters()).isEqualTo(two);
-        assertThat(desk.voters()).as("it votes by them as well").isEqualTo(two);
+        assertThat(localVoter.voters()).as("it votes by them as well").isEqualTo(two);
         disk.close();
 
         disk = new NodeDisk(folder, folder, BOOT);
@@ -158,9 +158,9 @@ class LeaseSettingsTest {
     }
 
     @Test
-    void voterOfANodeThatHasJoinedBeforeMayHaveLostItsDiskAndWaitsForTheLongestLease() {
+    void aVoterThatMayHaveLostItsDiskWaitsForTheLongestLease() {
         NodeId other = new NodeId("b");
-        assertThat(desk.revoke(other, 1, 1)).as("its node is new").isCompleted();
+        assertThat(localVoter.revoke(other, 1, 1)).as("its node is new").isCompleted();
         TestDisk lost = new TestDisk();
         LocalVoter blank = new LocalVoter(SELF, TERMS, lost.voter(), lost, loop::nanos);
         assertThat(blank.open()).isCompleted();

@@ -55,26 +55,26 @@ class LocalVoterTest {
 
     @Test
     void revocationSurvivesARestart() throws Exception {
-        LocalVoter desk = member();
-        assertThat(desk.renew(B, 3, 1, Duration.ZERO).answer()).isEqualTo(new Answer.Granted());
+        LocalVoter localVoter = member();
+        assertThat(localVoter.renew(B, 3, 1, Duration.ZERO).answer()).isEqualTo(new Answer.Granted());
 
-        get(desk.revoke(B, 3, 1));
+        get(localVoter.revoke(B, 3, 1));
 
-        assertThat(desk.renew(B, 3, 1, Duration.ZERO).answer()).isEqualTo(new Answer.Revoked());
+        assertThat(localVoter.renew(B, 3, 1, Duration.ZERO).answer()).isEqualTo(new Answer.Revoked());
         assertThat(open().renew(B, 3, 1, Duration.ZERO).answer()).isEqualTo(new Answer.Revoked());
         assertThat(open().renew(B, 4, 1, Duration.ZERO).answer()).isEqualTo(new Answer.Granted());
     }
 
     @Test
     void revocationThatCannotBeWrittenIsNotAnsweredAndHoldsAllTheSame() throws Exception {
-        LocalVoter desk = member();
+        LocalVoter localVoter = member();
         breakDisk();
 
-        assertThatThrownBy(() -> get(desk.revoke(B, 3, 1))).hasCauseInstanceOf(IOException.class);
-        assertThat(desk.renew(B, 3, 1, Duration.ZERO).answer()).isEqualTo(new Answer.Revoked());
+        assertThatThrownBy(() -> get(localVoter.revoke(B, 3, 1))).hasCauseInstanceOf(IOException.class);
+        assertThat(localVoter.renew(B, 3, 1, Duration.ZERO).answer()).isEqualTo(new Answer.Revoked());
 
         repairDisk();
-        get(desk.revoke(B, 3, 1));
+        get(localVoter.revoke(B, 3, 1));
         assertThat(open().renew(B, 3, 1, Duration.ZERO).answer()).isEqualTo(new Answer.Revoked());
     }
 
@@ -91,26 +91,27 @@ class LocalVoterTest {
 
     @Test
     void onlyTheCoordinatorOfThePresentOrALaterEpochIsListenedTo() throws Exception {
-        LocalVoter desk = member();
-        assertThatThrownBy(() -> get(desk.revoke(B, 100_000, 0))).hasMessageContaining("epoch: 0 (expected: >= 1)");
+        LocalVoter localVoter = member();
+        assertThatThrownBy(() -> get(localVoter.revoke(B, 100_000, 0)))
+                .hasMessageContaining("epoch: 0 (expected: >= 1)");
 
-        desk.epochIs(new Epoch(7, B, AT, AT));
-        assertThatThrownBy(() -> get(desk.revoke(B, 1, 6))).hasMessageContaining("epoch: 6 (expected: >= 7)");
-        assertThatThrownBy(() -> get(desk.announce(FIRST.nowKnown(), Map.of(B, 1L), 6)))
+        localVoter.epochIs(new Epoch(7, B, AT, AT));
+        assertThatThrownBy(() -> get(localVoter.revoke(B, 1, 6))).hasMessageContaining("epoch: 6 (expected: >= 7)");
+        assertThatThrownBy(() -> get(localVoter.announce(FIRST.nowKnown(), Map.of(B, 1L), 6)))
                 .hasMessageContaining("epoch: 6 (expected: >= 7)");
-        assertThat(desk.renew(B, 1, 1, Duration.ZERO).answer()).isEqualTo(new Answer.Granted());
+        assertThat(localVoter.renew(B, 1, 1, Duration.ZERO).answer()).isEqualTo(new Answer.Granted());
 
-        get(desk.revoke(B, 1, 8));
-        assertThat(desk.renew(B, 1, 1, Duration.ZERO).answer()).isEqualTo(new Answer.Revoked());
+        get(localVoter.revoke(B, 1, 8));
+        assertThat(localVoter.renew(B, 1, 1, Duration.ZERO).answer()).isEqualTo(new Answer.Revoked());
     }
 
     @Test
-    void recordsThatWereMadeAnewAreToldFromThoseOfBeforeAlsoAfterAStart() throws Exception {
-        LocalVoter desk = member();
-        desk.epochIs(new Epoch(1, B, AT, AT));
-        desk.epochIs(new Epoch(2, A, AT.plusSeconds(5), AT));
-        assertThat(desk.remembersOtherRecords()).isFalse();
-        get(desk.open());
+    void recreatedRecordsAreRecognisedAfterARestart() throws Exception {
+        LocalVoter localVoter = member();
+        localVoter.epochIs(new Epoch(1, B, AT, AT));
+        localVoter.epochIs(new Epoch(2, A, AT.plusSeconds(5), AT));
+        assertThat(localVoter.remembersOtherRecords()).isFalse();
+        get(localVoter.open());
 
         LocalVoter next = unopened();
         next.epochIs(new Epoch(4, B, AT.plusSeconds(90), AT.plusSeconds(60)));
@@ -119,15 +120,15 @@ class LocalVoterTest {
 
     @Test
     void renewalDoesNotTouchTheDisk() throws Exception {
-        LocalVoter desk = member();
+        LocalVoter localVoter = member();
         breakDisk();
 
-        assertThat(desk.renew(B, 1, 1, Duration.ZERO).answer()).isEqualTo(new Answer.Granted());
-        assertThat(desk.renewals()).containsExactly(new RenewalSeen(B, 1, Duration.ZERO));
+        assertThat(localVoter.renew(B, 1, 1, Duration.ZERO).answer()).isEqualTo(new Answer.Granted());
+        assertThat(localVoter.renewals()).containsExactly(new RenewalSeen(B, 1, Duration.ZERO));
     }
 
     @Test
-    void promiseOfAnEarlierProcessIsCountedForTheLongestThatItMayHaveBeenMadeFor() throws Exception {
+    void anEarlierProcessesPromiseCountsAtItsLongest() throws Exception {
         LocalVoter first = member();
         get(first.termsAre(LONGER));
         assertThat(first.renew(B, 1, 1, Duration.ZERO).promised()).isEqualTo(LONGER.duration());
@@ -145,12 +146,12 @@ class LocalVoterTest {
 
     @Test
     void setOfVotersThatIsAnsweredForIsOnTheDisk() throws Exception {
-        LocalVoter desk = member();
+        LocalVoter localVoter = member();
         VoterSet second = FIRST.nowKnown().with(B);
 
-        assertThat(get(desk.announce(second, Map.of(), 1))).isEqualTo(new VoterCalls.Announced(2, ""));
+        assertThat(get(localVoter.announce(second, Map.of(), 1))).isEqualTo(new VoterCalls.Announced(2, ""));
 
-        assertThat(desk.votersOnDisk()).isEqualTo(2);
+        assertThat(localVoter.votersOnDisk()).isEqualTo(2);
         assertThat(open().voters()).isEqualTo(second);
         assertThat(get(open().announce(FIRST, Map.of(), 1))).isEqualTo(new VoterCalls.Announced(2, ""));
         assertThat(open().votersOnDisk()).isEqualTo(2);
@@ -164,26 +165,26 @@ class LocalVoterTest {
         stored[stored.length - 1] ^= 1;
         Files.write(file, stored);
 
-        LocalVoter desk = open();
+        LocalVoter localVoter = open();
 
         assertThat(folder.resolve("voter.damaged")).exists();
-        assertThat(desk.renew(B, 1, 1, Duration.ZERO).answer()).isInstanceOf(Answer.NotVoting.class);
+        assertThat(localVoter.renew(B, 1, 1, Duration.ZERO).answer()).isInstanceOf(Answer.NotVoting.class);
         VoterSet later = FIRST.nowKnown().with(B).nowKnown();
-        assertThat(get(desk.announce(later, Map.of(), 1)).refusal()).isNotEmpty();
-        assertThat(desk.votersOnDisk()).isZero();
+        assertThat(get(localVoter.announce(later, Map.of(), 1)).refusal()).isNotEmpty();
+        assertThat(localVoter.votersOnDisk()).isZero();
     }
 
     private LocalVoter member() throws Exception {
-        LocalVoter desk = open();
-        desk.isNew();
-        assertThat(get(desk.announce(FIRST, Map.of(), 1)).refusal()).isEmpty();
-        return desk;
+        LocalVoter localVoter = open();
+        localVoter.isNew();
+        assertThat(get(localVoter.announce(FIRST, Map.of(), 1)).refusal()).isEmpty();
+        return localVoter;
     }
 
     private LocalVoter open() throws Exception {
-        LocalVoter desk = unopened();
-        get(desk.open());
-        return desk;
+        LocalVoter localVoter = unopened();
+        get(localVoter.open());
+        return localVoter;
     }
 
     /** The next process. All that the one before has answered for is on the disk. */
@@ -215,12 +216,12 @@ class LocalVoterTest {
     }
 
     private LocalVoter memberOnSlowDisk() {
-        LocalVoter desk = onSlowDisk();
-        assertThat(desk.open()).isCompleted();
-        desk.isNew();
-        assertThat(desk.announce(FIRST, Map.of(), 1)).isCompleted();
+        LocalVoter localVoter = onSlowDisk();
+        assertThat(localVoter.open()).isCompleted();
+        localVoter.isNew();
+        assertThat(localVoter.announce(FIRST, Map.of(), 1)).isCompleted();
         slow.beSlow();
-        return desk;
+        return localVoter;
     }
 
     @Test
@@ -241,47 +242,47 @@ class LocalVoterTest {
 
     @Test
     void nobodyIsPromisedMoreThanTheDiskKnowsOf() {
-        LocalVoter desk = memberOnSlowDisk();
+        LocalVoter localVoter = memberOnSlowDisk();
 
-        CompletionStage<Void> learned = desk.termsAre(LONGER);
-        assertThat(desk.renew(B, 1, 1, Duration.ZERO).promised()).isEqualTo(LEASE);
+        CompletionStage<Void> learned = localVoter.termsAre(LONGER);
+        assertThat(localVoter.renew(B, 1, 1, Duration.ZERO).promised()).isEqualTo(LEASE);
         slow.write();
 
         assertThat(learned).isCompleted();
         assertThat(slow.voter().longestPromise()).isEqualTo(LONGER.duration());
-        assertThat(desk.renew(B, 1, 1, Duration.ZERO).promised()).isEqualTo(LONGER.duration());
+        assertThat(localVoter.renew(B, 1, 1, Duration.ZERO).promised()).isEqualTo(LONGER.duration());
     }
 
     @Test
-    void revocationThatIsAskedForAgainIsNotAnsweredBeforeItIsOnTheDiskEither() {
-        LocalVoter desk = memberOnSlowDisk();
+    void aRepeatedRevocationAlsoWaitsForTheDisk() {
+        LocalVoter localVoter = memberOnSlowDisk();
 
-        CompletableFuture<Duration> first = desk.revoke(B, 3, 1).toCompletableFuture();
-        CompletableFuture<Duration> second = desk.revoke(B, 3, 1).toCompletableFuture();
+        CompletableFuture<Duration> first = localVoter.revoke(B, 3, 1).toCompletableFuture();
+        CompletableFuture<Duration> second = localVoter.revoke(B, 3, 1).toCompletableFuture();
         assertThat(first).isNotDone();
         assertThat(second).isNotDone();
-        assertThat(desk.isIdle()).isFalse();
-        assertThat(desk.renew(B, 3, 1, Duration.ZERO).answer()).isEqualTo(new Answer.Revoked());
+        assertThat(localVoter.isIdle()).isFalse();
+        assertThat(localVoter.renew(B, 3, 1, Duration.ZERO).answer()).isEqualTo(new Answer.Revoked());
         slow.write();
         slow.write();
 
         assertThat(first).isCompleted();
         assertThat(second).isCompleted();
-        assertThat(desk.isIdle()).isTrue();
+        assertThat(localVoter.isIdle()).isTrue();
         assertThat(slow.voter().memory().isRevoked(B, 3)).isTrue();
     }
 
     /** It was a voter with a lease that nobody remembers here, and its promises of then still live. */
     @Test
     void voterThatLostItsDiskWaitsForTheLongestLeaseThatThereWasOfLate() throws Exception {
-        LocalVoter desk = open();
-        assertThat(desk.revoke(B, 3, 1))
+        LocalVoter localVoter = open();
+        assertThat(localVoter.revoke(B, 3, 1))
                 .as("nobody has told it how long leases are")
                 .isCompletedExceptionally();
 
-        desk.longestLeaseIs(Duration.ofSeconds(30));
+        localVoter.longestLeaseIs(Duration.ofSeconds(30));
 
-        assertThat(get(desk.revoke(B, 3, 1))).isGreaterThanOrEqualTo(Duration.ofSeconds(30));
+        assertThat(get(localVoter.revoke(B, 3, 1))).isGreaterThanOrEqualTo(Duration.ofSeconds(30));
     }
 
     @Test
@@ -297,53 +298,53 @@ class LocalVoterTest {
 
     @Test
     void voterThatLostItsDiskBelievesANodeThatSaysWhatItCountsOn() throws Exception {
-        LocalVoter desk = open();
-        desk.longestLeaseIs(LEASE);
-        desk.renew(new VoterCalls.Request(A, 1, 1, Duration.ZERO, false, Optional.of(LEASE)));
-        desk.renew(new VoterCalls.Request(B, 1, 1, Duration.ZERO, true, Optional.of(LEASE)));
+        LocalVoter localVoter = open();
+        localVoter.longestLeaseIs(LEASE);
+        localVoter.renew(new VoterCalls.Request(A, 1, 1, Duration.ZERO, false, Optional.of(LEASE)));
+        localVoter.renew(new VoterCalls.Request(B, 1, 1, Duration.ZERO, true, Optional.of(LEASE)));
 
-        assertThat(get(desk.revoke(A, 1, 1)))
+        assertThat(get(localVoter.revoke(A, 1, 1)))
                 .as("it may still count on what an earlier incarnation was promised")
                 .isGreaterThan(LEASE);
-        assertThat(get(desk.revoke(B, 1, 1))).isEqualTo(LEASE);
+        assertThat(get(localVoter.revoke(B, 1, 1))).isEqualTo(LEASE);
     }
 
     @Test
     void voterOfANodeThatNeverJoinedBeforeHasPromisedNothing() throws Exception {
-        LocalVoter desk = open();
-        desk.longestLeaseIs(Duration.ofSeconds(30));
-        desk.isNew();
+        LocalVoter localVoter = open();
+        localVoter.longestLeaseIs(Duration.ofSeconds(30));
+        localVoter.isNew();
 
-        assertThat(get(desk.revoke(B, 3, 1))).isLessThanOrEqualTo(LEASE);
+        assertThat(get(localVoter.revoke(B, 3, 1))).isLessThanOrEqualTo(LEASE);
     }
 
     @Test
     void promiseIsLongerThanUsualOnceThatIsOnTheDisk() throws Exception {
-        LocalVoter desk = member();
+        LocalVoter localVoter = member();
         Duration more = LEASE.plusSeconds(2);
-        assertThat(desk.renew(B, 1, 1, more).promised()).isEqualTo(LEASE);
-        get(desk.announce(FIRST, Map.of(B, 0L), 1));
+        assertThat(localVoter.renew(B, 1, 1, more).promised()).isEqualTo(LEASE);
+        get(localVoter.announce(FIRST, Map.of(B, 0L), 1));
 
-        assertThat(desk.renew(B, 1, 1, more).promised()).isEqualTo(more);
+        assertThat(localVoter.renew(B, 1, 1, more).promised()).isEqualTo(more);
 
-        assertThat(get(desk.revoke(B, 1, 1))).isGreaterThan(LEASE);
+        assertThat(get(localVoter.revoke(B, 1, 1))).isGreaterThan(LEASE);
         assertThat(get(open().revoke(B, 2, 1))).as("after a restart").isGreaterThanOrEqualTo(more);
     }
 
     @Test
     void noPromiseIsLongerThanUsualByMoreThanAMinute() throws Exception {
-        LocalVoter desk = member();
-        desk.renew(B, 1, 1, Duration.ofHours(1));
-        get(desk.announce(FIRST, Map.of(B, 0L), 1));
+        LocalVoter localVoter = member();
+        localVoter.renew(B, 1, 1, Duration.ofHours(1));
+        get(localVoter.announce(FIRST, Map.of(B, 0L), 1));
 
-        assertThat(desk.renew(B, 1, 1, Duration.ofHours(1)).promised()).isEqualTo(LEASE.plusMinutes(1));
+        assertThat(localVoter.renew(B, 1, 1, Duration.ofHours(1)).promised()).isEqualTo(LEASE.plusMinutes(1));
     }
 
     @Test
-    void whatIsOnTheDiskAlreadyIsAnsweredWithoutWriting() throws Exception {
-        LocalVoter desk = member();
+    void aStoredRevocationIsAnsweredWithoutAWrite() throws Exception {
+        LocalVoter localVoter = member();
         breakDisk();
 
-        assertThat(desk.learn(desk.voters())).isCompleted();
+        assertThat(localVoter.learn(localVoter.voters())).isCompleted();
     }
 }

@@ -54,7 +54,7 @@ class ReleaseEstimateTest {
     }
 
     @Test
-    void hostThatIsSlowToAnswerIsSlowToLetGoForAWhile() {
+    void aHostThatAnswersSlowlyCountsAsSlowToStopGuests() {
         estimate.guestsAre(1, QUICK);
         Duration usual = estimate.now().pausing();
 

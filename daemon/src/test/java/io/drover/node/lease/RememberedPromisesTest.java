@@ -26,9 +26,9 @@ class RememberedPromisesTest {
 
     @Test
     void aLongPromiseIsKeptUntilItHasEndedCountedFromTheLastRestart() {
-        LocalVoter desk = member();
-        desk.renew(B, 1, 1, LONG);
-        tidyAfter(desk, LONG);
+        LocalVoter localVoter = member();
+        localVoter.renew(B, 1, 1, LONG);
+        tidyAfter(localVoter, LONG);
         assertThat(disk.voter().memory().longer()).containsKey(B);
 
         LocalVoter restarted = open();
@@ -40,23 +40,23 @@ class RememberedPromisesTest {
 
     @Test
     void aLongPromiseIsWrittenAgainForTheNextIncarnation() {
-        LocalVoter desk = member();
-        desk.renew(B, 1, 1, LONG);
-        desk.renew(B, 2, 1, LONG);
+        LocalVoter localVoter = member();
+        localVoter.renew(B, 1, 1, LONG);
+        localVoter.renew(B, 2, 1, LONG);
         assertThat(disk.voter().memory().longer().values())
                 .extracting(LongPromise::incarnation)
                 .containsExactly(2L);
     }
 
     @Test
-    void whatALostDiskMayHavePromisedIsKeptUntilItHasEnded() {
-        LocalVoter desk = open();
-        desk.longestLeaseIs(LONG);
+    void possiblePromisesOfALostDiskAreKeptUntilTheyExpire() {
+        LocalVoter localVoter = open();
+        localVoter.longestLeaseIs(LONG);
         Duration most = LONG.plus(LongPromise.LONGER_MOST);
 
-        tidyAfter(desk, most);
+        tidyAfter(localVoter, most);
         assertThat(disk.voter().longestPromise()).isEqualTo(most);
-        tidyAfter(desk, Duration.ofNanos(1));
+        tidyAfter(localVoter, Duration.ofNanos(1));
         assertThat(disk.voter().longestPromise()).isEqualTo(LEASE);
     }
 
@@ -66,21 +66,21 @@ class RememberedPromisesTest {
         assertThat(open().highestEpoch()).isEqualTo(7);
     }
 
-    private void tidyAfter(LocalVoter desk, Duration time) {
+    private void tidyAfter(LocalVoter localVoter, Duration time) {
         clock.addAndGet(time.toNanos());
-        assertThat(desk.tidy()).isCompleted();
+        assertThat(localVoter.tidy()).isCompleted();
     }
 
     private LocalVoter member() {
-        LocalVoter desk = open();
-        desk.isNew();
-        assertThat(desk.announce(VoterSet.NONE.with(A), Map.of(), 1)).isCompleted();
-        return desk;
+        LocalVoter localVoter = open();
+        localVoter.isNew();
+        assertThat(localVoter.announce(VoterSet.NONE.with(A), Map.of(), 1)).isCompleted();
+        return localVoter;
     }
 
     private LocalVoter open() {
-        LocalVoter desk = new LocalVoter(A, LeaseTerms.DEFAULTS, disk.voter(), disk, clock::get);
-        assertThat(desk.open()).isCompleted();
-        return desk;
+        LocalVoter localVoter = new LocalVoter(A, LeaseTerms.DEFAULTS, disk.voter(), disk, clock::get);
+        assertThat(localVoter.open()).isCompleted();
+        return localVoter;
     }
 }

@@ -40,12 +40,12 @@ class TimedGuestsTest {
 
     private final TestLoop loop = new TestLoop();
     private final TestDisk disk = new TestDisk();
-    private final LocalVoter desk = new LocalVoter(SELF, TERMS, disk.voter(), disk, loop::nanos);
+    private final LocalVoter localVoter = new LocalVoter(SELF, TERMS, disk.voter(), disk, loop::nanos);
     private final GuardPage page = new GuardPage();
     private final LeaseKeeper keeper = new LeaseKeeper(
             loop,
-            desk,
-            new VoterAccess(SELF, desk, new Alone(), Map.of()),
+            localVoter,
+            new VoterAccess(SELF, localVoter, new Alone(), Map.of()),
             page,
             disk,
             Disk.LeaseRecord.NOTHING,
@@ -57,8 +57,8 @@ class TimedGuestsTest {
 
     @BeforeEach
     void holdALease() {
-        assertThat(desk.open()).isCompleted();
-        assertThat(desk.announce(VoterSet.NONE.with(SELF), Map.of(), 1)).isCompleted();
+        assertThat(localVoter.open()).isCompleted();
+        assertThat(localVoter.announce(VoterSet.NONE.with(SELF), Map.of(), 1)).isCompleted();
         keeper.start();
         keeper.joined(1);
         loop.pass(TERMS.duration());
@@ -171,23 +171,23 @@ class TimedGuestsTest {
     @Test
     void hostIsGivenNoMoreGuestsOnceItWasMeasuredToNeedMoreThanALease() {
         runs(1000);
-        assertThat(keeper.tooSlowToLetGo()).as("that is an estimate").isEmpty();
+        assertThat(keeper.tooSlowToStop()).as("that is an estimate").isEmpty();
         runs(1);
         CompletableFuture<Void> quick = pause(ONE);
         loop.pass(Duration.ofMillis(100));
         quick.complete(null);
-        assertThat(keeper.tooSlowToLetGo()).isEmpty();
+        assertThat(keeper.tooSlowToStop()).isEmpty();
 
         CompletableFuture<Void> slow = pause(ONE);
         loop.pass(Duration.ofSeconds(4));
         slow.complete(null);
 
-        assertThat(keeper.tooSlowToLetGo()).isPresent();
+        assertThat(keeper.tooSlowToStop()).isPresent();
     }
 
     /** Guests that are not seen would be started once more. */
     @Test
-    void whatTheHostSeesAndWhatItIsToldIsPassedOn() {
+    void pollsAndCallsArePassedOn() {
         host.running = 2;
         assertThat(guests.look().toCompletableFuture().join())
                 .extracting(GuestStatus::vm)

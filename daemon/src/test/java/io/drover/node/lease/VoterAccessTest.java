@@ -19,12 +19,12 @@ class VoterAccessTest {
     private static final Duration DEADLINE = Duration.ofSeconds(1);
 
     private final TestDisk disk = new TestDisk();
-    private final LocalVoter desk = new LocalVoter(SELF, LeaseTerms.DEFAULTS, disk.voter(), disk, () -> 0);
-    private final VoterAccess access = new VoterAccess(SELF, desk, new Alone(), Map.of());
+    private final LocalVoter localVoter = new LocalVoter(SELF, LeaseTerms.DEFAULTS, disk.voter(), disk, () -> 0);
+    private final VoterAccess access = new VoterAccess(SELF, localVoter, new Alone(), Map.of());
 
     @Test
     void coordinatorReachesTheVoterOfItsOwnNode() {
-        desk.isNew();
+        localVoter.isNew();
         VoterSet alone = VoterSet.NONE.with(SELF);
         assertThat(access.announce(SELF, alone, Map.of(), 1, DEADLINE))
                 .isCompletedWithValue(new VoterCalls.Announced(alone.version(), ""));

@@ -35,7 +35,7 @@ class VoterClocksTest {
     }
 
     @Test
-    void ofTwoClocksTheOneBehindCounts() {
+    void theEarlierOfTwoClocksCounts() {
         answered(SELF, Duration.ZERO);
         assertThat(clocks.ahead(VOTERS)).as("no majority is known").isZero();
 

@@ -66,8 +66,8 @@ class CoordinatorSeatTest {
 
     private CoordinatorSeat seat() {
         TestDisk disk = new TestDisk();
-        LocalVoter desk = new LocalVoter(SELF, LeaseTerms.DEFAULTS, disk.voter(), disk, loop::nanos);
-        VoterAccess voters = new VoterAccess(SELF, desk, new Alone(), Map.of());
+        LocalVoter localVoter = new LocalVoter(SELF, LeaseTerms.DEFAULTS, disk.voter(), disk, loop::nanos);
+        VoterAccess voters = new VoterAccess(SELF, localVoter, new Alone(), Map.of());
         return new CoordinatorSeat(
                 loop,
                 store,
@@ -117,7 +117,7 @@ class CoordinatorSeatTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"nodes", "live", "vms", "operations", "config", "voters"})
-    void nothingIsDecidedBeforeEverythingHasBeenReadAndWhatFailedIsReadAgain(String unreadable) {
+    void nothingIsDecidedUntilAllRecordsAreRead(String unreadable) {
         records.setUnreadable(unreadable::equals);
 
         elect();
@@ -152,7 +152,7 @@ class CoordinatorSeatTest {
     @Test
     void aRecordThatCannotBeReadIsNamedAndKeepsNobodyFromDeciding() {
         records.put(RecordKey.of(OWN), VmRecord.added(VmSpec.of(OWN, 1L << 20), DesiredState.OFF));
-        records.setForeign("vms/own"::equals);
+        records.setUnmanaged("vms/own"::equals);
         elect();
 
         ClusterView view = seat.view().orElseThrow();
@@ -166,7 +166,7 @@ class CoordinatorSeatTest {
     /** By other settings than the cluster's it would do what nobody asked for. */
     @ParameterizedTest
     @ValueSource(strings = {"config", "voters"})
-    void whoCannotReadTheSettingsOrTheVotersLetsOthersLead(String path) {
+    void aNodeThatCannotReadSettingsOrVotersResigns(String path) {
         List<String> calls = new ArrayList<>();
         Election election = new Election() {
             @Override
@@ -189,7 +189,7 @@ class CoordinatorSeatTest {
         seat.campaign(election);
         assertThat(seat.isSeated()).isTrue();
 
-        records.setForeign(path::equals);
+        records.setUnmanaged(path::equals);
         records.put(RecordKey.CONFIG, ClusterSettings.DEFAULTS);
         records.put(RecordKey.VOTERS, VoterSet.NONE);
 
@@ -197,29 +197,29 @@ class CoordinatorSeatTest {
         assertThat(calls).containsExactly("campaign", "close");
         assertThat(log.says("the record '" + path + "' cannot be read")).isTrue();
 
-        records.setForeign(any -> false);
+        records.setUnmanaged(any -> false);
         loop.pass(Duration.ofSeconds(31));
         assertThat(calls).containsExactly("campaign", "close", "campaign");
         assertThat(seat.isSeated()).isTrue();
     }
 
     @Test
-    void whatARecordSaidBeforeItCouldNotBeReadAnyMoreCountsNoLonger() {
+    void aRecordThatBecomesUnreadableIsForgotten() {
         elect();
-        records.setForeign("vms/vm1"::equals);
+        records.setUnmanaged("vms/vm1"::equals);
         records.put(KEY, vm().assignedTo(SELF));
 
         assertThat(seat.view().orElseThrow().vms()).isEmpty();
         assertThat(seat.view().orElseThrow().unreadable()).containsOnlyKeys("vms/vm1");
 
-        records.setForeign(path -> false);
+        records.setUnmanaged(path -> false);
         records.put(KEY, vm());
         assertThat(seat.view().orElseThrow().vms()).containsOnlyKeys(VM);
         assertThat(seat.view().orElseThrow().unreadable()).isEmpty();
     }
 
     @Test
-    void aRecordThatWasMadeAnewUnseenTakesThePlaceOfTheOldOne() {
+    void aRecreatedRecordReplacesTheOldOne() {
         records.put(KEY, vm().assignedTo(SELF));
         records.put(KEY, vm().claimedBy(SELF, 1));
         elect();
@@ -249,7 +249,7 @@ class CoordinatorSeatTest {
     }
 
     @Test
-    void requestUnderWhichARecordHasChangedIsDecidedAnew() {
+    void requestUnderWhichARecordHasChangedIsDecidedAgain() {
         elect();
 
         CompletableFuture<AcceptedRequest> answer = ask("priority", "high");
@@ -385,7 +385,7 @@ class CoordinatorSeatTest {
     }
 
     @Test
-    void whoeverWaitsIsToldWhenThisNodeCoordinatesNoMore() {
+    void waitingRequestsFailWhenTheCoordinatorResigns() {
         elect();
         CompletableFuture<AcceptedRequest> beingStored = ask("priority", "high");
         CompletableFuture<AcceptedRequest> waiting = ask("maxRestarts", "7");

@@ -25,7 +25,7 @@ class LatestReportsTest {
     }
 
     @Test
-    void aNewIncarnationCountsAnew() {
+    void aNewIncarnationCountsAgain() {
         assertThat(latestAfter(1, 8)).isEqualTo(8);
         assertThat(latestAfter(2, 1)).isEqualTo(1);
     }

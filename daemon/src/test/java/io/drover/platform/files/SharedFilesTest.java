@@ -28,20 +28,20 @@ class SharedFilesTest {
 
     @Test
     void whatIsRefusedForAMomentIsTriedAgain() throws IOException {
-        assertThat(SharedFiles.patiently(() -> refused(3))).isEqualTo("done");
+        assertThat(SharedFiles.retrying(() -> refused(3))).isEqualTo("done");
         assertThat(tries).hasValue(4);
     }
 
     @Test
     void whatIsRefusedForGoodFailsWithTheRefusal() {
-        assertThatThrownBy(() -> SharedFiles.patiently(() -> refused(Integer.MAX_VALUE)))
+        assertThatThrownBy(() -> SharedFiles.retrying(() -> refused(Integer.MAX_VALUE)))
                 .isInstanceOf(AccessDeniedException.class);
         assertThat(tries).hasValueGreaterThan(3);
     }
 
     @Test
     void missingFileIsNotWaitedFor() {
-        assertThatThrownBy(() -> SharedFiles.patiently(() -> {
+        assertThatThrownBy(() -> SharedFiles.retrying(() -> {
                     tries.incrementAndGet();
                     return Files.readString(folder.resolve("missing"));
                 }))

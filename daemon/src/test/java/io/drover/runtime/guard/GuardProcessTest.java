@@ -80,7 +80,7 @@ class GuardProcessTest {
     }
 
     @Test
-    void watchdogIsFedWhileTheLeaseLivesAndStoodDownWhenTheGuardIsToldToEnd() throws Exception {
+    void theWatchdogIsFedDuringTheLeaseAndDisarmedOnACleanStop() throws Exception {
         awaitFed();
 
         guard.destroy();

@@ -71,7 +71,7 @@ class PortRestraintTest {
     }
 
     @Test
-    void guestsThatWereNeverGivenToTheClusterAreNotTouchedWhereThatIsKnown() throws IOException {
+    void unmanagedGuestsAreLeftAlone() throws IOException {
         clustered.write(new TreeSet<>(List.of(RUNS, SAVED)));
         assertThat(restraint.guests()).containsOnlyKeys(RUNS);
 

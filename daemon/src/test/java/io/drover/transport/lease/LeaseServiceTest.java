@@ -51,16 +51,16 @@ class LeaseServiceTest {
     private Path folder;
 
     private NodeDisk disk;
-    private LocalVoter desk;
+    private LocalVoter localVoter;
     private Server server;
 
     @BeforeEach
     void begin() throws Exception {
         disk = new NodeDisk(folder, folder, new BootMark(5L << 40));
-        desk = new LocalVoter(A, LeaseTerms.DEFAULTS, disk.voter(), disk, System::nanoTime);
-        get(desk.open());
-        desk.isNew();
-        while (!desk.isIdle()) {
+        localVoter = new LocalVoter(A, LeaseTerms.DEFAULTS, disk.voter(), disk, System::nanoTime);
+        get(localVoter.open());
+        localVoter.isNew();
+        while (!localVoter.isIdle()) {
             Thread.onSpinWait();
         }
         server = serve(0);
@@ -74,7 +74,7 @@ class LeaseServiceTest {
         return Channels.accept(
                         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)))
                 .executor(executor)
-                .addService(new LeaseServer(desk, InstantSource.fixed(NOON)))
+                .addService(new LeaseServer(localVoter, InstantSource.fixed(NOON)))
                 .build()
                 .start();
     }

@@ -40,7 +40,7 @@ import java.util.TreeSet;
  */
 public final class EvidenceCollector {
     /** The power-off command is resent if the device still reports on after this long. */
-    static final Duration OFF_PATIENCE = Duration.ofSeconds(15);
+    static final Duration OFF_TIMEOUT = Duration.ofSeconds(15);
 
     private final NodeId self;
     private final TreeSet<NodeId> fenceable;
@@ -250,7 +250,7 @@ public final class EvidenceCollector {
      */
     public void power(NodeId node, Instant sentAt, Instant receivedAt, PowerState state) {
         Instant sent = offSentAt.get(node);
-        boolean isStubborn = sent != null && state != PowerState.OFF && !receivedAt.isBefore(sent.plus(OFF_PATIENCE));
+        boolean isStubborn = sent != null && state != PowerState.OFF && !receivedAt.isBefore(sent.plus(OFF_TIMEOUT));
         if (isStubborn) {
             offSentAt.remove(node);
         }

@@ -76,7 +76,7 @@ public final class FencingDuties {
                 && node.record().incarnation() > 0
                 && (node.record().fencing() == FencingState.CLEAR
                         || (NodeStates.isGone(node.record())
-                                && !node.record().strangers().vms().isEmpty()))
+                                && !node.record().unmanaged().vms().isEmpty()))
                 && SignsOfLife.silence(node, view)
                                 .compareTo(view.settings().lease().missedAfter())
                         >= 0;

@@ -26,8 +26,8 @@ public final class UnmanagedGuestNotes {
         for (NodeView node : round.view().nodes().values()) {
             round.node(node.id()).filter(record -> !record.witness()).ifPresent(record -> {
                 UnmanagedGuests next = next(round, node, record);
-                if (!next.equals(record.strangers())) {
-                    round.put(record.withStrangers(next));
+                if (!next.equals(record.unmanaged())) {
+                    round.put(record.withUnmanaged(next));
                 }
             });
         }
@@ -39,7 +39,7 @@ public final class UnmanagedGuestNotes {
         }
         if (record.fencing() != FencingState.CLEAR
                 || !NodeStates.isHeard(node, round.view().now())) {
-            return record.strangers();
+            return record.unmanaged();
         }
         NodeReport report = node.report().orElseThrow();
         TreeSet<VmId> found = new TreeSet<>();

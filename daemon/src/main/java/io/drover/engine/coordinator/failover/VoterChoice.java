@@ -36,7 +36,7 @@ public final class VoterChoice {
         }
         return isAlive(untold.get(), view)
                 ? Optional.empty()
-                : without(view, untold.get(), "has not heard that it votes, and does not answer");
+                : without(view, untold.get(), "has not learned that it votes, and does not answer");
     }
 
     private static Optional<Voters.Change> best(ClusterView view) {

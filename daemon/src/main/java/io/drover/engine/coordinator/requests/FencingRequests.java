@@ -97,7 +97,7 @@ final class FencingRequests {
     /** Returns the record of a node that an operator has confirmed to be off. That covers its unmanaged guests too. */
     static NodeRecord confirmed(NodeRecord node, String proof, ClusterView view) {
         return Fencing.fenced(node, proof, view.now())
-                .withStrangers(new UnmanagedGuests(node.incarnation(), new TreeSet<>()));
+                .withUnmanaged(new UnmanagedGuests(node.incarnation(), new TreeSet<>()));
     }
 
     private static Optional<Verdict> confirmRefusal(

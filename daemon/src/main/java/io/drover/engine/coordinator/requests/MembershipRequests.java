@@ -84,12 +84,12 @@ final class MembershipRequests {
 
     /** Only the node's record keeps these guests from being added and started on another host. */
     private static Optional<Verdict> guestsRefusal(NodeRecord node, String what) {
-        List<VmId> guests = node.strangers().vms().stream().limit(5).toList();
+        List<VmId> guests = node.unmanaged().vms().stream().limit(5).toList();
         return guests.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Verdicts.refused(
                         what,
-                        "it may still run unclustered guests, which could then be started twice: " + guests,
+                        "it may still run unmanaged guests, which could then be started twice: " + guests,
                         "switch its host off, or never add those guests; then: drover node remove " + node.id()
                                 + " --force"));
     }

@@ -164,7 +164,7 @@ final class MigrateRequests {
         if (!(vm.phase() instanceof Phase.Placed placed)) {
             return Optional.of(
                     vm.phase() instanceof Phase.Migrating
-                            ? "it is on its way already"
+                            ? "it is already moving"
                             : "it does not run, so there is nothing to move");
         }
         boolean isStaying = isStorageOnly(request, placed.owner());

@@ -139,7 +139,7 @@ final class NodeRequests {
         return Verdicts.refused(
                 what,
                 "it is a witness: it runs no VMs, and is given none",
-                "stop it before work on its machine: leases are held as long as a majority of the voters lives",
+                "stop it before work on its machine: nodes keep their leases as long as a majority of the voters runs",
                 "drover node show " + node);
     }
 

@@ -87,7 +87,7 @@ public final class QuorumForcing {
         NodeId first = firstVoter(view).orElseThrow();
         round.put(
                 view.voters().forcedTo(first),
-                Reason.of(Severity.WARNING, Topic.QUORUM, "voters", "start anew with " + first)
+                Reason.of(Severity.WARNING, Topic.QUORUM, "voters", "start again with " + first)
                         .by(actor));
     }
 
@@ -135,7 +135,7 @@ public final class QuorumForcing {
                 return Optional.of("still has a session with the coordination service");
             }
             return node.record().isExpectedBack(view.now())
-                    ? Optional.of("has an agent that was stopped in order, and its VMs may still run")
+                    ? Optional.of("has an agent that stopped cleanly, so its VMs may still run")
                     : Optional.empty();
         }
         LeaseState lease = node.report().orElseThrow().lease();

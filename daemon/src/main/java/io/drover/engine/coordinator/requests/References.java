@@ -132,13 +132,13 @@ public final class References {
         if (view.vms().containsKey(typed)) {
             return typed;
         }
-        Set<String> unclustered = view.nodes().values().stream()
+        Set<String> unmanaged = view.nodes().values().stream()
                 .flatMap(node -> Stream.concat(
-                        view.vms().node(node.id()).unplaced().stream(), node.record().strangers().vms().stream()))
+                        view.vms().node(node.id()).unplaced().stream(), node.record().unmanaged().vms().stream()))
                 .filter(guest -> !view.vms().containsKey(guest))
                 .map(VmId::value)
                 .collect(Collectors.toSet());
-        return NameMatch.of(typed.value(), unclustered).map(VmId::new).orElse(typed);
+        return NameMatch.of(typed.value(), unmanaged).map(VmId::new).orElse(typed);
     }
 
     /** Warns of owners that are not in the cluster. They are allowed, because a node may join later. */

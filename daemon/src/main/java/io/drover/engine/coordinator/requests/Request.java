@@ -92,7 +92,7 @@ public sealed interface Request {
     /**
      * Change a VM's settings.
      *
-     * @param values keyed by setting name; see {@link VmSettings}
+     * @param values keyed by setting name; see {@link io.drover.model.VmSpec#SETTINGS}
      */
     record SetVm(Context context, VmId vm, SortedMap<String, String> values) implements Request {
         public SetVm {
@@ -140,7 +140,7 @@ public sealed interface Request {
     /** End a node's quarantine. */
     record ClearQuarantine(Context context, NodeId node) implements Request {}
 
-    /** Remove a node that is gone and owns no VMs; with {@code force}, even if unclustered guests may run there. */
+    /** Remove a node that is gone and owns no VMs; with {@code force}, even if unmanaged guests may run there. */
     record RemoveNode(Context context, NodeId node, boolean force) implements Request {}
 
     /** Make a node a voter. */

@@ -134,7 +134,7 @@ final class VmAdditions {
         VmRecord vm = first(view, request);
         String word = "";
         if (isConfirmed) {
-            forgetStranger(round, vm.id());
+            forgetUnmanaged(round, vm.id());
             word = "; " + request.context().actor() + " has made sure that no host runs it";
         }
         if (request.desired() == DesiredState.OFF) {
@@ -182,11 +182,11 @@ final class VmAdditions {
     }
 
     /** Removes a VM that an operator confirmed off from the nodes that last reported running it. */
-    private static void forgetStranger(Round round, VmId vm) {
+    private static void forgetUnmanaged(Round round, VmId vm) {
         round.view().nodes().values().stream()
                 .map(NodeView::record)
-                .filter(node -> node.strangers().vms().contains(vm))
-                .forEach(node -> round.put(node.withStrangers(node.strangers().without(vm))));
+                .filter(node -> node.unmanaged().vms().contains(vm))
+                .forEach(node -> round.put(node.withUnmanaged(node.unmanaged().without(vm))));
     }
 
     private static Verdict accepted(

@@ -50,7 +50,7 @@ final class VmRequests {
             return Verdicts.refused(
                     "VM '" + request.vm() + "' is not removed",
                     busy.map(operation -> "operation " + operation.id() + " is working on it")
-                            .orElse("it is on its way to another node"),
+                            .orElse("it is moving to another node"),
                     "wait for its end, or cancel it with 'drover vm cancel "
                             + request.vm().argument() + "'");
         }
@@ -125,7 +125,7 @@ final class VmRequests {
                         .map(node -> NodeStates.isGone(node)
                                 ? new Proposal.Put.Unchanged(node.id())
                                 : new Proposal.Put.Node(
-                                        node.withStrangers(node.strangers().with(vm.id()))))
+                                        node.withUnmanaged(node.unmanaged().with(vm.id()))))
                 : Optional.empty();
     }
 
@@ -207,7 +207,7 @@ final class VmRequests {
         if (vm.phase() instanceof Phase.Migrating migrating) {
             return Verdicts.refused(
                     what,
-                    "it is on its way from " + migrating.source() + " to " + migrating.target(),
+                    "it is moving from " + migrating.source() + " to " + migrating.target(),
                     "wait for its end, or cancel it with 'drover vm cancel "
                             + vm.id().argument() + "'");
         }

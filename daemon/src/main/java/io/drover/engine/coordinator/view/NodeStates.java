@@ -143,11 +143,11 @@ public final class NodeStates {
         return state.or(() -> stopping(node, view.now()))
                 .or(() -> withoutLease(node))
                 .or(() -> ill(node))
-                .or(() -> byItsOwnWord(node));
+                .or(() -> byItsReport(node));
     }
 
     /** Returns why the agent is declining VMs, worded to follow the node's name. */
-    public static Optional<String> byItsOwnWord(NodeView node) {
+    public static Optional<String> byItsReport(NodeView node) {
         return node.report()
                 .map(NodeReport::closedFor)
                 .filter(reasons -> !reasons.isEmpty())
@@ -212,8 +212,8 @@ public final class NodeStates {
     private static Optional<String> ill(NodeView node) {
         return node.health().compareTo(HealthLevel.CRITICAL) < 0
                 ? Optional.empty()
-                : Optional.of(
-                        "is ill: " + worstProbe(node).map(NodeStates::text).orElse("reported critical"));
+                : Optional.of("is unhealthy: "
+                        + worstProbe(node).map(NodeStates::text).orElse("reported critical"));
     }
 
     /** Returns the node's worst unhealthy probe. Ties go to the first by name. */

@@ -21,7 +21,7 @@ public final class StartSlots {
         Instant since = view.findings().startingSince().get(vm.id());
         boolean isNew = vm.phase() instanceof Phase.Assigned && since == null;
         boolean isStarting = since != null
-                && since.isAfter(view.now().minus(FailoverPolicy.START_PATIENCE))
+                && since.isAfter(view.now().minus(FailoverPolicy.START_TIMEOUT))
                 && !(vm.phase() instanceof Phase.Stopped);
         return (isNew || isStarting) && FailureHistory.recent(vm, view).isEmpty();
     }

@@ -119,11 +119,11 @@ public sealed interface Whereabouts {
                     ? Optional.of(new Unsure(node.id(), "has not read yet that it was taken out of the cluster", true))
                     : Optional.empty();
         }
-        if (record.strangers().vms().contains(vm)) {
+        if (record.unmanaged().vms().contains(vm)) {
             return Optional.of(new Unsure(node.id(), "ran it when it was last heard, and cannot be asked now", false));
         }
         boolean mayLive = record.fencing() == FencingState.CLEAR || record.fencing() == FencingState.FENCING;
-        boolean hasSpoken = record.strangers().incarnation() == record.incarnation();
+        boolean hasSpoken = record.unmanaged().incarnation() == record.incarnation();
         return isNew && mayLive && !hasSpoken
                 ? Optional.of(new Unsure(node.id(), "has rejoined and not said yet what it runs", true))
                 : Optional.empty();

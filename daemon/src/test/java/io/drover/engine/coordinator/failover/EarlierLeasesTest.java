@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** A stopped agent's lease lasts a minute, and the voters may change several times in that minute. */
 class EarlierLeasesTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     private final ClusterModel cluster = ClusterModel.of(3).ticks(1);
@@ -46,12 +46,12 @@ class EarlierLeasesTest {
         Instant changed = cluster.now();
         cluster.newCoordinator();
 
-        cluster.until(() -> cluster.node("hv3").fencing() == FencingState.FENCING, PATIENCE);
+        cluster.until(() -> cluster.node("hv3").fencing() == FencingState.FENCING, TIMEOUT);
         ClusterView view = cluster.ticks(1).view();
         assertThat(NodeStates.fencingProgress(view.node(new NodeId("hv3")).orElseThrow(), view))
                 .contains("longer lease from earlier voters");
 
-        cluster.until(() -> cluster.node("hv3").fencing() == FencingState.FENCED, PATIENCE);
+        cluster.until(() -> cluster.node("hv3").fencing() == FencingState.FENCED, TIMEOUT);
         assertThat(Duration.between(changed, cluster.now())).isBetween(MINUTE, MINUTE.plusSeconds(10));
     }
 
@@ -73,12 +73,12 @@ class EarlierLeasesTest {
         cluster.host("hv5", 16);
         cluster.put(cluster.node("hv4").withVoter(true));
         cluster.unreadable("nodes/hv5");
-        cluster.until(() -> cluster.voters().members().size() == 4, PATIENCE);
+        cluster.until(() -> cluster.voters().members().size() == 4, TIMEOUT);
         cluster.host("hv6", 16);
         cluster.put(cluster.node("hv6").withVoter(true));
         Instant changed = cluster.now();
 
-        cluster.until(() -> cluster.voters().members().size() == 5, PATIENCE);
+        cluster.until(() -> cluster.voters().members().size() == 5, TIMEOUT);
 
         assertThat(Duration.between(changed, cluster.now())).isGreaterThan(MINUTE);
     }

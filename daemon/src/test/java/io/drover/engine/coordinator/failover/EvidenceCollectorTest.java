@@ -97,7 +97,7 @@ class EvidenceCollectorTest {
     }
 
     @Test
-    void whatWasAskedBeforeTheRecordSaidFencingCountsNothing() {
+    void answersFromBeforeTheFencingRecordDoNotCount() {
         seen(9, FencingState.CLEAR, 2, VOTERS);
         answers(9.5, 9.9);
         fencing(10);
@@ -122,7 +122,7 @@ class EvidenceCollectorTest {
     }
 
     @Test
-    void aNodeThatJoinsAnewBeginsAnewAndOneThatIsClearIsNotTakenOver() {
+    void aRejoinRestartsTheProofAndAClearNodeIsNotTakenOver() {
         fencing(10);
         answers(10, 10.5);
         assertThat(seen(11, FencingState.CLEAR, 3, VOTERS).takeovers()).isEmpty();
@@ -132,7 +132,7 @@ class EvidenceCollectorTest {
     }
 
     @Test
-    void withOtherVotersTheCountBeginsAnew() {
+    void withOtherVotersTheCountBeginsAgain() {
         fencing(10);
         answers(10, 10.5);
         ClusterView other = seen(11, FencingState.FENCING, 2, voters(4));
@@ -177,7 +177,7 @@ class EvidenceCollectorTest {
     }
 
     @Test
-    void aCommandThatWasTakenIsNotYetOffAndADeviceThatDoesNotAnswerProvesNothing() {
+    void neitherAnAcknowledgedCommandNorASilentDeviceIsProof() {
         fencing(10);
         takeovers.offSent(DEAD, second(10.1));
         ClusterView view = fencing(11);
@@ -229,7 +229,7 @@ class EvidenceCollectorTest {
     }
 
     @Test
-    void whatAProcessHasOnDiskIsAskedAnewOnceItHasJoinedAnew() {
+    void aVoterIsAskedAgainAfterItRejoins() {
         takeovers.announced(DEAD, VOTERS, 3);
         takeovers.revoked(DEAD, ONE, 1, second(1), second(1), PROMISED);
         assertThat(seen(2, FencingState.CLEAR, 2, VOTERS).findings().isRevoked(DEAD, ONE, 1))

@@ -92,7 +92,7 @@ class FailoverDuringMigrationTest extends FailoverFixture {
     }
 
     @Test
-    void aVmThatIsStartedAnewLeavesNoCopyThatMayGoOn() {
+    void aRestartedVmLeavesNoCopyThatCouldResume() {
         VmRecord failed = noted(VmRecord.added(Specs.of("vm1", 1), DesiredState.RUNNING)
                 .assignedTo(HV1)
                 .claimedBy(HV1, 1)

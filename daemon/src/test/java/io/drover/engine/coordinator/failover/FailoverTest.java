@@ -53,7 +53,7 @@ class FailoverTest extends FailoverFixture {
     }
 
     @Test
-    void aHostThatDiedWithTheCoordinatorIsFoundByWhatTheVotersSayAndNotAfterAnotherLease() {
+    void theVotersRevealAHostThatDiedWithTheCoordinatorAtOnce() {
         ClusterModel cluster = ClusterModel.of(3).running("vm1", "hv3", 4).ticks(3);
         cluster.host("hv3").powerOff();
         // As long as it takes to notice that the coordinator has gone: its promises have ended.
@@ -108,7 +108,7 @@ class FailoverTest extends FailoverFixture {
     }
 
     @Test
-    void whatIsWrongWithARegistrationThatIsLeftElsewhereIsToldWithTheVm() {
+    void aRegistrationLeftElsewhereIsReportedWithItsVm() {
         ClusterModel cluster = ClusterModel.of(2).running("vm1", "hv1", 4).ticks(2);
         assertThat(VmStates.of(cluster.vm("vm1"), cluster.view()).message()).isEmpty();
         cluster.host("hv2").guest("vm1", GuestState.OFF, 4).complains("vm1", "it is stale");
@@ -160,7 +160,7 @@ class FailoverTest extends FailoverFixture {
     }
 
     @Test
-    void whatIsNotWantedToRunIsOffAndNoAutoStartWaitsForAnOperator() {
+    void stoppedVmsStayOffAndNoAutoStartWaitsForAnOperator() {
         ClusterModel cluster = ClusterModel.of(3)
                 .running("vm1", "hv3", 4)
                 .running(Specs.priority(Specs.of("vm2", 4), Priority.NO_AUTO_START), "hv3")
@@ -315,7 +315,7 @@ class FailoverTest extends FailoverFixture {
     }
 
     @Test
-    void whoLeftOwnsNothingAnyMoreUnlessItsVmsAreToWaitForIt() {
+    void aNodeThatLeftOwnsNothingUnlessItsVmsWaitForIt() {
         ClusterModel cluster = ClusterModel.of(3).running("vm1", "hv3", 4).ticks(1);
         cluster.host("hv3").powerOff();
         cluster.put(cluster.node("hv3").withFencing(FencingState.LEFT, ""));

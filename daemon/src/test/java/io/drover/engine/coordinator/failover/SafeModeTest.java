@@ -38,7 +38,7 @@ class SafeModeTest {
     }
 
     @Test
-    void newRecordsWhoseEpochHasOutgrownWhatIsRememberedDisarmTheClusterOnce() {
+    void newRecordsWithAHigherEpochStillDisarmTheClusterOnce() {
         ClusterModel cluster = ClusterModel.of(2).ticks(1);
         cluster.host("hv2").remembersOtherRecords();
         cluster.ticks(2);

@@ -33,7 +33,7 @@ class UnmanagedGuestNotesTest {
         cluster.hear();
         Round draft = new Round(cluster.view());
         UnmanagedGuestNotes.advance(draft);
-        return draft.node(HV3).orElseThrow().strangers().vms();
+        return draft.node(HV3).orElseThrow().unmanaged().vms();
     }
 
     @Test
@@ -48,13 +48,13 @@ class UnmanagedGuestNotesTest {
     }
 
     @Test
-    void whatIsOffByItsRecordIsNobodysUnlessTheHostItselfHasJustStoppedIt() {
+    void aGuestOfAStoppedVmIsUnmanagedUnlessItsHostJustStoppedIt() {
         assertThat(noted(off.stopped(HV1))).containsExactly(VM);
         assertThat(noted(off.stopped(HV3))).isEmpty();
     }
 
     @Test
-    void whatAHostMayStillStartAfterItWasTakenOutIsNobodys() {
+    void aRemovedVmThatItsHostMayStillStartIsUnmanaged() {
         cluster.host("hv3").mayStart("vm2", true);
         assertThat(noted()).containsExactly(VM, new VmId("vm2"));
 

@@ -19,7 +19,7 @@ class VoterAnswersTest {
 
     /** The coordinator was told by the process before what it had on its disk, and its incarnation is the same. */
     @Test
-    void voterThatReportsNothingOnItsDiskIsNotReliedUponByWhatItSaidBefore() {
+    void aVoterWithAnEmptyDiskLosesItsEarlierAnswers() {
         assertThat(cluster.view().findings().votersOnDisk()).containsKey(VOTER);
         FakeLease lease = cluster.host(VOTER).lease();
         lease.loseDisk();

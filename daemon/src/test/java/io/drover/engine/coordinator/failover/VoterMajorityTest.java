@@ -101,7 +101,7 @@ class VoterMajorityTest {
 
     /** The living one makes the majority meanwhile. */
     @Test
-    void ofTwoThatAreNotWantedAnyMoreTheDeadOneLeavesFirst() {
+    void theDeadOneOfTwoUnwantedVotersIsRemovedFirst() {
         cluster.ticks(20);
         assertThat(cluster.voters().members()).hasSize(4);
         for (String node : List.of("hv2", "hv3")) {

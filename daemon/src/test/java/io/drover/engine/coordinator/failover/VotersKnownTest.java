@@ -84,7 +84,7 @@ class VotersKnownTest {
     }
 
     @Test
-    void addedVoterAndAllButAMinorityOfTheOldOnesHaveToHaveTheSetOnTheirDisks() {
+    void aNewSetCountsOnceItIsOnTheDisksOfTheNewVoterAndEnoughOldOnes() {
         VoterSet four = THREE.with(D);
         assertThat(isKnown(four)).isFalse();
         takeovers.announced(D, four, NEXT);
@@ -108,7 +108,7 @@ class VotersKnownTest {
 
     /** Nobody could be proved gone before it returns, and it may be the one that is to be. */
     @Test
-    void addedVoterThatIsGoneNeedNotKnowTheSetIfWhoIsGoneFindsNoMajorityWithIt() {
+    void aDeadNewVoterIsNotWaitedForIfItCannotHelpAFencedNode() {
         List.of(A, B, C).forEach(voter -> takeovers.announced(voter, THREE.with(D), NEXT));
         assertThat(isKnown(THREE.with(D))).isTrue();
 
@@ -193,7 +193,7 @@ class VotersKnownTest {
 
     /** A disk that is lost between the two would know the set, and not what must stay revoked. */
     @Test
-    void whoIsToldOfASetIsToldWithItWhoIsGone() {
+    void aNewSetIsSentTogetherWithTheRevocations() {
         NodeRecord gone = nodes.get(C).record().withFencing(FencingState.FENCED, "an operator says so");
         put(gone);
         assertThat(FencingDuties.of(view(THREE.with(D))))
@@ -202,7 +202,7 @@ class VotersKnownTest {
     }
 
     @Test
-    void aSilentVoterGoesBeforeOneThatLeavesInOrder() {
+    void aSilentVoterIsRemovedBeforeOneThatLeavesCleanly() {
         put(nodes.get(B).record().stopping(ClusterModel.START.plusSeconds(30)));
         confirm(THREE, A, B);
         assertThat(next(THREE)).contains(new TreeSet<>(List.of(A, B)));
@@ -211,7 +211,7 @@ class VotersKnownTest {
     }
 
     @Test
-    void ofTooManyVotersADeadOneGoes() {
+    void aDeadVoterIsRemovedWhenThereAreTooMany() {
         NodeId[] six = {A, B, C, D, new NodeId("e"), new NodeId("f")};
         List.of(six).forEach(node -> put(NodeRecord.unseen(node, true).joined()));
         put(nodes.get(C).record().withFencing(FencingState.FENCED, "it has no power"));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** How the set of voters forms and changes. */
 class VotersTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static Set<String> members(ClusterModel cluster) {
         Set<String> names = new TreeSet<>();
@@ -52,7 +52,7 @@ class VotersTest {
     @Test
     void atMostFiveVote() {
         ClusterModel cluster = ClusterModel.unfounded(7);
-        cluster.until(() -> isSettled(cluster, "hv1", "hv2", "hv3", "hv4", "hv5"), PATIENCE);
+        cluster.until(() -> isSettled(cluster, "hv1", "hv2", "hv3", "hv4", "hv5"), TIMEOUT);
         cluster.ticks(20);
         assertThat(members(cluster)).hasSize(5);
     }
@@ -62,7 +62,7 @@ class VotersTest {
         ClusterModel cluster = ClusterModel.unfounded(2);
         cluster.host("hv3", 1);
         cluster.put(NodeRecord.unseenWitness(new NodeId("hv3")).joined());
-        cluster.until(() -> isSettled(cluster, "hv1", "hv2", "hv3"), PATIENCE);
+        cluster.until(() -> isSettled(cluster, "hv1", "hv2", "hv3"), TIMEOUT);
         ClusterView view = cluster.view();
         assertThat(NodeStates.closed(view.nodes().get(new NodeId("hv3")), view)).contains("is a witness");
     }
@@ -73,7 +73,7 @@ class VotersTest {
 
     /** So the last of several nodes that are shut down one after the other goes on by itself. */
     @Test
-    void whoIsAboutToLeaveGivesItsVoteUpIfTheOthersWouldBeNoMajority() {
+    void aLeavingNodeGivesUpItsVoteIfTheOthersWouldLackAMajority() {
         ClusterModel cluster = ClusterModel.of(3).ticks(1);
         isStopped(cluster, "hv1");
         cluster.ticks(10);
@@ -82,7 +82,7 @@ class VotersTest {
         cluster.host("hv1").powerOff();
         isStopped(cluster, "hv2");
 
-        cluster.until(() -> isSettled(cluster, "hv3"), PATIENCE);
+        cluster.until(() -> isSettled(cluster, "hv3"), TIMEOUT);
         assertThat(cluster.told()).contains("voters hv2 no longer votes, it is about to leave: hv3");
     }
 
@@ -103,27 +103,27 @@ class VotersTest {
         cluster.host("hv4", 16).ticks(6);
         assertThat(members(cluster)).doesNotContain("hv4");
         cluster.host("hv2").powerOff();
-        cluster.until(() -> isSettled(cluster, "hv1", "hv3", "hv4"), PATIENCE);
+        cluster.until(() -> isSettled(cluster, "hv1", "hv3", "hv4"), TIMEOUT);
         assertThat(cluster.told())
                 .anyMatch(text ->
                         text.equals("voters hv2 no longer votes, it is down; hv4 votes in its place: hv1, hv3"));
         cluster.host("hv2").powerOn();
-        cluster.until(() -> isSettled(cluster, "hv1", "hv2", "hv3"), PATIENCE);
+        cluster.until(() -> isSettled(cluster, "hv1", "hv2", "hv3"), TIMEOUT);
     }
 
     @Test
-    void aNodeThatDiesAsItBecomesAVoterIsProvedGoneAndGivesItsPlaceToAnother() {
+    void aNodeThatDiesWhileBecomingAVoterIsFencedAndReplaced() {
         ClusterModel cluster = ClusterModel.of(3).ticks(1);
         cluster.host("hv4", 16);
         cluster.host("hv5", 16).ticks(6);
         cluster.host("hv2").powerOff();
-        cluster.until(() -> members(cluster).contains("hv4"), PATIENCE);
+        cluster.until(() -> members(cluster).contains("hv4"), TIMEOUT);
         assertThat(cluster.voters().known()).isFalse();
 
         cluster.host("hv4").powerOff();
 
-        cluster.until(() -> cluster.node("hv4").fencing() == FencingState.FENCED, PATIENCE);
-        cluster.until(() -> isSettled(cluster, "hv1", "hv3", "hv5"), PATIENCE);
+        cluster.until(() -> cluster.node("hv4").fencing() == FencingState.FENCED, TIMEOUT);
+        cluster.until(() -> isSettled(cluster, "hv1", "hv3", "hv5"), TIMEOUT);
     }
 
     @Test
@@ -135,13 +135,13 @@ class VotersTest {
     }
 
     @Test
-    void ofFourTheDeadOneIsDroppedSoThatTheNextLossIsSurvived() {
+    void theDeadOneOfFourVotersIsRemovedSoThatTheNextLossIsSurvived() {
         ClusterModel cluster = ClusterModel.of(4)
                 .running("vm1", "hv3", 4)
                 .running("vm2", "hv4", 4)
                 .ticks(1);
         cluster.host("hv4").powerOff();
-        cluster.until(() -> isSettled(cluster, "hv1", "hv2", "hv3"), PATIENCE);
+        cluster.until(() -> isSettled(cluster, "hv1", "hv2", "hv3"), TIMEOUT);
         cluster.ticks(6);
         cluster.host("hv3").powerOff();
         cluster.ticks(20);
@@ -155,9 +155,9 @@ class VotersTest {
         long before = cluster.voters().version();
         cluster.host("hv2").lease().loseDisk();
         cluster.host("hv2").restartAgent();
-        cluster.until(() -> members(cluster).size() == 2, PATIENCE);
+        cluster.until(() -> members(cluster).size() == 2, TIMEOUT);
         assertThat(cluster.told()).contains("voters hv2 no longer votes, it has lost its saved voter state: hv1, hv3");
-        cluster.until(() -> isSettled(cluster, "hv1", "hv2", "hv3"), PATIENCE);
+        cluster.until(() -> isSettled(cluster, "hv1", "hv2", "hv3"), TIMEOUT);
         assertThat(cluster.voters().version()).isEqualTo(before + 2);
         assertThat(cluster.host("hv2").lease().votersVersion()).isEqualTo(before + 2);
     }
@@ -169,11 +169,11 @@ class VotersTest {
         cluster.host("hv5", 16).ticks(1);
         cluster.ask(Requests.addVoter("hv4"));
         cluster.ask(Requests.addVoter("hv5"));
-        cluster.until(() -> cluster.voters().version() == 4 && cluster.voters().known(), PATIENCE);
+        cluster.until(() -> cluster.voters().version() == 4 && cluster.voters().known(), TIMEOUT);
         cluster.ticks(3);
         cluster.newCoordinator().ticks(4);
         assertThat(cluster.voters().version()).isEqualTo(4);
-        cluster.until(() -> isSettled(cluster, "hv1", "hv2", "hv3", "hv4", "hv5"), PATIENCE);
+        cluster.until(() -> isSettled(cluster, "hv1", "hv2", "hv3", "hv4", "hv5"), TIMEOUT);
     }
 
     @Test
@@ -191,25 +191,25 @@ class VotersTest {
     }
 
     @Test
-    void whatIsRevokedIsRevokedByNewVotersBeforeTheyVote() {
+    void newVotersLearnTheRevocationsBeforeTheyVote() {
         ClusterModel cluster = ClusterModel.of(3).ticks(1);
         cluster.host("hv4", 16).ticks(4);
         cluster.host("hv3").powerOff();
-        cluster.until(() -> isSettled(cluster, "hv1", "hv2", "hv4"), PATIENCE);
+        cluster.until(() -> isSettled(cluster, "hv1", "hv2", "hv4"), TIMEOUT);
         assertThat(cluster.host("hv4").lease().isRevoked(new NodeId("hv3"), 1)).isTrue();
     }
 
     /** Otherwise the one that is left would never be granted a lease again. */
     @Test
-    void ofTwoVotersTheOneThatIsLeftGetsAnotherWhichHasRevokedWhoIsGoneBeforeItIsAdded() {
+    void aSoleRemainingVoterGetsAPartnerThatKnowsTheRevocations() {
         ClusterModel cluster = ClusterModel.of(2).ticks(6);
         cluster.host("hv2").powerOff();
         cluster.put(cluster.node("hv2").withFencing(FencingState.FENCED, "an operator says so"));
         cluster.host("hv3", 16);
         cluster.put(cluster.node("hv3").withVoter(true));
-        cluster.until(() -> members(cluster).contains("hv3"), PATIENCE);
+        cluster.until(() -> members(cluster).contains("hv3"), TIMEOUT);
         assertThat(cluster.host("hv3").lease().isRevoked(new NodeId("hv2"), 1)).isTrue();
-        cluster.until(() -> cluster.host("hv1").lease().state() == LeaseState.HELD, PATIENCE);
+        cluster.until(() -> cluster.host("hv1").lease().state() == LeaseState.HELD, TIMEOUT);
     }
 
     /** By whatever it is proved that the node is gone: this set and the one after the next need not share a voter. */
@@ -220,6 +220,6 @@ class VotersTest {
         cluster.host("hv3").powerOff();
         cluster.put(cluster.node("hv3").withFencing(FencingState.FENCED, "an operator says so"));
         assertThat(Voters.next(cluster.view())).isEmpty();
-        cluster.until(() -> isSettled(cluster, "hv1", "hv2", "hv4"), PATIENCE);
+        cluster.until(() -> isSettled(cluster, "hv1", "hv2", "hv4"), TIMEOUT);
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** What operators may ask about nodes that are dead, or are to be, and about who belongs and votes. */
 class FencingRequestsTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static FencingState fencing(ClusterModel cluster, String host) {
         return cluster.node(host).fencing();
@@ -30,11 +30,11 @@ class FencingRequestsTest {
         assertThat(cluster.told()).contains("hv3 is being fenced: asked for by admin: maintenance");
         cluster.round();
         assertThat(cluster.shot()).containsExactly(new NodeId("hv3"));
-        cluster.until(() -> !cluster.nodeOf("vm1").equals("hv3"), PATIENCE);
+        cluster.until(() -> !cluster.nodeOf("vm1").equals("hv3"), TIMEOUT);
     }
 
     @Test
-    void aNodeThatReportsAndHasNoDeviceWouldOnlyJoinAnew() {
+    void aNodeThatReportsAndHasNoDeviceWouldOnlyRejoin() {
         ClusterModel cluster = ClusterModel.of(3).ticks(2);
         Problem problem = cluster.refused(Requests.fence("hv3"));
         assertThat(problem.kind()).isEqualTo(ProblemKind.REFUSED);
@@ -48,7 +48,7 @@ class FencingRequestsTest {
         cluster.host("hv3").inContact(false);
         cluster.ticks(10);
         cluster.ask(Requests.fence("hv3"));
-        cluster.until(() -> fencing(cluster, "hv3") == FencingState.FENCED, PATIENCE);
+        cluster.until(() -> fencing(cluster, "hv3") == FencingState.FENCED, TIMEOUT);
         assertThat(cluster.host("hv3").isExecutingAnything()).isFalse();
         assertThat(cluster.refused(Requests.fence("hv3")).why()).startsWith("it is fenced: ");
     }
@@ -80,7 +80,7 @@ class FencingRequestsTest {
     }
 
     @Test
-    void whoConfirmsIsOnRecordAndTheVmsFailOverAtOnce() {
+    void aConfirmedDeathNamesTheOperatorAndFailsOverAtOnce() {
         ClusterModel cluster = ClusterModel.of(3).running("vm1", "hv3", 4).ticks(2);
         cluster.host("hv3").powerOff();
         cluster.ticks(4);
@@ -107,7 +107,7 @@ class FencingRequestsTest {
     }
 
     @Test
-    void anIncarnationThatHasJustJoinedIsNotDeadHoweverMuchSomebodyInsists() {
+    void aNodeThatHasJustJoinedCannotBeConfirmedDead() {
         ClusterModel cluster = ClusterModel.of(3).ticks(2);
         cluster.host("hv3").powerOff();
         cluster.ticks(15);
@@ -122,14 +122,14 @@ class FencingRequestsTest {
                 .ticks(2);
         assertThat(cluster.refused(Requests.removeNode("hv4")).why()).isEqualTo("it is not down");
         cluster.host("hv4").powerOff();
-        cluster.until(() -> fencing(cluster, "hv4") == FencingState.FENCED, PATIENCE);
+        cluster.until(() -> fencing(cluster, "hv4") == FencingState.FENCED, TIMEOUT);
         assertThat(cluster.refused(Requests.removeNode("hv4")).why()).isEqualTo("it still owns 1 VMs: [vm1]");
         cluster.ticks(3);
         // Of four voters the dead one has been dropped by then, or is about to be.
         cluster.until(
                 () -> !cluster.voters().members().contains(new NodeId("hv4"))
                         && cluster.voters().known(),
-                PATIENCE);
+                TIMEOUT);
         cluster.ask(Requests.removeNode("hv4"));
         assertThat(cluster.nodes()).doesNotContainKey(new NodeId("hv4"));
         assertThat(cluster.refused(Requests.removeNode("hv9")).kind()).isEqualTo(ProblemKind.USAGE);
@@ -139,11 +139,11 @@ class FencingRequestsTest {
     void aVoterIsRemovedOnlyIfTheRestHasAMajority() {
         ClusterModel cluster = ClusterModel.of(3).ticks(2);
         cluster.host("hv3").powerOff();
-        cluster.until(() -> fencing(cluster, "hv3") == FencingState.FENCED, PATIENCE);
+        cluster.until(() -> fencing(cluster, "hv3") == FencingState.FENCED, TIMEOUT);
         assertThat(cluster.refused(Requests.removeVoter("hv2", false)).why())
                 .isEqualTo("quorum would be lost: of 2 voters left (hv1, hv3) 1 answer, 2 are needed");
         cluster.ask(Requests.removeVoter("hv3", false));
-        cluster.until(() -> cluster.voters().members().size() == 2, PATIENCE);
+        cluster.until(() -> cluster.voters().members().size() == 2, TIMEOUT);
         assertThat(cluster.refused(Requests.removeVoter("hv3", false)).why()).isEqualTo("it is not a voter");
         cluster.ask(Requests.removeNode("hv3"));
         assertThat(cluster.nodes()).doesNotContainKey(new NodeId("hv3"));

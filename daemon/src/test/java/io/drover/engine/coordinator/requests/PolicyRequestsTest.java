@@ -102,14 +102,14 @@ class PolicyRequestsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "priority       | urgent    | priority: 'urgent' (expected: high, medium, low, no-auto-start)",
-                "failback       | later     | failback: 'later' (expected: immediate, policy, none)",
-                "maxRestarts    | -1        | maxRestarts: '-1' (expected: a number from 0 to 999999)",
-                "maxRelocates   | many      | maxRelocates: 'many' (expected: a number from 0 to 999999)",
-                "liveMigratable | perhaps   | liveMigratable: 'perhaps' (expected: true or false)",
-                "possibleOwners | hv1,hv1   | possibleOwners: 'hv1,hv1' (expected: each node once)",
-                "preferredOwners| hv 1      | node name: 'hv 1' (expected: 1 to 63 letters, digits, '.', '_' or '-', the first a letter or digit)",
-                "memory         | 4096      | memory of VM 'vm1': 4096 bytes (expected: at least 1 MiB)",
+                "priority       | urgent    | priority: 'urgent' is unknown (expected: high, medium, low or no-auto-start)",
+                "failback       | later     | failback: 'later' is unknown (expected: immediate, policy or none)",
+                "maxRestarts    | -1        | maxRestarts: '-1' is not a whole number of up to nine digits (expected: at least 0)",
+                "maxRelocates   | many      | maxRelocates: 'many' is not a whole number of up to nine digits (expected: at least 0)",
+                "liveMigratable | perhaps   | liveMigratable: 'perhaps' is neither true nor false (expected: true or false)",
+                "possibleOwners | hv1,hv1   | possibleOwners: 'hv1,hv1' names a node twice (expected: nodes, separated by commas)",
+                "preferredOwners| hv 1      | preferredOwners: node name: 'hv 1' (expected: 1 to 63 letters, digits, '.', '_' or '-', the first a letter or digit)",
+                "memory         | 4096      | memory: '4096' is out of range (expected: at least 1MiB)",
                 "memroy         | 4GiB      | setting 'memroy': unknown, did you mean 'memory'? (expected: one of cpus, failback, liveMigratable, maxRelocates, maxRestarts, memory, possibleOwners, preferredOwners, priority, readyAfter, restartAfterShutdown, startAfter)",
             })
     void aSettingThatMakesNoSenseIsNamedAndChangesNothing(String name, String value, String why) {

@@ -29,7 +29,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class QuorumForcingTest extends FailoverFixture {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private static Request force(String reason, boolean isDry, String... formerServers) {
         return new Request.ForceQuorum(
@@ -52,7 +52,7 @@ class QuorumForcingTest extends FailoverFixture {
         ClusterModel cluster = withoutMajority(30);
 
         cluster.ask(force());
-        cluster.until(() -> cluster.host("hv1").isExecuting(new VmId("vm2")), PATIENCE);
+        cluster.until(() -> cluster.host("hv1").isExecuting(new VmId("vm2")), TIMEOUT);
 
         assertThat(cluster.voters().members()).containsExactly(HV1);
         assertThat(cluster.voters().era()).isEqualTo(1);
@@ -61,7 +61,7 @@ class QuorumForcingTest extends FailoverFixture {
                 .anyMatch(problem -> problem.startsWith("the quorum is forced by admin: fire"));
 
         cluster.host("hv2").powerOn();
-        cluster.until(() -> cluster.settings().forcedQuorum().isEmpty(), PATIENCE);
+        cluster.until(() -> cluster.settings().forcedQuorum().isEmpty(), TIMEOUT);
         assertThat(cluster.told()).contains("quorum is no longer forced: a majority is back");
     }
 
@@ -77,7 +77,7 @@ class QuorumForcingTest extends FailoverFixture {
         assertThat(cluster.node("hv4").fencing()).isNotEqualTo(FencingState.FENCED);
 
         cluster.host("hv4").cut(false);
-        cluster.until(() -> cluster.voters().known(), PATIENCE);
+        cluster.until(() -> cluster.voters().known(), TIMEOUT);
     }
 
     @Test
@@ -192,7 +192,7 @@ class QuorumForcingTest extends FailoverFixture {
     }
 
     @Test
-    void itWaitsForAnAgentThatWasStoppedInOrder() {
+    void itWaitsForAnAgentThatStoppedCleanly() {
         ClusterModel cluster = withoutMajority(30);
         cluster.put(cluster.node("hv2").stopping(cluster.now().plusSeconds(30)));
 

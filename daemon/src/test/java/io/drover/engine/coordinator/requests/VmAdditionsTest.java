@@ -61,7 +61,7 @@ class VmAdditionsTest {
     // ---- a host that does not know yet that the VM was taken out
 
     @Test
-    void whatItsFormerHostMayStillStartIsNotGivenToAnother() {
+    void aVmThatItsFormerHostMayStillStartIsNotAssignedElsewhere() {
         ClusterModel cluster = takenOut();
         cluster.host("hv3").guest("vm1", GuestState.OFF, 4).mayStart("vm1", true);
         cluster.hear();
@@ -78,7 +78,7 @@ class VmAdditionsTest {
 
     @ParameterizedTest
     @EnumSource(DesiredState.class)
-    void whatRanOnAHostThatWasCutOffIsRefusedAndTheHostIsNamed(DesiredState desired) {
+    void aVmThatRanOnAnIsolatedHostIsRefusedAndTheHostIsNamed(DesiredState desired) {
         Problem problem = cutOff(takenOut()).refused(add("vm1", desired));
 
         assertThat(problem.kind()).isEqualTo(ProblemKind.REFUSED);
@@ -95,7 +95,7 @@ class VmAdditionsTest {
     }
 
     @Test
-    void whatWasTakenOutAMomentBeforeItsHostWasCutOffIsRefusedAsWell() {
+    void aVmRemovedJustBeforeItsHostWasIsolatedIsRefusedToo() {
         ClusterModel cluster = ClusterModel.of(4).running("vm1", "hv3", 4).ticks(2);
         cluster.ask(Requests.remove("vm1"));
 
@@ -130,7 +130,7 @@ class VmAdditionsTest {
         assertThat(FencingDuties.of(cluster.view())).contains(ask);
 
         cluster.put(cluster.node("hv3")
-                .withStrangers(cluster.node("hv3").strangers().without(VM)));
+                .withUnmanaged(cluster.node("hv3").unmanaged().without(VM)));
         assertThat(FencingDuties.of(cluster.view())).doesNotContain(ask);
     }
 
@@ -150,12 +150,12 @@ class VmAdditionsTest {
     }
 
     @Test
-    void whoeverHasMadeSureThatNoHostRunsItIsOnRecordWithTheReason() {
+    void aConfirmationThatAVmIsOffIsRecordedWithItsReason() {
         ClusterModel cluster = cutOff(takenOut());
 
         assertThat(cluster.refused(confirmed(" ")).kind()).isEqualTo(ProblemKind.USAGE);
         assertThat(cluster.ask(confirmed("hv3 was scrapped"))).isInstanceOf(Verdict.Accepted.class);
-        assertThat(cluster.node("hv3").strangers().vms())
+        assertThat(cluster.node("hv3").unmanaged().vms())
                 .as("it keeps nobody from adding it once more")
                 .doesNotContain(VM);
         cluster.ticks(2);
@@ -166,7 +166,7 @@ class VmAdditionsTest {
     }
 
     @Test
-    void aHostThatHasJoinedAnewMayRunAnythingUntilItHasSaidWhat() {
+    void aRejoinedHostMayRunAnythingUntilItHasReported() {
         ClusterModel cluster = takenOut();
         cluster.host("hv3").cut(true);
         cluster.joinAgain(HV3);
@@ -184,11 +184,11 @@ class VmAdditionsTest {
 
     /** It was added there a moment before, and the note on its host's record is older than that. */
     @Test
-    void whatAHostRanByItsRecordStartsElsewhereOnceTheHostIsGone() {
+    void anUnmanagedGuestStartsElsewhereOnceItsHostIsFenced() {
         ClusterModel cluster = ClusterModel.of(4).running("vm1", "hv3", 4).ticks(2);
         cluster.host("hv3").powerOff();
         NodeRecord gone = cluster.node("hv3").withFencing(FencingState.FENCED, "its last promise has ended");
-        cluster.put(gone.withStrangers(gone.strangers().with(VM)));
+        cluster.put(gone.withUnmanaged(gone.unmanaged().with(VM)));
         cluster.round();
 
         assertThat(cluster.vm("vm1").phase()).isInstanceOf(Phase.Assigned.class);
@@ -197,7 +197,7 @@ class VmAdditionsTest {
     // ---- a host that is about to run it
 
     @Test
-    void whatAHostHoldsPausedIsNotStartedElsewhereForItMayGoOn() {
+    void aPausedGuestIsNotStartedElsewhereBecauseItMayResume() {
         ClusterModel cluster = takenOut();
         cluster.host("hv3").guest("vm1", GuestState.PAUSED, 4);
         cluster.hear();
@@ -210,7 +210,7 @@ class VmAdditionsTest {
     }
 
     @Test
-    void whatItsHostMayBeStartingIsNotTakenOutForItCouldBeStartedTwice() {
+    void aVmThatMayBeStartingIsNotRemoved() {
         ClusterModel cluster = ClusterModel.of(4).running("vm1", "hv3", 4).ticks(2);
         cluster.host("hv3").forget("vm1");
         cluster.hear();
@@ -228,7 +228,7 @@ class VmAdditionsTest {
 
     /** Nobody would let it go on afterwards. */
     @Test
-    void whatIsPausedForTheEndOfALeaseIsNotTakenOutAndWhatAPersonHasPausedIs() {
+    void aVmPausedByHandIsRemovedButNotOnePausedForALease() {
         ClusterModel cluster = ClusterModel.of(4).running("vm1", "hv3", 4).ticks(2);
         cluster.host("hv3").guest("vm1", GuestState.PAUSED, 4).lease().restart(1);
         cluster.hear();
@@ -248,12 +248,12 @@ class VmAdditionsTest {
         assertThat(AwaitedReports.isAwaited(cluster.view(), Requests.remove("vm1")))
                 .isTrue();
         assertThat(cluster.ask(Requests.remove("vm1"))).isInstanceOf(Verdict.Accepted.class);
-        assertThat(cluster.node("hv3").strangers().vms()).contains(VM);
+        assertThat(cluster.node("hv3").unmanaged().vms()).contains(VM);
     }
 
     /** A paused one goes on from its memory as soon as somebody lets it. */
     @Test
-    void whatWasPausedOnAHostThatWasCutOffIsRefusedAndWhatWasOffThereIsNot() {
+    void anIsolatedHostsPausedGuestIsRefusedButNotItsStoppedOne() {
         ClusterModel cluster = ClusterModel.of(4);
         cluster.host("hv3").guest("vm1", GuestState.PAUSED, 4).guest("vm2", GuestState.OFF, 0);
         cutOff(cluster.ticks(2));
@@ -265,7 +265,7 @@ class VmAdditionsTest {
     // ---- a host that runs it
 
     @Test
-    void whatRunsOnAHostThatIsBeingFencedIsRefusedThoughTheHostAnswers() {
+    void aGuestOnAHostThatIsBeingFencedIsRefused() {
         ClusterModel cluster = takenOut();
         cluster.host("hv3").listed("vm1", true);
         cluster.hear();
@@ -277,7 +277,7 @@ class VmAdditionsTest {
     }
 
     @Test
-    void whatRunsOutsideOfTheLeaseIsAddedOnceItsHostSaysThatItsLeaseHoldsIt() {
+    void aRunningGuestIsAddedOnceItsHostsLeaseCoversIt() {
         ClusterModel cluster = takenOut();
         cluster.hear();
         Request.AddVm request = add("vm1", DesiredState.RUNNING);
@@ -307,11 +307,11 @@ class VmAdditionsTest {
     }
 
     @Test
-    void nodeThatMayRunUnclusteredGuestsIsRemovedOnlyByForce() {
+    void nodeThatMayRunUnmanagedGuestsIsRemovedOnlyByForce() {
         ClusterModel cluster = cutOff(takenOut());
         cluster.until(() -> !cluster.voters().members().contains(HV3), Duration.ofMinutes(2));
 
-        assertThat(cluster.refused(Requests.removeNode("hv3")).why()).contains("unclustered guests", "vm1");
+        assertThat(cluster.refused(Requests.removeNode("hv3")).why()).contains("unmanaged guests", "vm1");
 
         cluster.ask(new Request.RemoveNode(Requests.ADMIN, HV3, true));
         assertThat(cluster.nodes()).doesNotContainKey(HV3);

@@ -236,7 +236,7 @@ class VmRequestsTest {
         Problem again = cluster.refused(Requests.migrate("vm1"));
         assertThat(again.kind()).isEqualTo(ProblemKind.REFUSED);
         assertThat(again.what()).isEqualTo("VM 'vm1' is not migrated");
-        assertThat(again.why()).isEqualTo("it is on its way already");
+        assertThat(again.why()).isEqualTo("it is already moving");
         assertThat(again.remedies()).containsExactly("drover vm show vm1");
     }
 

@@ -7,11 +7,10 @@ import io.drover.engine.coordinator.MoveScript;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.model.ClusterSettings;
+import io.drover.model.ClusterSettingsBuilder;
 import io.drover.model.DrainStatus;
 import io.drover.model.FailbackMode;
-import io.drover.model.FailoverPolicy;
 import io.drover.model.GuestState;
-import io.drover.model.LeaseTerms;
 import io.drover.model.MoveKind;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
@@ -29,7 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Names, pruning, patience, and writes that are lost one by one. */
+/** Names, pruning, timeout, and writes that are lost one by one. */
 class HousekeepingTest {
     private static Operation finished(String id, Instant at) {
         return new Operation(
@@ -130,19 +129,10 @@ class HousekeepingTest {
         ClusterModel cluster = ClusterModel.of(2)
                 .running("vm1", "hv1", 4)
                 .moves((vm, source, target, attempt) -> MoveScript.End.HANGS)
-                .settings(new ClusterSettings(
-                        2,
-                        8,
-                        3,
-                        Duration.ofSeconds(1),
-                        Duration.ofSeconds(10),
-                        0,
-                        Duration.ofMillis(100),
-                        Duration.ofMinutes(30),
-                        Duration.ofMinutes(2),
-                        LeaseTerms.DEFAULTS,
-                        FailoverPolicy.DEFAULTS,
-                        List.of()));
+                .settings(ClusterSettingsBuilder.builder(ClusterSettings.DEFAULTS)
+                        .operationsKept(Duration.ofSeconds(10))
+                        .downtimeLimit(Duration.ofMillis(100))
+                        .build());
         OperationId move = cluster.begin(Requests.migrate("vm1"));
         cluster.ticks(60);
 
@@ -165,7 +155,7 @@ class HousekeepingTest {
     }
 
     @Test
-    void patienceBeginsAnewWithANewCoordinator() {
+    void aNewCoordinatorRestartsTheIdleLimit() {
         ClusterModel cluster = ClusterModel.of(2).running("vm1", "hv1", 60).running("vm2", "hv2", 60);
         OperationId drain = cluster.begin(Requests.drain("hv1"));
         cluster.ticks(14).newCoordinator().ticks(14);

@@ -87,7 +87,7 @@ class AffinityInMigrationsTest extends AffinityRulesFixture {
     }
 
     @Test
-    void anIllNodeIsEmptiedOfItsGroupsAsAWhole() {
+    void anUnhealthyNodesGroupsLeaveTogether() {
         ClusterModel cluster = with(ClusterModel.of(3), together("vm1", "vm2"))
                 .running("vm1", "hv1", 4)
                 .running("vm2", "hv1", 4);

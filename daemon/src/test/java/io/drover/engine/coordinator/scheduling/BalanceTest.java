@@ -31,7 +31,7 @@ class BalanceTest extends AffinityRulesFixture {
     }
 
     @Test
-    void dryRunIsWhatHappensEvenUnderANewCoordinatorAndNothingIsLeftAfterwards() {
+    void theDryRunMatchesTheDrainEvenUnderANewCoordinator() {
         ClusterModel cluster = crowded(3, 9);
         Plan plan = plan(cluster);
         assertThat(plan.moves()).hasSize(6);

@@ -7,10 +7,9 @@ import io.drover.engine.coordinator.MoveScript;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.model.ClusterSettings;
+import io.drover.model.ClusterSettingsBuilder;
 import io.drover.model.DrainStatus;
-import io.drover.model.FailoverPolicy;
 import io.drover.model.GuestState;
-import io.drover.model.LeaseTerms;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeMode;
 import io.drover.model.Operation;
@@ -28,20 +27,10 @@ import org.junit.jupiter.api.Test;
 /** How a drain goes on, and what it waits for. */
 class DrainTest {
     private static ClusterSettings slots(int perNode, int perCluster) {
-        ClusterSettings normal = ClusterSettings.DEFAULTS;
-        return new ClusterSettings(
-                perNode,
-                perCluster,
-                normal.attemptsPerStep(),
-                normal.retryDelay(),
-                normal.operationsKept(),
-                0,
-                normal.downtimeLimit(),
-                normal.migrationTimeout(),
-                normal.shutdownTimeout(),
-                LeaseTerms.DEFAULTS,
-                FailoverPolicy.DEFAULTS,
-                List.of());
+        return ClusterSettingsBuilder.builder(ClusterSettings.DEFAULTS)
+                .migrationsPerNode(perNode)
+                .migrationsPerCluster(perCluster)
+                .build();
     }
 
     private static ClusterModel threeWithFour() {
@@ -321,7 +310,7 @@ class DrainTest {
         Operation ended = cluster.end(cluster.begin(Requests.drainWithin("hv1", Duration.ofSeconds(20))));
 
         assertThat(ended.state()).isEqualTo(OperationState.FAILED);
-        assertThat(ended.message()).isEqualTo("0 of 1 moved; left: vm1 (the deadline passed while it was on its way)");
+        assertThat(ended.message()).isEqualTo("0 of 1 moved; left: vm1 (the deadline passed while it was moving)");
         assertThat(cluster.node("hv1").drainStatus()).isEqualTo(DrainStatus.FAILED);
     }
 
@@ -343,7 +332,7 @@ class DrainTest {
     }
 
     @Test
-    void aDrainWithoutDeadlineOutlivesPatienceWhileTheNodeIsOutOfContactAndEndsOnItsReturn() {
+    void aDrainWithoutADeadlineWaitsForASilentNodeToReturn() {
         ClusterModel cluster = threeWithFour().roundsOfMove(5);
         OperationId drain = cluster.begin(Requests.drain("hv1"));
         cluster.ticks(2);

@@ -90,7 +90,7 @@ class EvacuationTest {
     }
 
     @Test
-    void nobodyIsEmptiedBeforeANewCoordinatorHasHeardAllNodesOrWaitedForOneLease() {
+    void aNewCoordinatorEvacuatesNothingUntilItHasSettled() {
         ClusterModel cluster = cluster().newCoordinator();
         cluster.host("hv1").health(HealthLevel.CRITICAL);
         cluster.host("hv3").inContact(false);
@@ -133,7 +133,7 @@ class EvacuationTest {
     }
 
     @Test
-    void afterATryThatLeftSomethingItRestsAndGoesOnOnlyIfSomethingCouldMove() {
+    void anIncompleteEvacuationIsRepeatedOnlyIfAVmCouldMove() {
         ClusterModel cluster = cluster().running("full2", "hv2", 58).running("full3", "hv3", 62);
         cluster.host("hv1").health(HealthLevel.CRITICAL);
         cluster.tick();
@@ -191,12 +191,12 @@ class EvacuationTest {
     }
 
     @Test
-    void anIllNodeIsGivenNothingAndOneThatIsHealthyAgainIsOpen() {
+    void anUnhealthyNodeGetsNoVmsUntilItRecovers() {
         ClusterModel cluster = ClusterModel.of(2).running("vm1", "hv2", 4);
         cluster.host("hv1").health(HealthLevel.CRITICAL);
         cluster.tick();
         assertThat(cluster.refused(Requests.migrate("vm1")).why())
-                .isEqualTo("hv1: is ill: probe disk: disk is at 99 %");
+                .isEqualTo("hv1: is unhealthy: probe disk: disk is at 99 %");
 
         cluster.host("hv1").health(HealthLevel.HEALTHY);
         cluster.tick();

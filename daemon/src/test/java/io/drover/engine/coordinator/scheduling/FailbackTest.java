@@ -54,7 +54,7 @@ class FailbackTest {
     }
 
     @Test
-    void whoseOwnPolicySaysOtherwiseStaysOrReturns() {
+    void aVmsOwnFailbackOverridesTheClusters() {
         ClusterModel stays =
                 immediate(2).running(VM.withFailback(FailbackMode.NONE), "hv2").quiet();
         ClusterModel returns = ClusterModel.of(2)

@@ -10,10 +10,9 @@ import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.engine.coordinator.scheduling.operations.OverdueMoves;
 import io.drover.engine.coordinator.status.VmStates;
 import io.drover.model.ClusterSettings;
+import io.drover.model.ClusterSettingsBuilder;
 import io.drover.model.DrainStatus;
-import io.drover.model.FailoverPolicy;
 import io.drover.model.GuestState;
-import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
@@ -59,21 +58,11 @@ class FailedMovesTest {
 
     @Test
     void triesAreSpacedByABackOffThatDoubles() {
-        ClusterSettings normal = ClusterSettings.DEFAULTS;
         ClusterModel cluster = cluster(2, (vm, source, target, attempt) -> MoveScript.End.BUSY)
-                .settings(new ClusterSettings(
-                        2,
-                        8,
-                        4,
-                        Duration.ofSeconds(4),
-                        normal.operationsKept(),
-                        0,
-                        normal.downtimeLimit(),
-                        normal.migrationTimeout(),
-                        normal.shutdownTimeout(),
-                        LeaseTerms.DEFAULTS,
-                        FailoverPolicy.DEFAULTS,
-                        List.of()));
+                .settings(ClusterSettingsBuilder.builder(ClusterSettings.DEFAULTS)
+                        .attemptsPerStep(4)
+                        .retryDelay(Duration.ofSeconds(4))
+                        .build());
 
         cluster.end(cluster.begin(Requests.drain("hv1")));
 
@@ -133,7 +122,7 @@ class FailedMovesTest {
     }
 
     @Test
-    void aTargetThatRefusedForGoodIsNotAskedAgainWhileAnotherIsOnlyBusyWithOtherMoves() {
+    void aTargetThatRefusedIsNotAskedAgainWhileAnotherIsOnlyBusy() {
         ClusterModel cluster = ClusterModel.of(4).roundsOfMove(20);
         cluster.running("vm1", "hv1", 4)
                 .running(Specs.onlyOn(Specs.of("vm2", 4), "hv4", "hv3"), "hv4")
@@ -164,7 +153,7 @@ class FailedMovesTest {
     }
 
     @Test
-    void whenTheTriesRunOutTheStepFailsTheOthersGoOnAndTheDrainSaysWhatIsLeft() {
+    void aStepWithoutAttemptsLeftFailsAndTheDrainReportsIt() {
         ClusterModel cluster = cluster(
                         3,
                         (vm, source, target, attempt) ->

@@ -34,7 +34,7 @@ class JointPlanTest extends AffinityRulesFixture {
     }
 
     @Test
-    void drainMakesRoomAsItsDryRunSaysHoweverLongThatTakesAndUnderANewCoordinator() {
+    void aDrainMakesRoomAsPlannedEvenUnderANewCoordinator() {
         ClusterModel cluster = fragmented().roundsOfMove(40);
         Plan plan = ((Verdict.Planned) cluster.ask(Requests.as(Requests.DRY_RUN, Requests.drain("hv3")))).plan();
         assertThat(plan.moves())

@@ -213,7 +213,7 @@ class PowerTest {
         Problem moving = cluster.refused(Requests.stop("vm2"));
         assertThat(moving.kind()).isEqualTo(ProblemKind.REFUSED);
         assertThat(moving.what()).isEqualTo("VM 'vm2' is not stopped");
-        assertThat(moving.why()).isEqualTo("it is on its way from hv1 to hv2");
+        assertThat(moving.why()).isEqualTo("it is moving from hv1 to hv2");
         assertThat(moving.remedies()).containsExactly("wait for its end, or cancel it with 'drover vm cancel vm2'");
     }
 
@@ -239,7 +239,7 @@ class PowerTest {
     }
 
     @Test
-    void whatShouldRunAndIsNobodysIsStartedTheHighestPriorityFirst() {
+    void vmsWithoutAnOwnerStartInOrderOfPriority() {
         ClusterModel cluster = ClusterModel.of(1)
                 .put(VmRecord.added(Specs.priority(Specs.of("low", 40), Priority.LOW), DesiredState.RUNNING))
                 .put(VmRecord.added(Specs.priority(Specs.of("top", 40), Priority.HIGH), DesiredState.RUNNING));

@@ -119,7 +119,7 @@ class RelocationTest {
     }
 
     @Test
-    void whatIsOnlyStartedByOperatorsWaitsForOne() {
+    void aNoAutoStartVmWaitsForAnOperator() {
         VmRecord vm = VmRecord.added(Specs.priority(Specs.of("vm1", 4), Priority.NO_AUTO_START), DesiredState.RUNNING)
                 .stopped(new NodeId("hv1"));
         ClusterModel cluster = ClusterModel.of(2).put(vm).ticks(30);
@@ -133,7 +133,7 @@ class RelocationTest {
     }
 
     @Test
-    void whatIsOnlyStartedByOperatorsLeavesWithADrain() {
+    void aNoAutoStartVmLeavesWithADrain() {
         ClusterModel cluster = ClusterModel.of(2)
                 .running(Specs.priority(Specs.of("vm1", 4), Priority.NO_AUTO_START), "hv1")
                 .running(
@@ -167,7 +167,7 @@ class RelocationTest {
     }
 
     @Test
-    void aVmThatCannotBeStoppedIsShownAsFailedAndItsRecordKnowsWhereItRuns() {
+    void aVmThatCannotBeStoppedIsFailedAndKeepsItsOwner() {
         ClusterModel cluster = ClusterModel.of(2).running("vm1", "hv1", 4).unstoppable("vm1", true);
         Operation stop = cluster.end(cluster.begin(Requests.turnOff("vm1")));
         cluster.ticks(3);

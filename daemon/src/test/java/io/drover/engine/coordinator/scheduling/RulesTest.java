@@ -167,7 +167,7 @@ class RulesTest extends AffinityRulesFixture {
     }
 
     @Test
-    void whatNoNodeCanHoldTogetherStaysWhereItRunsAndSaysWhy() {
+    void aGroupThatFitsNowhereStaysAndSaysWhy() {
         ClusterModel cluster = with(ClusterModel.of(2), together("vm1", "vm2"))
                 .running("vm1", "hv1", 40)
                 .running("vm2", "hv2", 40);

@@ -95,7 +95,7 @@ class ShutdownDrainTest {
     }
 
     @Test
-    void whatCannotMoveLiveIsStoppedAndStartedElsewhere() {
+    void aVmThatCannotMigrateLiveIsRestartedElsewhere() {
         ClusterModel cluster = ClusterModel.of(2)
                 .running(Specs.fixed(Specs.of("vm1", 4)), "hv1")
                 .running("vm2", "hv1", 4);
@@ -123,7 +123,7 @@ class ShutdownDrainTest {
     }
 
     @Test
-    void whatNoOtherNodeCanHoldGoesDownWithItsHostAndStartsAsSoonAsItCan() {
+    void aVmThatFitsNowhereShutsDownWithItsHostAndStartsWhenItCan() {
         ClusterModel cluster = ClusterModel.of(2).running("vm1", "hv1", 40).running("load", "hv2", 40);
         shutDown(cluster, "hv1");
         cluster.quiet();

@@ -35,7 +35,7 @@ class SpareRoomTest extends AffinityRulesFixture {
     }
 
     @Test
-    void startsThatUseTheSpareRoomAreRefusedWithTheFiguresAndFailoversUseIt() {
+    void spareRoomIsRefusedToStartsButUsedByFailovers() {
         ClusterModel cluster = ClusterModel.of(3)
                 .running("a", "hv1", 40)
                 .running("b", "hv2", 40)

@@ -139,21 +139,8 @@ class StorageStepsTest {
     @Test
     void theRecordKnowsWhereTheDisksHaveGone() {
         VmSpec plain = Specs.of("vm1", 4);
-        VmSpec spec = new VmSpec(
-                plain.id(),
-                plain.memory(),
-                1,
-                List.of(new DiskSpec("\\\\fs\\vms\\os.vhdx", "vhdx"), new DiskSpec("C:\\vms\\LOG.vhdx", "vhdx")),
-                List.of(),
-                plain.priority(),
-                List.of(),
-                List.of(),
-                true,
-                plain.failback(),
-                plain.maxRestarts(),
-                plain.maxRelocates(),
-                "",
-                "");
+        VmSpec spec = plain.withDisks(
+                List.of(new DiskSpec("\\\\fs\\vms\\os.vhdx", "vhdx"), new DiskSpec("C:\\vms\\LOG.vhdx", "vhdx")));
 
         assertThat(spec.movedTo(PLAN).disks())
                 .extracting(DiskSpec::path)

@@ -46,7 +46,7 @@ class UnclaimedVmsTest {
     }
 
     @Test
-    void newCoordinatorStartsNothingBeforeItHasHeardEveryNodeOrALeaseHasPassed() {
+    void aNewCoordinatorStartsNothingUntilItHasSettled() {
         cluster.put(added().stopped(SILENT));
         aNewCoordinatorWaitsForTheSilentNode();
     }
@@ -58,14 +58,14 @@ class UnclaimedVmsTest {
     }
 
     @Test
-    void whatAHostHasNotBegunToStartForAMinuteGoesToOneThatHasNothingToStart() {
+    void aStartThatHasWaitedForAMinuteGoesToAnIdleHost() {
         cluster.host("hv1").queuesStarts().slow();
         cluster.host("hv2").queuesStarts().slow();
         cluster.put(added().assignedTo(new NodeId("hv1")));
         cluster.put(VmRecord.added(Specs.of("vm2", 4), DesiredState.RUNNING).assignedTo(new NodeId("hv2")));
         Instant given = cluster.now();
         cluster.until(() -> !cluster.nodeOf("vm1").equals("hv1"), Duration.ofSeconds(62));
-        assertThat(Duration.between(given, cluster.now())).isGreaterThanOrEqualTo(FailoverPolicy.START_PATIENCE);
+        assertThat(Duration.between(given, cluster.now())).isGreaterThanOrEqualTo(FailoverPolicy.START_TIMEOUT);
         cluster.ticks(1);
         assertThat(cluster.vm("vm1").phase()).isEqualTo(new Phase.Placed(SILENT, 1));
         assertThat(cluster.told())

@@ -3,7 +3,6 @@ package io.drover.engine.coordinator.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.api.StatusResponses;
-import io.drover.coordination.codec.Times;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
@@ -19,6 +18,7 @@ import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.NodeReport;
 import io.drover.model.NodeReportBuilder;
+import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.HealthLevel;
 import io.drover.proto.v1.LeaseState;

@@ -69,7 +69,7 @@ class NodeStatesTest {
                 List.of(),
                 Optional.empty(),
                 false,
-                unseen.strangers(),
+                unseen.unmanaged(),
                 unseen.home(),
                 Optional.empty(),
                 false);
@@ -130,7 +130,7 @@ class NodeStatesTest {
     }
 
     @Test
-    void anIllNodeIsUpButClosedAndNamesItsWorstProbe() {
+    void anUnhealthyNodeIsUpButClosedAndNamesItsWorstProbe() {
         NodeView node = node(
                 1,
                 FencingState.CLEAR,
@@ -143,7 +143,7 @@ class NodeStatesTest {
         ClusterView view = view(node, Duration.ofHours(1));
 
         assertThat(NodeStates.of(node, view)).isEqualTo(NodeState.UP);
-        assertThat(NodeStates.closed(node, view)).contains("is ill: probe disk: cannot be written");
+        assertThat(NodeStates.closed(node, view)).contains("is unhealthy: probe disk: cannot be written");
     }
 
     @Test

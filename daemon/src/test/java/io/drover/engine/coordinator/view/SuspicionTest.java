@@ -27,7 +27,7 @@ class SuspicionTest {
     }
 
     @Test
-    void whoNeitherReportsNorRenewsIsFencedAndTheReasonHasTheFigures() {
+    void aNodeThatNeitherReportsNorRenewsIsFencedWithTheFigures() {
         ClusterModel cluster = ClusterModel.of(3).ticks(3);
         cluster.host("hv3").powerOff();
         cluster.ticks(1);
@@ -41,7 +41,7 @@ class SuspicionTest {
     }
 
     @Test
-    void whoRenewsIsOnlyIsolatedHoweverLongItDoesNotReport() {
+    void aNodeThatRenewsButDoesNotReportIsOnlyIsolated() {
         ClusterModel cluster = ClusterModel.of(3).running("vm1", "hv3", 4).ticks(1);
         cluster.host("hv3").inContact(false);
         cluster.ticks(120);

@@ -68,10 +68,10 @@ class WhereaboutsTest {
     }
 
     @Test
-    void aGuestWhoseRecordIsUnreadableIsNotNotedAsAStranger() {
+    void aGuestWithAnUnreadableRecordIsNotNotedAsUnmanaged() {
         Round draft = new Round(view(true, 0, Map.of()).withUnreadable(new TreeMap<>(Map.of("vms/vm1", "too new"))));
         UnmanagedGuestNotes.advance(draft);
-        assertThat(draft.node(HOST).orElseThrow().strangers().vms()).isEmpty();
+        assertThat(draft.node(HOST).orElseThrow().unmanaged().vms()).isEmpty();
     }
 
     private static ClusterView view(boolean isListed, int silentSeconds, Map<VmId, VmRecord> vms) {

@@ -60,7 +60,7 @@ final class OperationResults {
         Map<String, List<VmId>> byReason = new LinkedHashMap<>();
         left.forEach(step -> byReason.computeIfAbsent(step.message(), unused -> new ArrayList<>())
                 .add(step.vm()));
-        byReason.put("the deadline passed while it was on its way", onTheirWay);
+        byReason.put("the deadline passed while it was moving", onTheirWay);
         byReason.computeIfAbsent(ClusterView.TOO_OLD, unused -> new ArrayList<>())
                 .addAll(unreadable);
         String reasons = byReason.entrySet().stream()

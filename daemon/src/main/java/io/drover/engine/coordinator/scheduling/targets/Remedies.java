@@ -33,7 +33,7 @@ public final class Remedies {
         }
         return nowhere.refusals().isEmpty()
                 ? "add a node"
-                : "see what each node says: drover vm explain " + vm.id().argument();
+                : "see the reason for each node: drover vm explain " + vm.id().argument();
     }
 
     /** Returns how to make a node take VMs again; empty if it does, or is a witness. */

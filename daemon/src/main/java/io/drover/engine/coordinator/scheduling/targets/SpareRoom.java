@@ -7,8 +7,8 @@ import io.drover.engine.placement.WhatIf;
 import io.drover.model.ByteCount;
 import io.drover.model.DesiredState;
 import io.drover.model.FailureImpact;
+import io.drover.model.Limits;
 import io.drover.model.NodeId;
-import io.drover.model.PlacementPolicy;
 import io.drover.model.Priority;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
@@ -35,7 +35,7 @@ public final class SpareRoom {
 
     /** Returns the worst loss of one host, of two and so on, up to the first that leaves VMs without room. */
     public static List<FailureImpact> worstLosses(ClusterView view) {
-        return capacity(new Round(view), THOROUGH).worstUpTo(PlacementPolicy.SPARE_HOSTS_MAX);
+        return capacity(new Round(view), THOROUGH).worstUpTo(Limits.SPARE_HOSTS);
     }
 
     /**

@@ -232,14 +232,14 @@ public final class Starts {
                     vm,
                     owner,
                     barred,
-                    "has had no slot for it for " + FailoverPolicy.START_PATIENCE.toSeconds() + " s");
+                    "has had no slot for it for " + FailoverPolicy.START_TIMEOUT.toSeconds() + " s");
         }
     }
 
     /** Returns whether the VM has waited so long for its start that another node may be faster. */
     private static boolean isOverdue(VmRecord vm, ClusterView view) {
         Instant since = view.findings().startingSince().get(vm.id());
-        return since != null && !since.isAfter(view.now().minus(FailoverPolicy.START_PATIENCE));
+        return since != null && !since.isAfter(view.now().minus(FailoverPolicy.START_TIMEOUT));
     }
 
     private static void reassign(Round round, VmRecord vm, NodeId owner, Set<NodeId> barred, String why) {

@@ -1,4 +1,4 @@
-package io.drover.hyperv.wsman;
+package io.drover.tls;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -6,7 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.MessageDigest;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -15,14 +18,16 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** A key with a certificate that signs itself, made by the JDK's keytool. */
-final class TlsFiles {
+/** A key with a self-signed certificate, as controllers and WinRM listeners have them. Made by the JDK's keytool. */
+public final class SelfSigned {
     private static final char[] STORE_PASSWORD = "changeit".toCharArray();
 
     private final KeyStore store;
+    private final Path file;
 
-    private TlsFiles(KeyStore store) {
+    private SelfSigned(KeyStore store, Path file) {
         this.store = store;
+        this.file = file;
     }
 
     /**
@@ -30,7 +35,7 @@ final class TlsFiles {
      *
      * @param names the names that it is for, such as {@code dns:localhost}
      */
-    static TlsFiles of(Path parent, String names) throws IOException, GeneralSecurityException {
+    public static SelfSigned of(Path parent, String names) throws IOException, GeneralSecurityException {
         Path file = Files.createTempDirectory(parent, "tls").resolve("store.p12");
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
@@ -43,7 +48,8 @@ final class TlsFiles {
                 "CN=host",
                 "-validity",
                 "2"));
-        command.addAll(List.of("-ext", "san=" + names, "-storetype", "PKCS12", "-keystore", file.toString()));
+        command.addAll(
+                List.of("-ext", "san=" + names, "-ext", "bc:c", "-storetype", "PKCS12", "-keystore", file.toString()));
         command.addAll(List.of("-storepass", new String(STORE_PASSWORD)));
         Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
@@ -61,27 +67,40 @@ final class TlsFiles {
         return load(file);
     }
 
-    static TlsFiles load(Path file) throws IOException, GeneralSecurityException {
+    public static SelfSigned load(Path file) throws IOException, GeneralSecurityException {
         KeyStore store = KeyStore.getInstance("PKCS12");
         try (InputStream in = Files.newInputStream(file)) {
             store.load(in, STORE_PASSWORD);
         }
-        return new TlsFiles(store);
+        return new SelfSigned(store, file);
     }
 
     /** TLS for one who has this key and trusts another's certificate, or this one. */
-    SSLContext having(Optional<TlsFiles> trusted) throws GeneralSecurityException {
+    public SSLContext having(Optional<SelfSigned> trusted) throws GeneralSecurityException {
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(store, STORE_PASSWORD);
         return context(keys.getKeyManagers(), trusted.orElse(this));
     }
 
     /** TLS for one who trusts this certificate, and has none. */
-    SSLContext trusting() throws GeneralSecurityException {
+    public SSLContext trusting() throws GeneralSecurityException {
         return context(null, this);
     }
 
-    private static SSLContext context(KeyManager[] keys, TlsFiles trusted) throws GeneralSecurityException {
+    /** Writes the certificate to a file, as clients are given it. */
+    public Path pem() throws IOException, GeneralSecurityException {
+        return Files.writeString(
+                file.resolveSibling("ca.pem"), Pem.format(List.of((X509Certificate) store.getCertificate("host"))));
+    }
+
+    /** Returns the certificate's SHA-256, as 64 hexadecimal digits. */
+    public String fingerprint() throws GeneralSecurityException {
+        return HexFormat.of()
+                .formatHex(MessageDigest.getInstance("SHA-256")
+                        .digest(store.getCertificate("host").getEncoded()));
+    }
+
+    private static SSLContext context(KeyManager[] keys, SelfSigned trusted) throws GeneralSecurityException {
         KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
         try {
             authorities.load(null, null);

@@ -1,4 +1,4 @@
-package io.drover.sim.fuzz;
+package io.drover.sim.scenario;
 
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
@@ -24,11 +24,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Checks that a fault-free cluster has a coordinator, all its nodes, and every VM in its desired state. */
-final class LivenessCheck {
+public final class LivenessCheck {
     private LivenessCheck() {}
 
     /** Returns the first problem, or empty if the cluster is healthy. */
-    static Optional<String> objection(SimCluster cluster) {
+    public static Optional<String> objection(SimCluster cluster) {
         if (hasLostItsVoters(cluster)) {
             return Optional.empty();
         }
@@ -65,7 +65,7 @@ final class LivenessCheck {
     }
 
     /** Where the agents choose the servers, as many members as possible must be alive, and no other server. */
-    static Optional<String> servers(SimCluster cluster) {
+    public static Optional<String> servers(SimCluster cluster) {
         if (cluster.plan().replaceAfter().isEmpty()) {
             return Optional.empty();
         }

@@ -1,4 +1,4 @@
-package io.drover.coordination.codec;
+package io.drover.platform.messages;
 
 import com.google.protobuf.Timestamp;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletionStage;
  * The guard's own access to guests, which a hung agent cannot block. The rules of {@code hypervisor.Restraint} apply.
  * Each stage completes or fails with its call, and no call waits for another.
  */
-public interface Grip {
+public interface AsyncRestraint {
     /** Lists the guests in this host's memory, and whether each is running or could start by itself. */
     CompletionStage<Map<VmId, CompletionStage<Boolean>>> guests();
 

@@ -22,7 +22,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** How the source's side of a move ends: who has the guest by then, and what people are told of it. */
-class SourceSettlementTest {
+class SourceAfterTheCopyTest {
     private static final NodeId C = new NodeId("c");
 
     /** Its memory is older than what it has written to its disks at the target. */

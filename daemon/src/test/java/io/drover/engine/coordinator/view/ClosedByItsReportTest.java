@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A node whose agent asks for no VMs now. */
-class ClosedByItsOwnWordTest {
+class ClosedByItsReportTest {
     private static ClusterModel cluster() {
         return ClusterModel.of(3).running("vm1", "hv1", 4).running("vm2", "hv2", 4);
     }

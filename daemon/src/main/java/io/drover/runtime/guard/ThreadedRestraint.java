@@ -2,7 +2,7 @@ package io.drover.runtime.guard;
 
 import io.drover.hypervisor.Restraint;
 import io.drover.model.VmId;
-import io.drover.node.guard.Grip;
+import io.drover.node.guard.AsyncRestraint;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -13,7 +13,7 @@ import java.util.concurrent.Executor;
  *
  * @param threads one per call, so that an unresponsive guest does not delay the others
  */
-record HostGrip(Restraint restraint, Executor threads) implements Grip {
+record ThreadedRestraint(Restraint restraint, Executor threads) implements AsyncRestraint {
     @Override
     public CompletionStage<Map<VmId, CompletionStage<Boolean>>> guests() {
         return CompletableFuture.supplyAsync(restraint::guests, threads);

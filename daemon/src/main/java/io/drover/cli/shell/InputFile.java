@@ -1,0 +1,27 @@
+package io.drover.cli.shell;
+
+import io.drover.config.ConfigException;
+import io.drover.config.ConfigFile;
+import io.drover.config.Section;
+import java.nio.file.Path;
+import java.util.function.Function;
+
+/** Reads a YAML file that a person has written for a command. */
+public final class InputFile {
+    private InputFile() {}
+
+    /**
+     * Returns what the reader makes of the file.
+     *
+     * @param kind what the file should be, such as "a client file"
+     * @throws CommandException with all of its errors
+     */
+    public static <T> T read(Path file, String kind, Function<Section, T> reader) {
+        try {
+            return ConfigFile.read(file, kind, reader, warning -> {});
+        } catch (ConfigException e) {
+            throw CommandException.of(
+                    ExitCode.USAGE, String.valueOf(e.getMessage()), "", "correct the file; nothing was changed");
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package io.drover.platform.messages;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.drover.model.NodeId;
+import io.drover.model.SettingDefinition;
+import io.drover.model.SettingTable;
+import io.drover.model.VmId;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Keeps the settings of a record in the fields of a message that have the same names. Thread-safe. */
+public final class SettingFields {
+    private final Map<SettingDefinition, FieldDescriptor> fields = new LinkedHashMap<>();
+
+    /** Pairs a table's own settings with their fields. Those of its groups are in other messages. */
+    public SettingFields(SettingTable<?> table, Descriptor message) {
+        table.own()
+                .forEach((name, setting) -> fields.put(
+                        setting,
+                        message.getFields().stream()
+                                .filter(field -> field.getJsonName().equals(name))
+                                .findFirst()
+                                .orElseThrow(() ->
+                                        new IllegalStateException(message.getName() + " has no field for " + name))));
+    }
+
+    /** Writes the values, by name, and returns the builder. */
+    public <B extends Message.Builder> B write(Map<String, Object> values, B message) {
+        fields.forEach((setting, field) -> {
+            Object value = values.get(setting.name());
+            // Older agents refuse a request with a field that they do not know, and "no time" needs none.
+            boolean isNoTime =
+                    Duration.ZERO.equals(value) && setting.byDefault().equals(Optional.of(Duration.ZERO));
+            if (value != null && !isNoTime) {
+                message.setField(field, toField(value, field));
+            }
+        });
+        return message;
+    }
+
+    /**
+     * Returns the values that the message has, by name. Their ranges are not checked.
+     *
+     * @throws IllegalArgumentException if a name or a word is not valid in this version
+     */
+    public Map<String, Object> read(Message message) {
+        Map<String, Object> values = new LinkedHashMap<>();
+        fields.forEach((setting, field) -> {
+            // A number or a truth without "optional" is there even if it is zero.
+            boolean mayBeAbsent = field.hasPresence() || field.getJavaType() == FieldDescriptor.JavaType.ENUM;
+            if (!mayBeAbsent || message.hasField(field)) {
+                values.put(setting.name(), fromField(message.getField(field), setting));
+            }
+        });
+        return values;
+    }
+
+    private static Object toField(Object value, FieldDescriptor field) {
+        if (value instanceof Duration time) {
+            return Times.toProto(time);
+        } else if (value instanceof Enum<?> constant) {
+            return field.getEnumType()
+                    .findValueByName(prefix(field.getEnumType().getValues().get(0)) + constant.name());
+        }
+        return value instanceof List<?> names
+                ? names.stream().map(Object::toString).toList()
+                : value;
+    }
+
+    private static Object fromField(Object value, SettingDefinition setting) {
+        if (value instanceof com.google.protobuf.Duration time) {
+            return Times.fromProto(time);
+        } else if (value instanceof EnumValueDescriptor word) {
+            String prefix = prefix(word.getType().getValues().get(0));
+            return Stream.of(setting.type().getEnumConstants())
+                    .filter(constant -> word.getName().equals(prefix + ((Enum<?>) constant).name()))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            setting.name() + ": " + word.getNumber() + " (expected: a value that this version knows)"));
+        } else if (value instanceof List<?> names) {
+            return names.stream()
+                    .<Object>map(name ->
+                            setting.type() == NodeId.class ? new NodeId((String) name) : new VmId((String) name))
+                    .toList();
+        }
+        return value;
+    }
+
+    /** The first word of each enum is its prefix, followed by UNSPECIFIED. */
+    private static String prefix(EnumValueDescriptor first) {
+        return first.getName().substring(0, first.getName().length() - "UNSPECIFIED".length());
+    }
+}

@@ -1,0 +1,66 @@
+package io.drover.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SettingTableTest {
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "100MiB", "100MB", "1234567 B", "1.5GiB", "10Gbit"})
+    void whatIsShownCanBeSetAgain(String bandwidth) {
+        ClusterSettings settings = ClusterSettings.DEFAULTS.with(
+                Map.of("migrationBandwidth", bandwidth, "lease.duration", "7500ms", "failover.failback", "none"));
+
+        assertThat(ClusterSettings.DEFAULTS.with(ClusterSettings.SETTINGS.changedTexts(settings)))
+                .isEqualTo(settings);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        lease.duration         | 365d       | lease.duration: '365d' is out of range (expected: 1ms to 1h)
+        lease.renewEvery       | 1ms        | lease.renewEvery: '1ms' is out of range (expected: 10ms to 1m)
+        migrationsPerNode      | 0          | migrationsPerNode: '0' is out of range (expected: 1 to 100)
+        failover.suspectAfter  | 100ms      | failover.suspectAfter: '100ms' is out of range (expected: at least 500ms)
+        failover.restartWindow | 999999999d | failover.restartWindow: '999999999d' is too long (expected: at most 3660d)
+        placement.preempt      | maybe      | placement.preempt: 'maybe' is neither true nor false (expected: true or false)
+        lease.renewEvery       | 2s         | lease.duration: 3s500ms (expected: at least four times lease.renewEvery, so 8s)
+        lease.pauseBefore      | 3s         | lease.pauseBefore: 3s (expected: to leave at least two renewals, so at most 2s500ms)
+        """)
+    void aWrongValueIsRefusedWithWhatWouldBeRight(String name, String value, String message) {
+        assertThatThrownBy(() -> ClusterSettings.DEFAULTS.with(Map.of(name, value)))
+                .hasMessage(message);
+    }
+
+    @Test
+    void settingsThatMustFitEachOtherChangeTogether() {
+        LeaseTerms lease = ClusterSettings.DEFAULTS
+                .with(Map.of("lease.renewEvery", "2s", "lease.duration", "10s"))
+                .lease();
+
+        assertThat(lease.renewEvery()).hasSeconds(2);
+        assertThat(lease.duration()).hasSeconds(10);
+    }
+
+    @Test
+    void aBlankValueIsTheDefault() {
+        ClusterSettings changed = ClusterSettings.DEFAULTS.with(Map.of("Placement.Spare-Hosts", "2"));
+
+        assertThat(changed.placement().spareHosts()).isEqualTo(2);
+        assertThat(changed.with(Map.of("placement.spareHosts", ""))).isEqualTo(ClusterSettings.DEFAULTS);
+    }
+
+    @Test
+    void everyDefaultIsInItsRange() {
+        assertThatCode(() -> {
+                    ClusterSettings.SETTINGS.check(ClusterSettings.DEFAULTS);
+                    VmSpec.SETTINGS.check(VmSpec.of(new VmId("vm1"), 1 << 20));
+                })
+                .doesNotThrowAnyException();
+    }
+}
