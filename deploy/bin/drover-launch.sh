@@ -135,7 +135,7 @@ service_flags='-XX:+ExitOnOutOfMemoryError -Xms5m -Xmx512m -XX:NewSize=1m -XX:Ne
 service_flags="$service_flags -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=30 -XX:CompileThresholdScaling=8"
 choose_memory() {
     case $service in
-        command) memory='-Xms8m -Xmx256m' ;;
+        command) memory='-Xms32m -Xmx256m' ;;
         *) memory=$service_flags ;;
     esac
 }

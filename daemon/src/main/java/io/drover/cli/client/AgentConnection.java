@@ -6,6 +6,11 @@ import io.grpc.ChannelCredentials;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
+import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
+import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
@@ -16,10 +21,12 @@ import org.jspecify.annotations.Nullable;
 /** A lazily opened connection to one agent. Use from one thread only. */
 final class AgentConnection {
     private static final int GREATEST_MESSAGE = 64 << 20;
+    private static final long CLOSE_MILLIS = 100;
 
     private final AgentAddress address;
     private final ChannelCredentials credentials;
     private @Nullable ManagedChannel channel;
+    private @Nullable EventLoopGroup loop;
 
     AgentConnection(AgentAddress address, ChannelCredentials credentials) {
         this.address = address;
@@ -55,8 +62,28 @@ final class AgentConnection {
         }
     }
 
+    /** Closes the connection and ends its thread. Java would wait 0.3 s at its exit for a thread that selects. */
+    void close() {
+        ManagedChannel current = channel;
+        drop();
+        try {
+            if (loop != null && (current == null || current.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS))) {
+                loop.shutdownGracefully(0, 0, TimeUnit.MILLISECONDS).await(CLOSE_MILLIS);
+                loop = null;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     private ManagedChannel open() {
+        if (loop == null) {
+            loop = new MultiThreadIoEventLoopGroup(
+                    1, new DefaultThreadFactory("drover-client", true), NioIoHandler.newFactory());
+        }
         return NettyChannelBuilder.forAddress(new InetSocketAddress(address.host(), address.port()), credentials)
+                .eventLoopGroup(loop)
+                .channelType(NioSocketChannel.class)
                 .directExecutor()
                 .maxInboundMessageSize(GREATEST_MESSAGE)
                 // Agents are reached directly; a proxy set up for browsing would only be in the way.

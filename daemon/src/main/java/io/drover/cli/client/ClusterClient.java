@@ -161,7 +161,7 @@ public final class ClusterClient implements AutoCloseable {
     @Override
     public void close() {
         closed.countDown();
-        connections.forEach(AgentConnection::drop);
+        connections.forEach(AgentConnection::close);
     }
 
     private static final class Follower<T> {
