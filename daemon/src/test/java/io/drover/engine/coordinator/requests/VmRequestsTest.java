@@ -6,7 +6,9 @@ import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.MoveScript;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
+import io.drover.engine.coordinator.round.Proposal;
 import io.drover.model.DesiredState;
+import io.drover.model.FencingState;
 import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
@@ -132,6 +134,17 @@ class VmRequestsTest {
         assertThat(cluster.vm(new VmId("vm1"))).isEmpty();
         assertThat(cluster.host("hv1").guest("vm1")).contains(GuestState.RUNNING);
         assertThat(cluster.told()).contains("vm1 is removed from the cluster; its guest is left as it is: maintenance");
+    }
+
+    /** The owner may have rejoined and be starting the VM, and the coordinator has not read that yet. */
+    @Test
+    void removingAVmOfAFencedNodeRequiresThatTheNodeRecordIsCurrent() {
+        ClusterModel cluster = cluster();
+        cluster.put(cluster.node("hv1").withFencing(FencingState.FENCED, "its power is off"));
+
+        Verdict.Accepted removal = (Verdict.Accepted) Intake.answer(cluster.view(), Requests.remove("vm1"));
+
+        assertThat(removal.proposal().puts()).contains(new Proposal.Put.Unchanged(new NodeId("hv1")));
     }
 
     @Test

@@ -1,0 +1,137 @@
+package io.drover.sim.fuzz;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.sim.scenario.ScenarioReader;
+import io.drover.sim.shell.Defects;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Each history that once showed a fault passes today, and fails again when its fix is taken out. */
+class RegressionsTest {
+    private static final Path FOLDER = Path.of("src/test/resources/scenarios/regressions");
+
+    /** Either mark alone is enough when the agent restarts after the session has ended. */
+    private static final String BOTH_MARKS = """
+            vm.isHeldBySession = true;
+                    markHold();
+                }
+
+                /** A migration has left the guest paused. The mark outlives this process, so the next agent resumes it too. */
+                void pausedByMigration(TrackedVm vm) {
+                    noteThosePausedByPersons();
+                    vm.isHeldByPerson = false;
+                    vm.isHeldByUnknown = true;
+                    markHold();
+            """;
+
+    private static final Map<String, PlantedMistake> WITHOUT_FIX = Map.of(
+            "voter-with-empty-disk.yaml",
+            new PlantedMistake(
+                    "a voter with an empty disk may grant",
+                    "sim.checks.VotersAreTold",
+                    "&& !hasLostItsDisk(member, set)",
+                    ""),
+            "paused-and-agent-restarts.yaml",
+            new PlantedMistake(
+                    "that a migration paused a guest is not put on record",
+                    "engine.agent.CoreState",
+                    BOTH_MARKS,
+                    BOTH_MARKS.replace("markHold();", "")),
+            "paused-without-an-agent.yaml",
+            new PlantedMistake(
+                    "a recovery does not put the pause on record",
+                    "engine.agent.Recoveries",
+                    "core.pausedByMigration(vm);",
+                    "vm.isHeldByUnknown = true;"),
+            "paused-and-source-rejoins.yaml",
+            new PlantedMistake(
+                    "a source does not put the pause on record",
+                    "engine.migration.SourceMigration",
+                    "act(new MigrationAction.MarkHold());",
+                    ""),
+            "lease-from-earlier-voters.yaml",
+            new PlantedMistake(
+                    "a lease from earlier voters is forgotten",
+                    "engine.coordinator.failover.Fencing",
+                    "node.record().mayHoldEarlierLease())\n                .isPresent",
+                    "false)\n                .isPresent"),
+            "slow-host-before-joining.yaml",
+            new PlantedMistake(
+                    "the time to self-fence is unknown until the agent joins",
+                    "node.lease.LeaseKeeper",
+                    "releaseChanged();\n        vote.judge",
+                    "vote.judge"),
+            "stop-delivered-late.yaml",
+            new PlantedMistake(
+                    "a call counts from its delivery",
+                    "sim.shell.AgentGuests",
+                    "permit::holds, decidedAt,",
+                    "permit::holds, cluster.world().kernel().now(),"),
+            "poll-from-before-a-move.yaml",
+            new PlantedMistake(
+                    "an old poll proves that a guest runs",
+                    "engine.agent.NodeCore",
+                    "&& tracked != null && !core.isBlind(tracked)",
+                    ""),
+            "stop-read-late.yaml",
+            new PlantedMistake(
+                    "a stop counts from when it is written",
+                    "sim.checks.StoppedForAReason",
+                    "delivered.stream()",
+                    "Stream.<Long>empty()"),
+            "start-after-the-lease.yaml",
+            new PlantedMistake(
+                    "every host turns a late guest off equally fast",
+                    "sim.checks.OnlyWithLease",
+                    "allowed(host, execution)\n",
+                    "killTime\n"));
+
+    static Stream<Path> histories() throws IOException {
+        try (Stream<Path> files = Files.list(FOLDER)) {
+            return files.sorted().toList().stream();
+        }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("histories")
+    void passesToday(Path history) {
+        assertThat(new PlayFile().apply(history.toString())).isEmpty();
+    }
+
+    @Tag("search")
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("histories")
+    void failsWithoutItsFix(Path history, @TempDir Path folder) throws Exception {
+        String name = history.getFileName().toString();
+        assertThat(WITHOUT_FIX).containsKey(name);
+
+        assertThat(WITHOUT_FIX.get(name).run(folder, PlayFile.class, history.toString()))
+                .as("%s, when %s", name, WITHOUT_FIX.get(name))
+                .isPresent();
+    }
+
+    /** Takes the path of a scenario, and returns its first failure. */
+    public static final class PlayFile implements Function<String, Optional<String>> {
+        @Override
+        public Optional<String> apply(String path) {
+            Path file = Path.of(path);
+            try {
+                return Fuzz.play(ScenarioReader.read(Files.readString(file), file), Defects.NONE, 0)
+                        .failure();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+}

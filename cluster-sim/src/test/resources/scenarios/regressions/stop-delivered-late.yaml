@@ -1,0 +1,20 @@
+# An agent freezes just before it turns a VM off, and the stop is called off. That counts as a late call.
+name: stop-delivered-late
+seed: 4
+nodes:
+  - {name: node1}
+  - {name: node2}
+  - {name: node3}
+servers: 3
+driftPpm: 200
+registrations: false
+featureLevel: 5
+settings: {lease.duration: 30s, failover.suspectAfter: 25s}
+vms:
+  - {name: vm1, memory: 1GiB, owner: node3}
+timeline:
+  - {at: 19s, freezeBeforeCall: {node: node3, for: 14.904s}}
+  - {at: 20s, stop: {vm: vm1, off: true}}
+  - {at: 20.36s, start: {vm: vm1}}
+repairAt: 50s
+until: 140s
