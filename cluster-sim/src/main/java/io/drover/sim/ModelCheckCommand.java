@@ -2,10 +2,10 @@ package io.drover.sim;
 
 import io.drover.cli.output.Table;
 import io.drover.sim.model.ModelCheck;
+import io.drover.sim.model.ModelSetting;
+import io.drover.sim.model.ModelSettings;
 import io.drover.sim.model.Mutant;
 import io.drover.sim.model.SearchResult;
-import io.drover.sim.model.Setting;
-import io.drover.sim.model.Settings;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -63,7 +63,7 @@ public final class ModelCheckCommand implements Callable<Integer> {
     /** Called by picocli. */
     public ModelCheckCommand() {}
 
-    private record Row(Setting setting, Optional<Mutant> mutant, SearchResult outcome, double seconds) {
+    private record Row(ModelSetting setting, Optional<Mutant> mutant, SearchResult outcome, double seconds) {
         boolean isBroken() {
             return outcome.violation().isPresent();
         }
@@ -81,7 +81,7 @@ public final class ModelCheckCommand implements Callable<Integer> {
         if (states < 1) {
             throw usage("--states: " + states + " (expected: at least 1)");
         }
-        List<Setting> chosen = setting == null ? Settings.BUILD : List.of(named(setting));
+        List<ModelSetting> chosen = setting == null ? ModelSettings.BUILD : List.of(named(setting));
         Set<Mutant> left = mutants();
         Thread hook = new Thread(this::endEarly, "end of the search");
         Runtime.getRuntime().addShutdownHook(hook);
@@ -116,10 +116,10 @@ public final class ModelCheckCommand implements Callable<Integer> {
         }
     }
 
-    private Setting named(String name) {
-        return Settings.named(name)
+    private ModelSetting named(String name) {
+        return ModelSettings.named(name)
                 .orElseThrow(() -> usage("--setting: '" + name + "' (expected: "
-                        + Settings.all().map(Setting::name).collect(Collectors.joining(", ")) + ")"));
+                        + ModelSettings.all().map(ModelSetting::name).collect(Collectors.joining(", ")) + ")"));
     }
 
     private Set<Mutant> mutants() {
@@ -136,7 +136,7 @@ public final class ModelCheckCommand implements Callable<Integer> {
                         + "' (expected: all, or one of those that 'drover-sim model list' names)"));
     }
 
-    private Setting soonest(Mutant left) {
+    private ModelSetting soonest(Mutant left) {
         return setting == null ? left.setting() : named(setting);
     }
 
@@ -144,7 +144,7 @@ public final class ModelCheckCommand implements Callable<Integer> {
         return new CommandLine.ParameterException(spec.commandLine(), text);
     }
 
-    private void search(Setting each, Optional<Mutant> left) {
+    private void search(ModelSetting each, Optional<Mutant> left) {
         if (isInterrupted) {
             return;
         }

@@ -1,9 +1,9 @@
 package io.drover.sim;
 
 import io.drover.cli.output.Table;
+import io.drover.sim.model.ModelSetting;
+import io.drover.sim.model.ModelSettings;
 import io.drover.sim.model.Mutant;
-import io.drover.sim.model.Setting;
-import io.drover.sim.model.Settings;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
@@ -32,7 +32,7 @@ public final class ModelListCommand implements Runnable {
                 .numbers("COORDINATORS")
                 .numbers("LEASE")
                 .column("WITH");
-        Settings.all()
+        ModelSettings.all()
                 .forEach(setting -> settings.row(
                         setting.name(),
                         setting.leased(),
@@ -51,7 +51,7 @@ public final class ModelListCommand implements Runnable {
         spec.commandLine().getOut().flush();
     }
 
-    private static String features(Setting setting) {
+    private static String features(ModelSetting setting) {
         return setting.features().stream()
                 .map(feature -> feature.name().toLowerCase(Locale.ROOT).replace('_', ' '))
                 .sorted()

@@ -2,8 +2,8 @@ package io.drover.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.sim.model.ModelSettings;
 import io.drover.sim.model.Mutant;
-import io.drover.sim.model.Settings;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Arrays;
@@ -28,7 +28,7 @@ class ModelCommandTest {
     void listNamesAllSettingsAndMutants() {
         assertThat(run("model", "list")).isZero();
         assertThat(out.toString().lines().map(line -> line.split(" ", 2)[0]))
-                .containsAll(Settings.all().map(setting -> setting.name()).toList())
+                .containsAll(ModelSettings.all().map(setting -> setting.name()).toList())
                 .containsAll(Arrays.stream(Mutant.values()).map(Mutant::option).toList());
     }
 

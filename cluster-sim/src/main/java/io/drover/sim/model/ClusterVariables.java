@@ -100,7 +100,7 @@ final class ClusterVariables {
         NOTE
     }
 
-    final Setting setting;
+    final ModelSetting setting;
     private final Set<Mutant> mutants;
     final StateLayout layout = new StateLayout();
     final Dimension node = new Dimension("node", NODES);
@@ -191,7 +191,7 @@ final class ClusterVariables {
     /** In a node's record: it may hold a lease from earlier voters. */
     final Flag marked;
 
-    ClusterVariables(Setting setting, Set<Mutant> mutants) {
+    ClusterVariables(ModelSetting setting, Set<Mutant> mutants) {
         this.setting = setting;
         this.mutants = mutants;
         voter = new Dimension("voter", setting.voters());
@@ -206,7 +206,7 @@ final class ClusterVariables {
         on = layout.flag("on", true, node);
         up = layout.flag("agent up", true, node);
         joined = layout.flag("joined", true, node);
-        lease = layout.count("lease", -Setting.KILL_TIME, length, leased);
+        lease = layout.count("lease", -ModelSetting.KILL_TIME, length, leased);
 
         fencing = layout.choice("record", Fencing.values(), true, leased);
         phase = layout.choice("phase", Phase.values(), true, vm);
@@ -250,7 +250,7 @@ final class ClusterVariables {
         request = layout.optionalCount("request", setting.has(Feature.LATE_REQUESTS) ? length : -1, leased, voter);
         answer = layout.optionalCount("answer", setting.has(Feature.LATE_ANSWERS) ? length : -1, leased, voter);
         wait = layout.optionalCount(
-                "wait", length + Setting.KILL_TIME + Setting.GRANULARITY, coordinator, leased, voter);
+                "wait", length + ModelSetting.KILL_TIME + ModelSetting.GRANULARITY, coordinator, leased, voter);
         knows = layout.optionalCount("knows voters", lastSet, voter);
     }
 

@@ -205,8 +205,8 @@ final class CoordinatorRules extends Rules {
     }
 
     private int fullWait(int remainder) {
-        int killTime = c.is(Mutant.NO_KILL_TIME) ? 0 : Setting.KILL_TIME;
-        int granularity = c.is(Mutant.NO_GRANULARITY) ? 0 : Setting.GRANULARITY;
+        int killTime = c.is(Mutant.NO_KILL_TIME) ? 0 : ModelSetting.KILL_TIME;
+        int granularity = c.is(Mutant.NO_GRANULARITY) ? 0 : ModelSetting.GRANULARITY;
         return remainder + killTime + granularity;
     }
 

@@ -23,7 +23,7 @@ final class LeaseRules extends Rules {
     /** Time cannot advance until every node whose kill time is over has stopped its guests. */
     private boolean isTimeFree(State s) {
         for (int n = 0; n < leased; n++) {
-            if (c.lease.get(s, n) == -Setting.KILL_TIME && mustSelfFence(s, n) && !c.is(Mutant.NO_GUARD)) {
+            if (c.lease.get(s, n) == -ModelSetting.KILL_TIME && mustSelfFence(s, n) && !c.is(Mutant.NO_GUARD)) {
                 return false;
             }
         }
@@ -32,7 +32,7 @@ final class LeaseRules extends Rules {
 
     private void tick(State s) {
         for (int n = 0; n < leased; n++) {
-            c.lease.set(s, n, Math.max(-Setting.KILL_TIME, c.lease.get(s, n) - 1));
+            c.lease.set(s, n, Math.max(-ModelSetting.KILL_TIME, c.lease.get(s, n) - 1));
             c.earlier.set(s, n, Math.max(0, c.earlier.get(s, n) - 1));
             for (int w = 0; w < voters; w++) {
                 c.promise.set(s, w, n, Math.max(0, c.promise.get(s, w, n) - 1));

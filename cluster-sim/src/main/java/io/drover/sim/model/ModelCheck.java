@@ -14,7 +14,7 @@ public final class ModelCheck {
      * @param progress notified periodically on the caller's thread
      * @throws OutOfMemoryError if the states do not fit in the heap
      */
-    public static SearchResult run(Setting setting, Set<Mutant> without, int most, Progress progress) {
+    public static SearchResult run(ModelSetting setting, Set<Mutant> without, int most, Progress progress) {
         return new Search(Protocol.model(setting, without), progress).run(most);
     }
 }

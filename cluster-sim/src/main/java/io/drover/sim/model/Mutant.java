@@ -82,8 +82,8 @@ public enum Mutant {
     }
 
     /** Returns the setting to search: one that quickly exposes a violation, if any setting does. */
-    public Setting setting() {
-        return Settings.named(setting)
+    public ModelSetting setting() {
+        return ModelSettings.named(setting)
                 .orElseThrow(() -> new IllegalStateException(this + ": " + setting + " (expected: a setting)"));
     }
 

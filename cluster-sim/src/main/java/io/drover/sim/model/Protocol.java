@@ -11,14 +11,14 @@ import java.util.function.Consumer;
 /** Assembles the rules and invariants of one configuration. */
 final class Protocol {
     private final ClusterVariables c;
-    private final Setting setting;
+    private final ModelSetting setting;
 
     private Protocol(ClusterVariables cluster) {
         this.c = cluster;
         this.setting = cluster.setting;
     }
 
-    static Model model(Setting setting, Set<Mutant> mutants) {
+    static Model model(ModelSetting setting, Set<Mutant> mutants) {
         ClusterVariables cluster = new ClusterVariables(setting, mutants);
         List<Command> commands = new ArrayList<>();
         new LeaseRules(cluster, commands).add();

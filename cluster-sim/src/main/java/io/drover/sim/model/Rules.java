@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 /** Shared by the rule groups: state predicates, and effects that apply wherever a change is made. */
 abstract class Rules {
     final ClusterVariables c;
-    final Setting setting;
+    final ModelSetting setting;
     final int nodes = ClusterVariables.NODES;
     final int leased;
     final int voters;
@@ -204,7 +204,7 @@ abstract class Rules {
     final void powerFails(State s, int n) {
         agentDies(s, n);
         c.on.set(s, n, false);
-        c.lease.set(s, n, -Setting.KILL_TIME);
+        c.lease.set(s, n, -ModelSetting.KILL_TIME);
         for (int v = 0; v < vms; v++) {
             if (isSource(s, n, v) || isTarget(s, n, v)) {
                 c.copying.set(s, v, false);

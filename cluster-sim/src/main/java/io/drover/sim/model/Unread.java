@@ -34,7 +34,7 @@ final class Unread extends Rules implements Consumer<State> {
         }
         if (vms == 0) {
             for (int n = 0; n < leased; n++) {
-                c.lease.set(s, n, -Setting.KILL_TIME);
+                c.lease.set(s, n, -ModelSetting.KILL_TIME);
             }
         }
     }

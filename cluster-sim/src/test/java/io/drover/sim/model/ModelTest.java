@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class ModelTest {
     private static final Path PAGE = Path.of("..", "docs", "reference", "model.md");
 
-    private static SearchResult search(Setting setting, Set<Mutant> without) {
+    private static SearchResult search(ModelSetting setting, Set<Mutant> without) {
         return ModelCheck.run(setting, without, Integer.MAX_VALUE, (states, frontier, depth) -> true);
     }
 
@@ -32,21 +32,21 @@ class ModelTest {
 
                 ## Complete searches without a violation
 
-                | Setting | States | Depth |
+                | ModelSetting | States | Depth |
                 |---|---|---|
                 %s
                 ## Mutants
 
-                | Mutant | What it breaks | Setting | Steps to a violation |
+                | Mutant | What it breaks | ModelSetting | Steps to a violation |
                 |---|---|---|---|
                 %s""".formatted(
-                Settings.BUILD.stream().map(ModelTest::searchCompletely).collect(Collectors.joining()),
+                ModelSettings.BUILD.stream().map(ModelTest::searchCompletely).collect(Collectors.joining()),
                 Arrays.stream(Mutant.values()).map(ModelTest::searchWithout).collect(Collectors.joining()));
 
         Golden.assertFile(PAGE, page);
     }
 
-    private static String searchCompletely(Setting setting) {
+    private static String searchCompletely(ModelSetting setting) {
         SearchResult result = search(setting, Set.of());
 
         assertThat(result.violation()).as(setting.name()).isEmpty();

@@ -12,7 +12,7 @@ import java.util.Set;
  * @param coordinators how many may believe that they lead
  * @param voterSets the successive voter sets, with one bit per voter
  */
-public record Setting(
+public record ModelSetting(
         String name,
         int lease,
         int voters,
@@ -28,16 +28,17 @@ public record Setting(
     /** Ticks by which a timer may fire late. */
     static final int GRANULARITY = 1;
 
-    static Setting of(String name, int lease, int voters, int leased, int vms, int coordinators, Feature... features) {
+    static ModelSetting of(
+            String name, int lease, int voters, int leased, int vms, int coordinators, Feature... features) {
         Set<Feature> all = EnumSet.noneOf(Feature.class);
         all.addAll(List.of(features));
-        return new Setting(name, lease, voters, leased, vms, coordinators, all, List.of((1 << voters) - 1));
+        return new ModelSetting(name, lease, voters, leased, vms, coordinators, all, List.of((1 << voters) - 1));
     }
 
-    Setting withVoterSets(Integer... sets) {
+    ModelSetting withVoterSets(Integer... sets) {
         Set<Feature> all = EnumSet.of(Feature.VOTER_CHANGE);
         all.addAll(features);
-        return new Setting(name, lease, voters, leased, vms, coordinators, all, List.of(sets));
+        return new ModelSetting(name, lease, voters, leased, vms, coordinators, all, List.of(sets));
     }
 
     /** Returns the ticks after a voter change is known until leases from earlier voters no longer matter. */

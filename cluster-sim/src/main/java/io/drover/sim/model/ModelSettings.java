@@ -8,11 +8,11 @@ import java.util.stream.Stream;
  * The configurations to search. One with every feature would have too many states for any machine, so each combines a
  * few. See docs/simulator.md for the combinations left out.
  */
-public final class Settings {
+public final class ModelSettings {
     /** Searched exhaustively in every build. */
-    public static final List<Setting> BUILD = List.of(
+    public static final List<ModelSetting> BUILD = List.of(
             // Three voters whose promises are delayed and lost in every way.
-            Setting.of(
+            ModelSetting.of(
                     "lease",
                     1,
                     3,
@@ -25,7 +25,7 @@ public final class Settings {
                     Feature.LATE_ANSWERS,
                     Feature.VOTER_RESTART),
             // Two nodes that fail in every way, with arbitrarily slow agents.
-            Setting.of(
+            ModelSetting.of(
                     "node",
                     1,
                     1,
@@ -38,7 +38,7 @@ public final class Settings {
                     Feature.AGENT_RESTART,
                     Feature.REBOOT),
             // Two coordinators with arbitrarily slow writes, and a fencing device.
-            Setting.of(
+            ModelSetting.of(
                     "device",
                     1,
                     1,
@@ -50,7 +50,7 @@ public final class Settings {
                     Feature.DEVICE,
                     Feature.REBOOT,
                     Feature.LATE_WRITES),
-            Setting.of(
+            ModelSetting.of(
                     "migration",
                     1,
                     1,
@@ -63,25 +63,25 @@ public final class Settings {
                     Feature.AGENT_RESTART,
                     Feature.LATE_WRITES),
             // Voter set changes without VMs. These check only that a fenced incarnation holds no lease.
-            Setting.of("shrink", 1, 3, 1, 0, 1, Feature.REJOIN).withVoterSets(0b111, 0b011, 0b001),
-            Setting.of("move", 3, 3, 1, 0, 1, Feature.REJOIN).withVoterSets(0b001, 0b011, 0b010),
-            Setting.of("replace", 1, 3, 1, 0, 1, Feature.LOST_DISK).withVoterSets(0b111, 0b110, 0b111),
+            ModelSetting.of("shrink", 1, 3, 1, 0, 1, Feature.REJOIN).withVoterSets(0b111, 0b011, 0b001),
+            ModelSetting.of("move", 3, 3, 1, 0, 1, Feature.REJOIN).withVoterSets(0b001, 0b011, 0b010),
+            ModelSetting.of("replace", 1, 3, 1, 0, 1, Feature.LOST_DISK).withVoterSets(0b111, 0b110, 0b111),
             // A guest whose lease outlasts its agent and two voter changes.
-            Setting.of("long", 3, 2, 1, 1, 1, Feature.REJOIN, Feature.AGENT_RESTART, Feature.LONG_LEASES)
+            ModelSetting.of("long", 3, 2, 1, 1, 1, Feature.REJOIN, Feature.AGENT_RESTART, Feature.LONG_LEASES)
                     .withVoterSets(0b01, 0b11, 0b10));
 
     /** Slow and memory-hungry: three nodes (two may fail), two VMs, fencing devices and two coordinators. */
-    public static final List<Setting> LARGE =
-            List.of(Setting.of("large", 1, 1, 2, 2, 2, Feature.REJOIN, Feature.FAILOVER, Feature.DEVICE));
+    public static final List<ModelSetting> LARGE =
+            List.of(ModelSetting.of("large", 1, 1, 2, 2, 2, Feature.REJOIN, Feature.FAILOVER, Feature.DEVICE));
 
-    private Settings() {}
+    private ModelSettings() {}
 
-    public static Optional<Setting> named(String name) {
+    public static Optional<ModelSetting> named(String name) {
         return all().filter(setting -> setting.name().equals(name)).findFirst();
     }
 
     /** Returns all settings, the build's first. */
-    public static Stream<Setting> all() {
+    public static Stream<ModelSetting> all() {
         return Stream.concat(BUILD.stream(), LARGE.stream());
     }
 }
