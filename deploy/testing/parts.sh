@@ -3,7 +3,7 @@
 
 releases=(a80b149 2f476006)
 # Short tests are over before the optimizing compiler pays for the processor time that it takes.
-brief_jvm=-DargLine=-XX:TieredStopAtLevel=1
+brief_jvm='-DargLine=-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m'
 
 # Prints what --all runs after the usual tests, one part a line.
 further_parts() {

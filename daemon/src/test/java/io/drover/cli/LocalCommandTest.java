@@ -209,7 +209,7 @@ class LocalCommandTest {
         // All of them do; whose end is seen first is chance.
         assertThat(up.err())
                 .containsPattern("the agent of node\\d ended by itself")
-                .contains("Drover.services")
+                .contains("NoSuchServices not found")
                 .containsPattern("node\\d\\.log");
     }
 

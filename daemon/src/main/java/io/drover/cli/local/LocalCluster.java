@@ -231,6 +231,8 @@ public final class LocalCluster {
             int from = Math.max(0, bytes.length - GREATEST_LOG_TAIL);
             List<String> lines = new String(bytes, from, bytes.length - from, StandardCharsets.UTF_8)
                     .lines()
+                    // The frames of a stack trace would push its cause out of sight.
+                    .filter(line -> !line.startsWith("\t"))
                     .toList();
             return String.join("\n", lines.subList(Math.max(0, lines.size() - LINES_OF_LOG), lines.size()));
         } catch (IOException e) {

@@ -196,7 +196,7 @@ class QuorumForcingTest extends FailoverFixture {
         ClusterModel cluster = withoutMajority(30);
         cluster.put(cluster.node("hv2").stopping(cluster.now().plusSeconds(30)));
 
-        assertWaits(cluster, "hv2 has an agent that was stopped in order");
+        assertWaits(cluster, "hv2 has an agent that stopped cleanly");
     }
 
     @Test
