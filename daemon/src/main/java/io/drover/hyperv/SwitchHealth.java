@@ -54,16 +54,17 @@ final class SwitchHealth {
     synchronized List<HostFinding> look(Predicate<SystemFacts> clustered) {
         List<HostFinding> findings = new ArrayList<>();
         Uplinks uplinks = uplinks(findings);
-        List<Switch> ill = calls.list("the switches of the host", SWITCHES).stream()
+        List<Switch> unhealthy = calls.list("the switches of the host", SWITCHES).stream()
                 .map(row -> Switch.of(row, uplinks))
                 .filter(Switch::isIll)
                 .toList();
-        missed.retainAll(ill.stream().filter(Switch::isFailed).map(Switch::id).collect(Collectors.toSet()));
-        if (ill.isEmpty()) {
+        missed.retainAll(
+                unhealthy.stream().filter(Switch::isFailed).map(Switch::id).collect(Collectors.toSet()));
+        if (unhealthy.isEmpty()) {
             return findings;
         }
         Map<String, Set<String>> users = users(clustered);
-        for (Switch each : ill) {
+        for (Switch each : unhealthy) {
             Set<String> vms = users.entrySet().stream()
                     .filter(entry -> entry.getKey().contains(each.id()))
                     .flatMap(entry -> entry.getValue().stream())

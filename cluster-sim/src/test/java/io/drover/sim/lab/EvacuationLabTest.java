@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A node that falls ill is emptied; one whose probe only flaps is not. */
+/** A node that becomes unhealthy is emptied; one whose probe only flaps is not. */
 @Tag("laboratory")
 class EvacuationLabTest {
     private static final List<String> VMS = List.of("vm1", "vm2", "vm3", "vm4");
@@ -54,8 +54,8 @@ class EvacuationLabTest {
 
     @Test
     void aCriticalProbeEvacuatesItsNodeUntilItHasRecovered() {
-        List<String> ill = Statuses.on(lab.status(), "node2");
-        assertThat(ill).isNotEmpty();
+        List<String> evacuated = Statuses.on(lab.status(), "node2");
+        assertThat(evacuated).isNotEmpty();
         try (GuestWatch watch = lab.watchGuests()) {
             lab.node("node2").setProbe("2", "fan 3 has stopped");
             GetStatusResponse empty = lab.awaitStatus(
@@ -68,7 +68,7 @@ class EvacuationLabTest {
             assertThat(Statuses.node(empty, "node2").getMessage()).contains("fan 3 has stopped");
             assertThat(lab.events().stream().map(Event::getText))
                     .anySatisfy(text -> assertThat(text)
-                            .contains("evacuating its " + ill.size() + " VMs")
+                            .contains("evacuating its " + evacuated.size() + " VMs")
                             .contains("probe lab is critical: fan 3 has stopped"));
             Guests.assertCounting(lab, VMS);
             ReportVerification verification =
@@ -80,7 +80,7 @@ class EvacuationLabTest {
 
         Command.Result refused = lab.drover("vm", "migrate", "vm1", "--to", "node2", "--yes");
         assertThat(refused.code()).as(refused.all()).isEqualTo(3);
-        assertThat(refused.err()).contains("is ill").contains("fan 3 has stopped");
+        assertThat(refused.err()).contains("is unhealthy").contains("fan 3 has stopped");
 
         Instant repaired = Instant.now();
         lab.node("node2").setProbe("0", "all fans turn");

@@ -32,12 +32,12 @@ class ModelTest {
 
                 ## Complete searches without a violation
 
-                | ModelSetting | States | Depth |
+                | Setting | States | Depth |
                 |---|---|---|
                 %s
                 ## Mutants
 
-                | Mutant | What it breaks | ModelSetting | Steps to a violation |
+                | Mutant | What it breaks | Setting | Steps to a violation |
                 |---|---|---|---|
                 %s""".formatted(
                 ModelSettings.BUILD.stream().map(ModelTest::searchCompletely).collect(Collectors.joining()),

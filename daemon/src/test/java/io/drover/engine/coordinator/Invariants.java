@@ -221,7 +221,7 @@ final class Invariants {
             fail("a paused node receives " + vm + ": " + record);
         }
         if (cluster.view().nodes().get(receiver).health().compareTo(HealthLevel.CRITICAL) >= 0) {
-            fail("an ill node receives " + vm);
+            fail("an unhealthy node receives " + vm);
         }
         if (!vm.spec().mayRunOn(receiver)) {
             fail("a node that may not own it receives " + vm);

@@ -142,7 +142,7 @@ public final class NodeStates {
         };
         return state.or(() -> stopping(node, view.now()))
                 .or(() -> withoutLease(node))
-                .or(() -> ill(node))
+                .or(() -> unhealthy(node))
                 .or(() -> byItsReport(node));
     }
 
@@ -209,7 +209,7 @@ public final class NodeStates {
         });
     }
 
-    private static Optional<String> ill(NodeView node) {
+    private static Optional<String> unhealthy(NodeView node) {
         return node.health().compareTo(HealthLevel.CRITICAL) < 0
                 ? Optional.empty()
                 : Optional.of("is unhealthy: "

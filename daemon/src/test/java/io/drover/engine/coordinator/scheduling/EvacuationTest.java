@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A node that is ill is emptied. */
+/** A node that is unhealthy is emptied. */
 class EvacuationTest {
     private static ClusterModel cluster() {
         return ClusterModel.of(3)
