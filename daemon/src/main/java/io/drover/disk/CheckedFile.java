@@ -6,10 +6,8 @@ import com.google.protobuf.Parser;
 import io.drover.platform.files.SharedFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
@@ -75,27 +73,9 @@ final class CheckedFile<M extends Message> {
     void write(M message) throws IOException {
         byte[] bytes = message.toByteArray();
         ByteBuffer stored = ByteBuffer.allocate(CHECKSUM_BYTES + bytes.length);
-        stored.putLong(checksumOf(bytes)).put(bytes).flip();
+        stored.putLong(checksumOf(bytes)).put(bytes);
         Files.createDirectories(file.getParent());
-        Path draft = file.resolveSibling(file.getFileName() + ".new");
-        try (FileChannel channel = FileChannel.open(
-                draft, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
-            while (stored.hasRemaining()) {
-                channel.write(stored);
-            }
-            channel.force(true);
-        }
-        SharedFiles.replace(draft, file);
-        forceFolder();
-    }
-
-    /** Syncs the rename to disk. Windows has no such call and needs none: its file systems journal names. */
-    private void forceFolder() throws IOException {
-        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            try (FileChannel folder = FileChannel.open(file.getParent(), StandardOpenOption.READ)) {
-                folder.force(true);
-            }
-        }
+        SharedFiles.keep(file, stored.array());
     }
 
     /** Moves a damaged file aside for inspection. */

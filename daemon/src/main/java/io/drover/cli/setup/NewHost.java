@@ -4,12 +4,14 @@ import io.drover.cli.client.AgentAddress;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.platform.files.PrivateFiles;
+import io.drover.platform.files.SharedFiles;
 import io.drover.proto.v1.JoinResponse;
 import io.drover.proto.v1.ZooKeeperServer;
 import io.drover.tls.TlsFolder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -117,7 +119,7 @@ public record NewHost(String address, List<Integer> ports, Optional<String> hype
         PrivateFiles.write(members, place.getMembers());
         PrivateFiles.handOver(members, data);
         Files.createDirectories(config.resolveSibling(""));
-        Files.writeString(config, ConfigText.of(this, place));
+        SharedFiles.keep(config, ConfigText.of(this, place).getBytes(StandardCharsets.UTF_8));
         // The file holds no secret, and the service must read it whatever this account's umask is.
         config.toFile().setReadable(true, false);
     }

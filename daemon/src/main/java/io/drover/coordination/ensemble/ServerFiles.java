@@ -5,10 +5,11 @@ import io.drover.config.ZooKeeperConfig.EmbeddedServer;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
 import io.drover.coordination.zookeeper.ServerList;
 import io.drover.platform.files.PrivateFiles;
+import io.drover.platform.files.SharedFiles;
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -189,7 +190,7 @@ final class ServerFiles {
         String older = kept.substring(0, version) + Long.toHexString(Long.parseLong(kept.substring(version), 16) - 1);
         // ZooKeeper writes no trailing newline.
         String line = "\n" + name + "=" + servers.getProperty(name) + "\n";
-        Files.writeString(Path.of(older), Files.readString(Path.of(kept)) + line);
+        PrivateFiles.write(Path.of(older), Files.readString(Path.of(kept)) + line);
         return older;
     }
 
@@ -209,8 +210,8 @@ final class ServerFiles {
     }
 
     private static void store(Path file, Properties properties) throws IOException {
-        try (OutputStream out = Files.newOutputStream(file)) {
-            properties.store(out, "written at each start of the server");
-        }
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        properties.store(out, "written at each start of the server");
+        SharedFiles.keep(file, out.toByteArray());
     }
 }

@@ -103,7 +103,7 @@ final class DiskFiles {
         }
     }
 
-    private static void sync(Path fileOrFolder) throws IOException {
+    static void sync(Path fileOrFolder) throws IOException {
         try (FileChannel channel = FileChannel.open(fileOrFolder.toAbsolutePath(), StandardOpenOption.READ)) {
             channel.force(true);
         }

@@ -2,13 +2,16 @@ package io.drover.hypervisor.qemu;
 
 import io.drover.model.DiskSpec;
 import io.drover.model.VmSpec;
+import io.drover.platform.files.SharedFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Records a saved guest's disk state, so that it is not restored from memory older than its disks. */
 final class DiskNotes {
@@ -33,7 +36,12 @@ final class DiskNotes {
     static void write(Path notes, VmSpec spec) throws IOException {
         List<String> lines = new ArrayList<>();
         disks(spec).forEach((file, state) -> lines.add(state.size + " " + state.changed + " " + file));
-        Files.write(notes, lines);
+        SharedFiles.keep(
+                notes,
+                lines.stream()
+                        .map(line -> line + "\n")
+                        .collect(Collectors.joining())
+                        .getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns whether any disk has changed. Unreachable or unrecorded disks count as unchanged. */

@@ -10,6 +10,7 @@ import io.drover.model.DiskSpec;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import io.drover.platform.files.LogFile;
+import io.drover.platform.files.SharedFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,6 +27,8 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What this host keeps of one guest, in a folder with its {@linkplain VmId#plain plain name} that only its user can read:
@@ -44,6 +47,8 @@ import java.util.stream.Stream;
  * </pre>
  */
 final class GuestFolder {
+    private static final Logger LOG = LoggerFactory.getLogger(GuestFolder.class);
+
     /** The number of serial logs kept per guest. */
     static final int SERIAL_LOGS_KEPT = 16;
 
@@ -124,15 +129,11 @@ final class GuestFolder {
         }
     }
 
-    /** An alias leads to the same folder, so the guard can pause a guest whose specification is unreadable. */
+    /** An alias leads to the same folder, so a guest whose specification is unreadable can still be stopped. */
     private static VmId nameIn(Path root, VmId folder) {
-        try {
-            return folder.mayBeAlias()
-                    ? ofAgent(root, folder).spec().map(VmSpec::id).orElse(folder)
-                    : folder;
-        } catch (HypervisorException e) {
-            return folder;
-        }
+        return folder.mayBeAlias()
+                ? ofAgent(root, folder).spec().map(VmSpec::id).orElse(folder)
+                : folder;
     }
 
     /** Returns the QMP socket for this view, the agent's or the guard's. */
@@ -205,7 +206,10 @@ final class GuestFolder {
 
     /** Called before a restored guest runs, after which its saved memory no longer matches its disks. */
     void setMemoryAside() {
-        attempt("set the saved memory aside", () -> Files.move(memory(), usedMemory(), REPLACE_EXISTING));
+        attempt("set the saved memory aside", () -> {
+            Files.move(memory(), usedMemory(), REPLACE_EXISTING);
+            DiskFiles.sync(path);
+        });
     }
 
     /** Records the disk state that matches the saved memory. */
@@ -241,13 +245,15 @@ final class GuestFolder {
         return path.resolve("memory.used");
     }
 
-    /** Returns the guest's specification, or empty if it does not belong to this host. */
+    /** Returns the guest's specification, or empty if it does not belong to this host or the file is unreadable. */
     Optional<VmSpec> spec() {
         Path file = path.resolve(SPEC);
         try {
             return Files.exists(file) ? Optional.of(SpecFile.read(Files.readAllBytes(file))) : Optional.empty();
         } catch (IOException e) {
-            throw failure("read '" + file + "'", e);
+            // The record has the same, and the next start writes the file anew.
+            LOG.debug("vm {}: {} cannot be read: {}", vm, file, e.toString());
+            return Optional.empty();
         }
     }
 
@@ -261,8 +267,7 @@ final class GuestFolder {
     }
 
     private void replace(String name, byte[] content) throws IOException {
-        Path written = Files.write(path.resolve(name + ".new"), content);
-        Files.move(written, path.resolve(name), ATOMIC_MOVE, REPLACE_EXISTING);
+        SharedFiles.keep(path.resolve(name), content);
     }
 
     /** Returns the new paths of the disks that have moved on this host, by old path. */

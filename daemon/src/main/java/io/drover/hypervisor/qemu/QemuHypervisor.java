@@ -43,6 +43,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class QemuHypervisor implements Hypervisor {
     private static final Logger LOG = LoggerFactory.getLogger(QemuHypervisor.class);
+    private static final long UNKNOWN_MEMORY = 1L << 20;
     private static final Duration REPORT_DEADLINE = Duration.ofMillis(900);
 
     private final NodeId node;
@@ -111,8 +112,10 @@ public final class QemuHypervisor implements Hypervisor {
         List<Asked> asked = new ArrayList<>();
         for (VmId vm : GuestFolder.guests(root)) {
             QemuGuest guest = guest(vm);
-            Optional<VmSpec> spec = guest.folder().spec();
-            if (spec.isPresent()) { // Otherwise the guest was just forgotten.
+            // A guest that runs is listed even if its specification is unreadable. Others have just been forgotten.
+            Optional<VmSpec> spec =
+                    guest.folder().spec().or(() -> guest.process().map(running -> VmSpec.of(vm, UNKNOWN_MEMORY)));
+            if (spec.isPresent()) {
                 QmpConnection connection = guest.connection();
                 asked.add(new Asked(guest, spec.get(), connection, guest.diskSizes(), guest.observe(connection)));
             }

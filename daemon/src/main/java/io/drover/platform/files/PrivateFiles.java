@@ -32,6 +32,7 @@ public final class PrivateFiles {
         try {
             Files.writeString(next, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
             SharedFiles.replace(next, file);
+            SharedFiles.syncNameOf(file);
         } finally {
             Files.deleteIfExists(next);
         }

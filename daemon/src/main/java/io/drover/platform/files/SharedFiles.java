@@ -1,12 +1,14 @@
 package io.drover.platform.files;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
@@ -42,6 +44,30 @@ public final class SharedFiles {
                 return Files.move(next, file, StandardCopyOption.REPLACE_EXISTING);
             }
         });
+    }
+
+    /** Replaces a small file atomically, so that it outlasts a loss of power. */
+    public static void keep(Path file, byte[] content) throws IOException {
+        Path next = file.resolveSibling(file.getFileName() + ".new");
+        Files.write(
+                next,
+                content,
+                StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.TRUNCATE_EXISTING,
+                StandardOpenOption.SYNC);
+        replace(next, file);
+        syncNameOf(file);
+    }
+
+    /** Syncs a rename to disk. Windows has no such call and needs none: its file systems journal names. */
+    static void syncNameOf(Path file) throws IOException {
+        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            try (FileChannel folder =
+                    FileChannel.open(file.toAbsolutePath().resolveSibling(""), StandardOpenOption.READ)) {
+                folder.force(true);
+            }
+        }
     }
 
     /**

@@ -17,6 +17,7 @@ import io.drover.hypervisor.SendRecord;
 import io.drover.model.DiskSpec;
 import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
@@ -310,6 +311,27 @@ class QemuHypervisorTest extends HypervisorContract {
             assertThat(kill.exitValue()).isZero();
         } catch (IOException | InterruptedException e) {
             throw new AssertionError(e);
+        }
+    }
+
+    @Test
+    void anEmptySpecificationHidesNoGuestThatRunsAndIsWrittenAnewAtTheNextStart() throws IOException {
+        NodeId node = new NodeId("damaged");
+        VmId name = new VmId("vm1");
+        Path spec = folder.resolve(node.value()).resolve(name.value()).resolve("spec.json");
+        try (Hypervisor host = open(node)) {
+            try {
+                host.start(vm(name));
+                Files.write(spec, new byte[0]);
+                assertThat(host.guests()).extracting(GuestStatus::state).containsExactly(GuestState.RUNNING);
+
+                host.stop(name, Duration.ZERO);
+                host.start(vm(name));
+
+                assertThat(guestFolder(node, name).spec()).isPresent();
+            } finally {
+                QemuProcess.of(guestFolder(node, name).pidFile()).ifPresent(ProcessHandle::destroyForcibly);
+            }
         }
     }
 }
