@@ -113,11 +113,17 @@ final class QemuProcess {
 
     /** Checks the command line, because PIDs are reused and a zombie keeps its PID but has no arguments. */
     private static boolean isAlive(ProcessHandle process, Path pidFile) {
+        return arguments(process).contains("-pidfile\0" + pidFile + "\0");
+    }
+
+    /** Returns the command line, each argument followed by a NUL; empty if the process has ended. */
+    static String arguments(ProcessHandle process) {
         try {
-            byte[] arguments = Files.readAllBytes(Path.of("/proc", Long.toString(process.pid()), "cmdline"));
-            return new String(arguments, StandardCharsets.UTF_8).contains("-pidfile\0" + pidFile + "\0");
+            return new String(
+                    Files.readAllBytes(Path.of("/proc", Long.toString(process.pid()), "cmdline")),
+                    StandardCharsets.UTF_8);
         } catch (IOException e) {
-            return false; // The process exited before or during the read.
+            return ""; // The process exited before or during the read.
         }
     }
 }

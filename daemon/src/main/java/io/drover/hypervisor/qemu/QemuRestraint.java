@@ -8,6 +8,7 @@ import io.drover.model.GuestState;
 import io.drover.model.VmId;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -17,11 +18,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Controls this machine's QEMU guests through the monitor that each reserves for the guard. */
+/**
+ * Controls this machine's QEMU guests through the monitor that each reserves for the guard. Their folders may be on a
+ * disk that has failed, so it finds them among the processes, by their plain names, and keeps its connections open.
+ */
 public final class QemuRestraint implements Restraint {
     private static final Duration LOOK_DEADLINE = Duration.ofSeconds(1);
 
     private final Path root;
+    private final GuestProcesses finder;
+    private volatile Map<VmId, List<ProcessHandle>> processes = Map.of();
     private final Map<VmId, QemuGuest> guests = new ConcurrentHashMap<>();
 
     /** The latest query per guest. A guest is not queried again while one is pending. */
@@ -29,17 +35,16 @@ public final class QemuRestraint implements Restraint {
 
     public QemuRestraint(HypervisorConfig.Qemu config) {
         this.root = GuestFolder.root(config.directory());
+        this.finder = new GuestProcesses(root);
         Json.prepare();
     }
 
     @Override
     public Map<VmId, CompletionStage<Boolean>> guests() {
         Map<VmId, CompletionStage<Boolean>> found = new TreeMap<>();
-        for (VmId vm : GuestFolder.guests(root)) {
-            QemuGuest guest = guest(vm);
-            if (guest.process().isPresent()) {
-                found.put(vm, asked.compute(vm, (same, before) -> isOpen(before) ? before : ask(guest)));
-            }
+        processes = finder.find();
+        for (VmId vm : processes.keySet()) {
+            found.put(vm, asked.compute(vm, (same, before) -> isOpen(before) ? before : ask(guest(vm))));
         }
         return found;
     }
@@ -77,12 +82,14 @@ public final class QemuRestraint implements Restraint {
 
     @Override
     public void kill(VmId vm) {
-        Optional<ProcessHandle> process = guest(vm).process();
-        process.ifPresent(ProcessHandle::destroyForcibly);
+        // A handle knows when its process began, and so never ends another one with the same number.
+        Optional.ofNullable(processes.get(vm.plain()))
+                .orElseGet(() -> finder.find().getOrDefault(vm.plain(), List.of()))
+                .forEach(ProcessHandle::destroyForcibly);
     }
 
     private QemuGuest guest(VmId vm) {
-        return guests.computeIfAbsent(vm, name -> new QemuGuest(name, GuestFolder.ofGuard(root, name)));
+        return guests.computeIfAbsent(vm.plain(), name -> new QemuGuest(name, GuestFolder.ofGuard(root, name)));
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.drover.model.VmSpec;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -95,7 +96,7 @@ class QemuRestraintTest {
     }
 
     private boolean executes() {
-        return guard.guests().get(VM).toCompletableFuture().join();
+        return guard.guests().get(VM.plain()).toCompletableFuture().join();
     }
 
     private ProcessHandle process() {
@@ -106,7 +107,7 @@ class QemuRestraintTest {
     @Test
     void guestThatIsHeldStandsStillUntilTheAgentLetsItGo() throws Exception {
         start();
-        assertThat(guard.guests()).containsOnlyKeys(VM);
+        assertThat(guard.guests()).containsOnlyKeys(VM.plain());
         assertThat(executes()).isTrue();
 
         guard.hold(VM);
@@ -115,7 +116,7 @@ class QemuRestraintTest {
         long held = counter();
         TimeUnit.MILLISECONDS.sleep(50L * 1000 / HZ);
         assertThat(counter()).as("fifty ticks later").isEqualTo(held);
-        assertThat(guard.guests()).as("its memory is in place").containsOnlyKeys(VM);
+        assertThat(guard.guests()).as("its memory is in place").containsOnlyKeys(VM.plain());
 
         agent.control(VM, GuestControl.RESUME);
         assertThat(executes()).isTrue();
@@ -132,7 +133,7 @@ class QemuRestraintTest {
         await("its process has ended").atMost(LIMIT).until(() -> !process.isAlive());
         assertThat(guard.guests()).isEmpty();
         agent.start(vm());
-        assertThat(guard.guests()).containsOnlyKeys(VM);
+        assertThat(guard.guests()).containsOnlyKeys(VM.plain());
         assertThat(executes()).isTrue();
     }
 
@@ -146,7 +147,7 @@ class QemuRestraintTest {
         assertThatThrownBy(() -> executes())
                 .hasCauseInstanceOf(HypervisorException.class)
                 .hasMessageContaining("does not say whether it executes");
-        assertThat(guard.guests()).containsOnlyKeys(VM);
+        assertThat(guard.guests()).containsOnlyKeys(VM.plain());
         guard.kill(VM);
 
         await("its process has ended").atMost(LIMIT).until(() -> !process.isAlive());
@@ -156,7 +157,7 @@ class QemuRestraintTest {
     @Test
     void anIncomingGuestCountsAsRunningAndStaysPausedOnceHeld() {
         LiveMigration.Incoming incoming = agent.migration().receive(vm());
-        assertThat(guard.guests()).containsOnlyKeys(VM);
+        assertThat(guard.guests()).containsOnlyKeys(VM.plain());
         assertThat(executes()).isTrue();
 
         guard.hold(VM);
@@ -173,7 +174,7 @@ class QemuRestraintTest {
         guard = new QemuRestraint(new HypervisorConfig.Qemu(
                 "qemu-system-x86_64", folder.resolve("a"), "tcg", "127.0.0.1", Optional.of(1L << 30)));
 
-        assertThat(guard.guests()).containsOnlyKeys(VM);
+        assertThat(guard.guests()).containsOnlyKeys(VM.plain());
         guard.hold(VM);
         assertThat(executes()).isFalse();
     }
@@ -182,5 +183,18 @@ class QemuRestraintTest {
         Process kill = new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start();
         assertThat(kill.waitFor(5, TimeUnit.SECONDS)).isTrue();
         assertThat(kill.exitValue()).isZero();
+    }
+
+    @Test
+    void guestsAreHeldAndKilledWithoutTheirFolder() throws IOException {
+        start();
+        assertThat(executes()).isTrue();
+        Files.move(folder.resolve("a"), folder.resolve("gone"));
+
+        guard.hold(VM);
+        assertThat(executes()).isFalse();
+
+        guard.kill(VM);
+        await("its process ends").atMost(LIMIT).until(() -> guard.guests().isEmpty());
     }
 }
