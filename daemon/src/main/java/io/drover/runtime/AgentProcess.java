@@ -13,6 +13,7 @@ import io.drover.disk.FolderIdentity;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.ProblemException;
 import io.drover.runtime.guard.GuardProcess;
+import io.drover.runtime.process.LogSetup;
 import io.drover.tls.NodeTls;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,12 +75,14 @@ public final class AgentProcess {
                 return LEFT;
             }
             Thread.setDefaultUncaughtExceptionHandler(AgentProcess::uncaught);
+            LogSetup.inBackground();
             Agent agent = Agent.start(config, configFile);
             CountDownLatch stopped = new CountDownLatch(1);
             Thread stop = new Thread(
                     () -> {
                         LOG.info("node {}: stops{}", config.node(), asWitness ? "" : "; its guests run on");
                         agent.close();
+                        LogSetup.flush();
                         stopped.countDown();
                     },
                     "drover-stop");
@@ -98,6 +101,7 @@ public final class AgentProcess {
             stopped.await();
             return STOPPED;
         } catch (ConfigException | ProblemException e) {
+            LogSetup.flush();
             return notStarted(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -105,12 +109,19 @@ public final class AgentProcess {
         }
     }
 
-    /** An agent whose jar was overwritten would keep its lease but do nothing. Its service starts a whole one. */
+    /**
+     * An error leaves a step half done: code is missing, memory has run out, or a mapped file has failed. The agent would
+     * keep its lease and do nothing, so it ends, and its service starts a whole one.
+     */
     private static void uncaught(Thread thread, Throwable failure) {
-        boolean isFatal = failure instanceof LinkageError;
+        boolean isFatal = failure instanceof Error && !(failure instanceof AssertionError);
         try {
-            LOG.error(
-                    isFatal ? "the agent ends: its code cannot be loaded" : thread.getName() + " has failed", failure);
+            String why =
+                    failure instanceof LinkageError ? "its code cannot be loaded" : thread.getName() + " has failed";
+            LOG.error("{}", isFatal ? "the agent ends: " + why : why, failure);
+            if (isFatal) {
+                LogSetup.flush();
+            }
         } finally {
             if (isFatal) {
                 Runtime.getRuntime().halt(FAILED);

@@ -127,7 +127,7 @@ public final class EventLoop implements Loop, AutoCloseable {
                         answer.complete(value);
                     }
                 });
-            } catch (RuntimeException | AssertionError | LinkageError e) {
+            } catch (RuntimeException | Error e) {
                 answer.completeExceptionally(e);
                 throw e;
             }
@@ -164,8 +164,8 @@ public final class EventLoop implements Loop, AutoCloseable {
         } catch (RuntimeException | AssertionError e) {
             // The executor would swallow these silently and never run a periodic task again.
             LOG.error("a task of the event loop failed; the loop goes on", e);
-        } catch (LinkageError e) {
-            // Code that cannot be loaded fails again each time, so the process decides whether to go on.
+        } catch (Error e) {
+            // An error may strike anywhere and each time, so the process decides whether to go on.
             Thread.currentThread().getUncaughtExceptionHandler().uncaughtException(Thread.currentThread(), e);
         }
     }

@@ -1,5 +1,6 @@
 package io.drover.runtime.process;
 
+import ch.qos.logback.classic.AsyncAppender;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.encoder.JsonEncoder;
@@ -18,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.LoggerFactory;
 
 /**
  * Configures logging in code, because finding and parsing an XML file would take much of the agent's startup time.
@@ -30,22 +32,26 @@ import java.util.Optional;
  */
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_HIGH_PRIORITY)
 public final class LogSetup extends ContextAwareBase implements Configurator {
+    private static final String QUEUED = "queued";
+    private static final int QUEUED_LINES = 4096;
+
     /** Libraries that stay quiet unless something is wrong. */
-    private static final Map<String, Level> LIBRARIES = Map.of(
-            "org.apache.zookeeper", Level.WARN,
-            "org.apache.curator", Level.WARN,
-            "io.netty", Level.WARN,
-            "io.grpc", Level.WARN,
-            "io.grpc.netty.shaded", Level.WARN,
+    private static final Map<String, Level> LIBRARIES = Map.ofEntries(
+            Map.entry("org.apache.zookeeper", Level.WARN),
+            Map.entry("org.apache.curator", Level.WARN),
+            Map.entry("io.netty", Level.WARN),
+            Map.entry("io.grpc", Level.WARN),
+            Map.entry("io.grpc.netty.shaded", Level.WARN),
             // These log several stack traces per connection attempt, every second while the service is down. The agent
             // logs once when the connection is lost and once when it returns.
-            "org.apache.zookeeper.ClientCnxn", Level.ERROR,
-            "org.apache.zookeeper.ClientCnxnSocket", Level.ERROR,
-            "org.apache.zookeeper.ClientCnxnSocketNIO", Level.ERROR,
+            Map.entry("org.apache.zookeeper.ClientCnxn", Level.ERROR),
+            Map.entry("org.apache.zookeeper.ClientCnxnSocket", Level.ERROR),
+            Map.entry("org.apache.zookeeper.ClientCnxnSocketNIO", Level.ERROR),
+            Map.entry("org.apache.zookeeper.ClientCnxnSocketNetty", Level.OFF),
             // These log a stack trace for each failed operation and connection attempt during an outage, and are off
             // for the same reason. The caller still sees the failure.
-            "org.apache.curator.framework.imps.CuratorFrameworkImpl", Level.OFF,
-            "org.apache.curator.ConnectionState", Level.OFF);
+            Map.entry("org.apache.curator.framework.imps.CuratorFrameworkImpl", Level.OFF),
+            Map.entry("org.apache.curator.ConnectionState", Level.OFF));
 
     private final Map<String, String> environment;
 
@@ -69,6 +75,40 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         logging.getLogger("io.drover").setLevel(own);
         logging.getLogger("drover").setLevel(own);
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+    }
+
+    /**
+     * Makes this process write its log on a thread of its own, so that a disk that hangs holds up nothing else. Lines are
+     * dropped while too many wait. Call {@link #flush} before the process ends.
+     */
+    public static void inBackground() {
+        LibraryLog.takeOver();
+        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext logging) {
+            ch.qos.logback.classic.Logger root = logging.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
+            Optional.ofNullable(root.getAppender("file"))
+                    .or(() -> Optional.ofNullable(root.getAppender("console")))
+                    .ifPresent(direct -> {
+                        AsyncAppender queued = new AsyncAppender();
+                        queued.setContext(logging);
+                        queued.setName(QUEUED);
+                        queued.setQueueSize(QUEUED_LINES);
+                        queued.setDiscardingThreshold(0);
+                        queued.setNeverBlock(true);
+                        queued.addAppender(direct);
+                        queued.start();
+                        root.addAppender(queued);
+                        root.detachAppender(direct);
+                    });
+        }
+    }
+
+    /** Waits up to a second for the lines that {@link #inBackground} has not written yet. Later ones are lost. */
+    public static void flush() {
+        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext logging) {
+            Optional.ofNullable(
+                            logging.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).getAppender(QUEUED))
+                    .ifPresent(Appender::stop);
+        }
     }
 
     private Appender<ILoggingEvent> appender(LoggerContext logging) {

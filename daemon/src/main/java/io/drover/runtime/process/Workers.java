@@ -63,7 +63,7 @@ public final class Workers implements Executor, AutoCloseable {
             executor.execute(() -> {
                 try {
                     result.complete(task.call());
-                } catch (Exception | AssertionError | LinkageError e) {
+                } catch (Exception | Error e) {
                     result.completeExceptionally(e);
                 }
             });

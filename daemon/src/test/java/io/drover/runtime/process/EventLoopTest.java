@@ -27,17 +27,17 @@ class EventLoopTest {
     }
 
     @Test
-    void codeThatCannotBeLoadedIsReportedToTheProcess() {
-        try (EventLoop loop = new EventLoop("overwritten", InstantSource.system(), Thread.NORM_PRIORITY)) {
+    void anErrorIsReportedToTheProcess() {
+        try (EventLoop loop = new EventLoop("failing", InstantSource.system(), Thread.NORM_PRIORITY)) {
             CompletableFuture<Throwable> reported = new CompletableFuture<>();
-            LinkageError missing = new NoClassDefFoundError("io/drover/Gone");
+            Error failed = new InternalError("a fault occurred in an unsafe memory access operation");
 
             loop.execute(() -> {
                 Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> reported.complete(failure));
-                throw missing;
+                throw failed;
             });
 
-            assertThat(reported).succeedsWithin(Duration.ofSeconds(30)).isSameAs(missing);
+            assertThat(reported).succeedsWithin(Duration.ofSeconds(30)).isSameAs(failed);
         }
     }
 }
