@@ -1,8 +1,14 @@
 package io.drover.config;
 
+import java.io.IOException;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.UnknownHostException;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Checks how a host's advertised name resolves locally. Debian and its derivatives map the machine's name to 127.0.1.1
@@ -10,6 +16,10 @@ import java.util.regex.Pattern;
  */
 public final class OwnName {
     private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
+
+    /** Texts that Java reads as an address, or refuses, without asking a name server. */
+    private static final Pattern LITERAL = Pattern.compile(
+            "((25[0-5]|2[0-4]\\d|1?\\d?\\d)\\.){3}(25[0-5]|2[0-4]\\d|1?\\d?\\d)|\\p{XDigit}*:[\\p{XDigit}:.]+");
 
     /** Names and addresses that explicitly mean loopback. */
     private static final Pattern LOOPBACK =
@@ -46,6 +56,38 @@ public final class OwnName {
     /** Returns the address to bind so that others can connect through the given host. */
     public static String listeningFor(String host) {
         return isOnLoopback(host) ? "0.0.0.0" : host;
+    }
+
+    /** Returns the IP address that this text spells, or empty if it is anything else. Does no lookup. */
+    public static Optional<InetAddress> literal(String text) {
+        try {
+            return LITERAL.matcher(text).matches() ? Optional.of(InetAddress.getByName(text)) : Optional.empty();
+        } catch (UnknownHostException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns whether this is a name for an address of one of this host's network cards. The lookup may be slow. */
+    public static boolean isOfThisHost(String host) {
+        try {
+            InetAddress address = InetAddress.getByName(host);
+            return !ADDRESS.matcher(host).matches()
+                    && !address.isLoopbackAddress()
+                    && NetworkInterface.getByInetAddress(address) != null;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Returns the IP addresses of a host; none if it is unknown. The lookup may be slow. */
+    public static Set<String> addressesOf(String host) {
+        try {
+            return Stream.of(InetAddress.getAllByName(host))
+                    .map(InetAddress::getHostAddress)
+                    .collect(Collectors.toSet());
+        } catch (UnknownHostException e) {
+            return Set.of();
+        }
     }
 
     /** Whether a host means loopback on every machine. Does no lookup. */

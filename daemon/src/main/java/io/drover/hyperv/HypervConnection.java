@@ -2,6 +2,7 @@ package io.drover.hyperv;
 
 import io.drover.config.HypervisorConfig;
 import io.drover.config.HypervisorConfig.Hyperv.Login;
+import io.drover.config.OwnName;
 import io.drover.hyperv.wsman.CimException;
 import io.drover.hyperv.wsman.CimSession;
 import io.drover.hyperv.wsman.WsmanAuthentication;
@@ -55,7 +56,13 @@ final class HypervConnection {
             Optional<SSLContext> tls = isPlain ? Optional.empty() : Optional.of(tls(config));
             WsmanLimits limits = WsmanLimits.USUAL.withConnections(CONNECTIONS);
             return WsmanSession.of(
-                    new WsmanSettings(config.address(), authentication(config.login()), tls, isPlain, limits),
+                    new WsmanSettings(
+                            config.address(),
+                            authentication(config.login()),
+                            tls,
+                            isPlain,
+                            limits,
+                            OwnName.isOfThisHost(config.address().getHost())),
                     listener);
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             throw new HypervisorException(

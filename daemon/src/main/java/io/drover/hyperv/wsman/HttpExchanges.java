@@ -5,11 +5,13 @@ import io.drover.platform.remote.BoundedBody;
 import io.drover.platform.remote.RemoteText;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.security.cert.CertificateException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -20,7 +22,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
 
 /**
  * Sends requests to one host over a bounded number of connections, one request at a time on each. Uses HTTP/1.1 with no
@@ -36,6 +40,9 @@ final class HttpExchanges implements AutoCloseable {
     private final Map<NotedBody, CompletableFuture<?>> underWay = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
+    /** Whether requests go to loopback, which works while the host's own address has no link. */
+    private volatile boolean isOnLoopback;
+
     HttpExchanges(WsmanSettings settings, Prover prover) {
         this.settings = settings;
         this.prover = prover;
@@ -47,6 +54,13 @@ final class HttpExchanges implements AutoCloseable {
                 .connectTimeout(settings.limits().connectTimeout())
                 .executor(Executors.newCachedThreadPool(HttpExchanges::thread));
         settings.tls().ifPresent(builder::sslContext);
+        this.isOnLoopback = settings.isOwnHost();
+        if (settings.isOwnHost()) {
+            // The certificate is checked against this name, whatever the address.
+            SSLParameters named = new SSLParameters();
+            named.setServerNames(List.of(new SNIHostName(settings.endpoint().getHost())));
+            builder.sslParameters(named);
+        }
         this.client = builder.build();
     }
 
@@ -95,12 +109,20 @@ final class HttpExchanges implements AutoCloseable {
      */
     Answer send(Envelopes.Request request, boolean repeatable, Deadline deadline) {
         for (boolean again = false; ; again = true) {
+            boolean wasOnLoopback = isOnLoopback;
             try {
                 return sendOnce(request, deadline);
             } catch (Broken e) {
                 if (closed) {
                     // A cancelled exchange may end as a broken one.
                     throw cancelled(request, e.sent, "the session was closed");
+                }
+                if (settings.isOwnHost() && e.getCause() instanceof ConnectException) {
+                    // A policy may keep WinRM from listening on loopback.
+                    isOnLoopback = !wasOnLoopback;
+                    if (!again) {
+                        continue;
+                    }
                 }
                 if (again || !isConnectionLost(e) || (e.sent && !repeatable) || deadline.isOver()) {
                     throw failure(request, e);
@@ -153,8 +175,13 @@ final class HttpExchanges implements AutoCloseable {
         }
     }
 
+    private URI loopback() {
+        URI named = settings.endpoint();
+        return URI.create(named.getScheme() + "://127.0.0.1:" + named.getPort() + named.getRawPath());
+    }
+
     private HttpRequest http(Prover.Proof proof, NotedBody body) {
-        return HttpRequest.newBuilder(settings.endpoint())
+        return HttpRequest.newBuilder(isOnLoopback ? loopback() : settings.endpoint())
                 .header("Content-Type", WsmanNames.CONTENT_TYPE)
                 .header("Authorization", proof.authorization())
                 .POST(body)

@@ -13,13 +13,15 @@ import javax.net.ssl.SSLContext;
  *     must match the name in the endpoint
  * @param unsafePlainHttp for tests only: allows Basic over plain HTTP, which exposes the password to anyone on the
  *     network path
+ * @param isOwnHost whether the endpoint names this host, which is then reached on loopback where it listens there
  */
 public record WsmanSettings(
         URI endpoint,
         WsmanAuthentication authentication,
         Optional<SSLContext> tls,
         boolean unsafePlainHttp,
-        WsmanLimits limits) {
+        WsmanLimits limits,
+        boolean isOwnHost) {
     /** The path on which Windows listens. */
     public static final String PATH = "/wsman";
 
@@ -42,13 +44,23 @@ public record WsmanSettings(
         }
     }
 
+    /** Creates the settings for another host. */
+    public WsmanSettings(
+            URI endpoint,
+            WsmanAuthentication authentication,
+            Optional<SSLContext> tls,
+            boolean unsafePlainHttp,
+            WsmanLimits limits) {
+        this(endpoint, authentication, tls, unsafePlainHttp, limits, false);
+    }
+
     /** Returns HTTPS settings with the default limits. */
     public static WsmanSettings of(URI endpoint, WsmanAuthentication authentication, SSLContext tls) {
         return new WsmanSettings(endpoint, authentication, Optional.of(tls), false, WsmanLimits.USUAL);
     }
 
     public WsmanSettings withLimits(WsmanLimits other) {
-        return new WsmanSettings(endpoint, authentication, tls, unsafePlainHttp, other);
+        return new WsmanSettings(endpoint, authentication, tls, unsafePlainHttp, other, isOwnHost);
     }
 
     private static boolean isAddress(String host) {

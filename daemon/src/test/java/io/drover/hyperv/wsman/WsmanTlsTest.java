@@ -2,6 +2,7 @@ package io.drover.hyperv.wsman;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.drover.hyperv.wsman.CimException.Kind;
@@ -165,5 +166,27 @@ class WsmanTlsTest {
                             localhost.trusting()))
                     .withMessageContaining("the host's full name");
         }
+    }
+
+    @Test
+    void theOwnHostIsReachedOnLoopbackAndCheckedByItsName() throws Exception {
+        try (ScriptedHost host = ScriptedHost.overHttps(other.having(Optional.empty()), false)
+                        .then(200, IDENTIFIED);
+                WsmanSession right = ofOwnHost(host.endpoint("other.example"));
+                WsmanSession wrong = ofOwnHost(host.endpoint("third.example"))) {
+            assertThat(right.identify(LONG).vendor()).isEqualTo("v");
+            assertThatThrownBy(() -> wrong.identify(LONG)).isInstanceOf(CimException.class);
+            assertThat(host.requests).hasSize(1);
+        }
+    }
+
+    private static WsmanSession ofOwnHost(URI endpoint) throws GeneralSecurityException, IOException {
+        return WsmanSession.of(new WsmanSettings(
+                endpoint,
+                new Basic("drover", () -> "secret".toCharArray()),
+                Optional.of(other.trusting()),
+                false,
+                WsmanLimits.USUAL,
+                true));
     }
 }
