@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +33,7 @@ public final class EnsembleForcing {
      * A forced change of the membership.
      *
      * @param before the members that lack a majority
-     * @param after those of them that answer
+     * @param after the servers that go on
      */
     public record Shrinking(ServerList before, ServerList after) {
         /** Returns the servers that are left out, as {@code HOST:PORT}. */
@@ -50,15 +51,37 @@ public final class EnsembleForcing {
         this.probe = new ServerProbe(tls, ANSWER);
     }
 
-    /** Returns what forcing would change; empty if a majority answers or any member is serving. */
+    /**
+     * Returns what forcing would change; empty if a majority answers or any member is serving. A server that had left the
+     * ensemble in good order still has the records of that moment, and takes part if too few members are left.
+     */
     public Optional<Shrinking> plan() throws IOException {
         ServerList members = files.members(server);
-        Map<Integer, ServerList> answers = probe.memberships(members.servers());
+        Map<Integer, ServerAddress> all = everKnown(members);
+        Map<Integer, ServerList> answers = probe.memberships(all);
+        Set<Integer> left = new TreeSet<>(answers.keySet());
+        left.retainAll(members.servers().keySet());
         boolean isServed =
                 answers.values().stream().anyMatch(theirs -> !theirs.servers().isEmpty());
-        return isServed || answers.size() > members.servers().size() / 2
-                ? Optional.empty()
-                : Optional.of(new Shrinking(members, members.forcedTo(answers.keySet())));
+        if (isServed || left.size() > members.servers().size() / 2) {
+            return Optional.empty();
+        }
+        // Beside two or more members, outdated servers could outvote the one with the newest records.
+        if (!members.servers().containsKey(server.id()) && !files.isBlank() && left.size() < 2) {
+            left.addAll(left.isEmpty() ? answers.keySet() : Set.of());
+            left.add(server.id());
+        }
+        return Optional.of(
+                new Shrinking(members, new ServerList(members.version(), new TreeMap<>(all)).forcedTo(left)));
+    }
+
+    /** Returns the members. If this server has left, others of its configuration may have done the same. */
+    private Map<Integer, ServerAddress> everKnown(ServerList members) {
+        Map<Integer, ServerAddress> all = new TreeMap<>(members.servers());
+        if (!all.containsKey(server.id())) {
+            server.servers().forEach(all::putIfAbsent);
+        }
+        return all;
     }
 
     /** Rewrites this host's server, which must be stopped and be one of the new members. The others follow it. */
@@ -74,7 +97,7 @@ public final class EnsembleForcing {
      */
     boolean followLaterEra(Set<Integer> inContact) throws IOException {
         ServerList own = files.members(server);
-        Map<Integer, ServerAddress> others = new TreeMap<>(own.servers());
+        Map<Integer, ServerAddress> others = everKnown(own);
         others.keySet().removeIf(id -> id == server.id() || inContact.contains(id));
         Optional<ServerList> later = probe.memberships(others).values().stream()
                 .filter(theirs -> theirs.era() > own.era())
