@@ -29,6 +29,7 @@ import io.drover.transport.AgentCredentials;
 import io.drover.transport.Channels;
 import io.grpc.Channel;
 import java.io.IOException;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +43,7 @@ final class AgentTls implements AutoCloseable {
     private final AgentConfig config;
     private final NodeCertificates certificates;
     private final NodeTls tls;
-    private final InstantSource wallClock;
+    private volatile InstantSource clock;
     private final Reasons reasons;
     private final List<Channels> channels = new CopyOnWriteArrayList<>();
 
@@ -57,12 +58,13 @@ final class AgentTls implements AutoCloseable {
      * @throws ProblemException if they are unusable
      */
     AgentTls(AgentConfig config, TlsConfig settings, InstantSource wallClock, Reasons reasons) {
+        this.clock = wallClock;
         try {
             certificates = new NodeCertificates(
                     settings.folder(),
                     new CertificateSubject(config.node().value(), AccessRole.AGENT, config.cluster()),
                     hosts(config),
-                    wallClock);
+                    this::now);
         } catch (IOException e) {
             throw new ProblemException(Problem.of(
                     ProblemKind.USAGE,
@@ -73,9 +75,9 @@ final class AgentTls implements AutoCloseable {
         }
         this.config = config;
         this.tls = new NodeTls(settings.folder(), certificates.keys(), settings.mode());
-        this.wallClock = wallClock;
+
         this.reasons = reasons;
-        this.probe = TlsProbe.of(tls, Optional.empty(), wallClock.instant());
+        this.probe = TlsProbe.of(tls, Optional.empty(), now());
         this.upkeep = new EventLoop("drover-certificates", wallClock, Thread.NORM_PRIORITY);
         certificates.onChange(() -> channels.forEach(Channels::reconnect));
     }
@@ -85,6 +87,15 @@ final class AgentTls implements AutoCloseable {
         return Stream.of(config.advertisedGrpc().host(), config.advertisedHttp().host(), "localhost", "127.0.0.1")
                 .distinct()
                 .toList();
+    }
+
+    /** Judges and issues certificates by this clock from now on, rather than by the host's. */
+    void goBy(InstantSource votersTime) {
+        clock = votersTime;
+    }
+
+    private Instant now() {
+        return clock.instant();
     }
 
     NodeTls tls() {
@@ -97,7 +108,15 @@ final class AgentTls implements AutoCloseable {
 
     /** Creates channels that reconnect after each renewal. */
     Channels newChannels() {
-        Channels created = new Channels(AgentCredentials.ofChannels(Optional.of(tls)));
+        return reconnecting(new Channels(AgentCredentials.ofChannels(Optional.of(tls))));
+    }
+
+    /** Like {@link #newChannels}, for calls to voters. */
+    Channels newLeaseChannels() {
+        return reconnecting(new Channels(AgentCredentials.ofLeases(tls)));
+    }
+
+    private Channels reconnecting(Channels created) {
         channels.add(created);
         return created;
     }
@@ -110,7 +129,7 @@ final class AgentTls implements AutoCloseable {
                 config.advertisedGrpc().toString(),
                 config.zookeeper().connect(),
                 new StoredEnsemble(config.zookeeper(), coordination.ensemble()),
-                wallClock);
+                this::now);
         return new AccessServer(
                 certificates,
                 exchange,
@@ -140,7 +159,7 @@ final class AgentTls implements AutoCloseable {
         } catch (IOException e) {
             failure = Optional.of(String.valueOf(e.getMessage()));
         }
-        ProbeStatus next = TlsProbe.of(tls, failure, wallClock.instant());
+        ProbeStatus next = TlsProbe.of(tls, failure, now());
         if (next.level() != probe.level() || !next.evidence().equals(probe.evidence())) {
             probe = next;
             reasons.tell(Reason.of(

@@ -1,5 +1,6 @@
 package io.drover.tls;
 
+import io.drover.model.TimeOrder;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
@@ -70,13 +71,19 @@ public record CertificateAuthority(CertifiedKey root) {
      */
     public CertifiedKey issue(CertificateSubject subject, Collection<String> hosts, Instant now, Duration lifetime) {
         X509Certificate issuer = root.certificate();
+        // A host whose clock is ahead must not issue a certificate that the others take for one of the future.
+        Instant from = TimeOrder.earlier(now, issuer.getNotBefore().toInstant().plus(BACKDATING));
         try {
             KeyPair pair = newKeyPair();
             KeyPurposeId[] purposes = hosts.isEmpty()
                     ? new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth}
                     : new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth, KeyPurposeId.id_kp_serverAuth};
             X509v3CertificateBuilder builder = builder(
-                            issuer.getSubjectX500Principal(), subject.toPrincipal(), pair, now, lifetime)
+                            issuer.getSubjectX500Principal(),
+                            subject.toPrincipal(),
+                            pair,
+                            from,
+                            Duration.between(from, now.plus(lifetime)))
                     .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
                     // QEMU refuses a critical key usage without key encipherment, which EC keys cannot have.
                     .addExtension(Extension.keyUsage, false, new KeyUsage(KeyUsage.digitalSignature))

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
@@ -31,6 +33,9 @@ public final class CertificateLedger {
 
     /** Nothing more is issued to people once the ledger is this long. */
     public static final int LINES_MAX = 10_000;
+
+    /** What the name of a host's own administrator begins with; the node's name follows. */
+    static final String HOSTS_ADMINISTRATOR = "admin@";
 
     /** An expired certificate stays listed for a while, because another node's clock may be behind. */
     private static final Duration KEPT = Duration.ofDays(90);
@@ -65,6 +70,10 @@ public final class CertificateLedger {
                     certificate.getNotAfter().toInstant(),
                     subject.role().toString(),
                     subject.name());
+        }
+
+        private boolean isOfNode() {
+            return role.equals(AccessRole.AGENT.toString());
         }
 
         public Line revoked() {
@@ -140,16 +149,53 @@ public final class CertificateLedger {
         return new CertificateLedger(all);
     }
 
-    /** Drops the certificates that expired long ago. */
+    /** Drops the certificates of people that expired long ago. Those of nodes can still renew leases, and say who is shut out. */
     public CertificateLedger pruned(Instant now) {
         return EMPTY.with(lines.values().stream()
-                .filter(line -> line.expires().isAfter(now.minus(KEPT)))
+                .filter(line -> line.expires().isAfter(now.minus(KEPT)) || line.isOfNode())
                 .toList());
     }
 
     public boolean isRevoked(X509Certificate certificate) {
         Line line = lines.get(serialOf(certificate));
         return line != null && line.isRevoked();
+    }
+
+    /**
+     * Returns whether a node has issued this certificate to itself or its host's administrator after it was shut out. A
+     * node that was off at the time does not know that.
+     */
+    public boolean isOfRevokedNode(X509Certificate certificate) throws CertificateException {
+        if (lines.containsKey(serialOf(certificate))) {
+            return false;
+        }
+        CertificateSubject holder = CertificateSubject.of(certificate);
+        boolean isSelfIssued =
+                holder.role() == AccessRole.AGENT || holder.name().startsWith(HOSTS_ADMINISTRATOR);
+        return isSelfIssued
+                && shutOutUntil(holder.name().replaceFirst("^" + HOSTS_ADMINISTRATOR, ""))
+                        .isPresent();
+    }
+
+    /** Returns the line that lets a new host take the name of a node that was shut out; empty if none was. */
+    public Optional<Line> readmitting(String node) {
+        return shutOutUntil(node)
+                .map(expiry -> expiry.plusSeconds(1))
+                .map(expiry -> new Line(
+                        "%x%08x".formatted(expiry.getEpochSecond(), node.hashCode()),
+                        false,
+                        expiry,
+                        AccessRole.AGENT.toString(),
+                        node));
+    }
+
+    /** Returns when a node's latest certificate expires, if that one is revoked. */
+    private Optional<Instant> shutOutUntil(String node) {
+        return lines.values().stream()
+                .filter(line -> line.isOfNode() && line.name().equals(node))
+                .max(Comparator.comparing(Line::expires).thenComparing(line -> !line.isRevoked()))
+                .filter(Line::isRevoked)
+                .map(Line::expires);
     }
 
     @Override

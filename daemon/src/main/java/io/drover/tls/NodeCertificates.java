@@ -95,11 +95,15 @@ public final class NodeCertificates {
         }
     }
 
-    /** A certificate from the future was issued while the clock was wrong. A revoked node must not readmit itself. */
+    /** A certificate from the future, or one that lasts too long, was issued while the clock was wrong. A revoked node must not readmit itself. */
     private boolean isDue(X509Certificate certificate) throws IOException {
         Instant now = clock.instant();
         boolean isOutdated = certificate.getNotAfter().toInstant().isBefore(now.plus(RENEW_BEFORE))
                 || certificate.getNotBefore().toInstant().isAfter(now)
+                || certificate
+                        .getNotAfter()
+                        .toInstant()
+                        .isAfter(now.plus(CertificateAuthority.LIFETIME).plus(RENEW_BEFORE))
                 || !certificate.getSubjectX500Principal().equals(node.toPrincipal());
         return isOutdated && !CertificateLedger.read(folder.ledger()).isRevoked(certificate);
     }
@@ -109,8 +113,8 @@ public final class NodeCertificates {
         if (Files.notExists(folder.trusted())) {
             folder.install(authority);
         }
-        CertificateSubject administrator =
-                new CertificateSubject("admin@" + node.name(), AccessRole.ADMINISTRATOR, node.cluster());
+        CertificateSubject administrator = new CertificateSubject(
+                CertificateLedger.HOSTS_ADMINISTRATOR + node.name(), AccessRole.ADMINISTRATOR, node.cluster());
         PrivateFiles.write(
                 folder.administrator(),
                 recorded(authority, administrator, List.of(), CertificateAuthority.LIFETIME)

@@ -1,9 +1,9 @@
 package io.drover.tls;
 
+import io.drover.model.TimeOrder;
 import io.grpc.ChannelCredentials;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.util.AdvancedTlsX509KeyManager;
-import io.grpc.util.AdvancedTlsX509TrustManager;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -18,9 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Date;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -43,7 +41,6 @@ public final class TlsKeys {
     private final Optional<Path> ledgerFile;
     private final InstantSource clock;
     private final AdvancedTlsX509KeyManager keyManager = new AdvancedTlsX509KeyManager();
-    private final Map<AccessRole, AdvancedTlsX509TrustManager> trustManagers = new EnumMap<>(AccessRole.class);
     private volatile Loaded loaded;
     private volatile CertificateLedger ledger = CertificateLedger.EMPTY;
 
@@ -85,6 +82,11 @@ public final class TlsKeys {
             return false;
         }
         Loaded next = load(identity, trusted);
+        try {
+            checkExpiry(next.identity.certificate());
+        } catch (CertificateException e) {
+            throw new IOException(identityFile + ": " + e.getMessage(), e);
+        }
         if (!next.subject.equals(subject())) {
             throw new IOException(identityFile + " is for " + next.identity + " (expected: " + identity() + ")");
         }
@@ -115,7 +117,10 @@ public final class TlsKeys {
             }
             failing = identityFile;
             CertifiedKey identity = CertifiedKey.parse(identityText);
-            checkExpiry(identity.certificate());
+            // A node starts with a certificate that is out of date, because it can still renew its lease.
+            if (ledgerFile.isEmpty()) {
+                checkExpiry(identity.certificate());
+            }
             checkIssuer(identity, trusted);
             return new Loaded(
                     Objects.hash(identityText, trustedText),
@@ -132,7 +137,7 @@ public final class TlsKeys {
         PKIXParameters rules = new PKIXParameters(
                 trusted.stream().map(each -> new TrustAnchor(each, null)).collect(Collectors.toSet()));
         rules.setRevocationEnabled(false);
-        rules.setDate(Date.from(clock.instant()));
+        rules.setDate(Date.from(nearestValid(identity.certificate())));
         List<X509Certificate> path = identity.chain().stream()
                 .takeWhile(each -> !trusted.contains(each))
                 .toList();
@@ -145,24 +150,9 @@ public final class TlsKeys {
         }
     }
 
-    private void apply() throws IOException {
+    private void apply() {
         keyManager.updateIdentityCredentials(
                 identity().chain().toArray(X509Certificate[]::new), identity().key());
-        try {
-            for (AccessRole least : AccessRole.values()) {
-                AdvancedTlsX509TrustManager manager = trustManagers.get(least);
-                if (manager == null) {
-                    manager = AdvancedTlsX509TrustManager.newBuilder()
-                            .setVerification(AdvancedTlsX509TrustManager.Verification.CERTIFICATE_ONLY_VERIFICATION)
-                            .setSslSocketAndEnginePeerVerifier((PeerCheck) peer -> requireRole(peer, least))
-                            .build();
-                    trustManagers.put(least, manager);
-                }
-                manager.updateTrustCredentials(trusted().toArray(X509Certificate[]::new));
-            }
-        } catch (GeneralSecurityException e) {
-            throw new IOException(trustedFile + ": " + e.getMessage(), e);
-        }
     }
 
     public CertifiedKey identity() {
@@ -188,22 +178,33 @@ public final class TlsKeys {
      * @throws CertificateException if the certificate is revoked, has expired, or is for another cluster
      */
     public CertificateSubject identify(X509Certificate peer) throws CertificateException {
+        CertificateSubject holder = identifyAtAnyDate(peer);
+        checkExpiry(peer);
+        return holder;
+    }
+
+    /** Like {@link #identify}, but also if the certificate has expired. */
+    public CertificateSubject identifyAtAnyDate(X509Certificate peer) throws CertificateException {
         CertificateSubject holder = CertificateSubject.of(peer);
         if (!holder.cluster().equals(subject().cluster())) {
             throw new CertificateException(
                     "the certificate of " + holder.name() + " is for cluster " + holder.cluster());
         }
-        requireValid(peer);
+        requireUnrevoked(peer);
         return holder;
     }
 
     /** Fails if a certificate is revoked or has expired: the part of {@link #identify} that can change. */
     public void requireValid(X509Certificate peer) throws CertificateException {
-        if (ledger.isRevoked(peer)) {
+        requireUnrevoked(peer);
+        checkExpiry(peer);
+    }
+
+    private void requireUnrevoked(X509Certificate peer) throws CertificateException {
+        if (ledger.isRevoked(peer) || ledger.isOfRevokedNode(peer)) {
             throw new CertificateException(
                     "the certificate of " + CertificateSubject.of(peer).name() + " is revoked");
         }
-        checkExpiry(peer);
     }
 
     private void checkExpiry(X509Certificate certificate) throws CertificateException {
@@ -219,7 +220,30 @@ public final class TlsKeys {
 
     /** Returns a trust manager for peers with at least this role. Clients ask for {@link AccessRole#AGENT}. */
     public X509ExtendedTrustManager trustManager(AccessRole least) {
-        return Objects.requireNonNull(trustManagers.get(least));
+        return new ChainCheck(this::trusted, peer -> {
+            requireRole(peer, least);
+            return clock.instant();
+        });
+    }
+
+    /**
+     * Like {@link #trustManager}, but an agent passes whatever the dates of its certificate. That is for renewals of
+     * leases, so that no date stops a VM. A server must {@link #identify} the caller of anything else.
+     */
+    public X509ExtendedTrustManager trustManagerForLeases(AccessRole least) {
+        return new ChainCheck(this::trusted, peer -> {
+            if (identifyAtAnyDate(peer).role() != AccessRole.AGENT) {
+                requireRole(peer, least);
+                return clock.instant();
+            }
+            return nearestValid(peer);
+        });
+    }
+
+    private Instant nearestValid(X509Certificate certificate) {
+        return TimeOrder.later(
+                certificate.getNotBefore().toInstant(),
+                TimeOrder.earlier(clock.instant(), certificate.getNotAfter().toInstant()));
     }
 
     /** Returns the credentials of gRPC channels to agents. They follow later reloads. */
@@ -227,6 +251,14 @@ public final class TlsKeys {
         return TlsChannelCredentials.newBuilder()
                 .keyManager(keyManager)
                 .trustManager(trustManager(AccessRole.AGENT))
+                .build();
+    }
+
+    /** Returns the credentials of channels to voters; see {@link #trustManagerForLeases}. */
+    public ChannelCredentials leaseCredentials() {
+        return TlsChannelCredentials.newBuilder()
+                .keyManager(keyManager)
+                .trustManager(trustManagerForLeases(AccessRole.AGENT))
                 .build();
     }
 

@@ -20,7 +20,15 @@ public final class AgentCredentials {
                 .orElseGet(InsecureChannelCredentials::create);
     }
 
-    /** The handshake does not demand a certificate, because a joining host has none. Each call must be authorized. */
+    /** Returns the credentials of channels to voters, whose certificates may be out of date. */
+    public static ChannelCredentials ofLeases(NodeTls tls) {
+        return tls.mode().connectsWithTls() ? tls.keys().leaseCredentials() : InsecureChannelCredentials.create();
+    }
+
+    /**
+     * The handshake does not demand a certificate, because a joining host has none, and takes an agent's when it is out of
+     * date. Each call must be authorized.
+     */
     public static ServerCredentials ofServer(Optional<NodeTls> tls) {
         ServerCredentials plain = InsecureServerCredentials.create();
         if (tls.isEmpty()) {
@@ -29,7 +37,7 @@ public final class AgentCredentials {
         TlsKeys keys = tls.get().keys();
         ServerCredentials secure = TlsServerCredentials.newBuilder()
                 .keyManager(keys.keyManager())
-                .trustManager(keys.trustManager(AccessRole.VIEWER))
+                .trustManager(keys.trustManagerForLeases(AccessRole.VIEWER))
                 .clientAuth(TlsServerCredentials.ClientAuth.OPTIONAL)
                 .build();
         return tls.get().mode().acceptsPlain() ? TlsOrPlain.of(secure, plain) : secure;

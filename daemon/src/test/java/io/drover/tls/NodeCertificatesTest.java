@@ -1,6 +1,7 @@
 package io.drover.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.drover.api.access.TlsProbe;
@@ -8,6 +9,8 @@ import io.drover.model.HealthLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -99,5 +102,78 @@ class NodeCertificatesTest {
         Files.writeString(folder.identity(), "damaged");
 
         assertThat(after(300)).isNotEqualTo(first);
+    }
+
+    private NodeCertificates other(String name, Path root) throws IOException {
+        TlsFolder its = new TlsFolder(Files.createTempDirectory(root, name));
+        its.install(certificates.authority());
+        return new NodeCertificates(
+                its, new CertificateSubject(name, AccessRole.AGENT, "test"), List.of(name), () -> now);
+    }
+
+    private static X509Certificate[] chainOf(NodeCertificates node) {
+        return node.keys().identity().chain().toArray(X509Certificate[]::new);
+    }
+
+    @Test
+    void certificateThatIsIssuedWhileTheClockIsAheadIsValidForOthers(@TempDir Path root) throws Exception {
+        Instant right = now;
+        now = now.plus(Duration.ofDays(300));
+        X509Certificate[] ahead = chainOf(other("node2", root));
+        now = right;
+
+        assertThatCode(() -> certificates.keys().trustManager(AccessRole.AGENT).checkClientTrusted(ahead, "EC"))
+                .doesNotThrowAnyException();
+    }
+
+    @Test
+    void expiredAgentPassesOnlyForLeasesAndAnExpiredPersonNever() throws Exception {
+        X509Certificate[] agent = chainOf(certificates);
+        X509Certificate[] person =
+                CertifiedKey.read(folder.administrator()).chain().toArray(X509Certificate[]::new);
+        Files.delete(folder.authority());
+        now = now.plus(Duration.ofDays(400));
+
+        TlsKeys keys = open(NODE).keys();
+
+        keys.trustManagerForLeases(AccessRole.VIEWER).checkClientTrusted(agent, "EC");
+        assertThatThrownBy(() -> keys.trustManager(AccessRole.AGENT).checkClientTrusted(agent, "EC"))
+                .hasMessageContaining("expired");
+        assertThatThrownBy(() -> keys.trustManagerForLeases(AccessRole.VIEWER).checkClientTrusted(person, "EC"))
+                .hasMessageContaining("expired");
+    }
+
+    @Test
+    void agentOfAnotherAuthorityDoesNotPassForLeases() {
+        CertifiedKey foreign =
+                CertificateAuthority.create("test", now).issue(NODE, List.of("hv1"), now, Duration.ofDays(1));
+
+        assertThatThrownBy(() -> certificates
+                        .keys()
+                        .trustManagerForLeases(AccessRole.VIEWER)
+                        .checkClientTrusted(foreign.chain().toArray(X509Certificate[]::new), "EC"))
+                .isInstanceOf(CertificateException.class);
+    }
+
+    @Test
+    void nodeThatWasRevokedWhileOffStaysOutUntilItsNameIsGivenAgain(@TempDir Path root) throws Exception {
+        NodeCertificates scrapped = other("node2", root);
+        certificates.merge(scrapped.keys().ledger().lines().values().stream()
+                .map(CertificateLedger.Line::revoked)
+                .toList());
+        after(900);
+        scrapped.refresh();
+
+        assertThatThrownBy(() -> certificates.keys().identifyAtAnyDate(chainOf(scrapped)[0]))
+                .hasMessageContaining("node2 is revoked");
+
+        certificates.merge(
+                certificates.keys().ledger().readmitting("node2").stream().toList());
+
+        assertThat(certificates
+                        .keys()
+                        .identify(chainOf(other("node2", root))[0])
+                        .name())
+                .isEqualTo("node2");
     }
 }

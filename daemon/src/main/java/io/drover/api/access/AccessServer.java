@@ -173,6 +173,8 @@ public final class AccessServer extends AccessServiceGrpc.AccessServiceImplBase 
         answer(out, () -> {
             JoinResponse.Builder answer = invitations.redeem(request);
             events.accept(Reason.of(Severity.INFO, Topic.NODE, answer.getNode(), "has used its join token"));
+            certificates.merge(
+                    keys.ledger().readmitting(answer.getNode()).stream().toList());
             return answer.setCluster(keys.subject().cluster())
                     .setAuthority(certificates.authority().root().toPem())
                     .setLedger(keys.ledger().format())

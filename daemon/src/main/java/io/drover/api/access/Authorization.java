@@ -3,6 +3,7 @@ package io.drover.api.access;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.drover.proto.v1.AccessServiceGrpc;
+import io.drover.proto.v1.LeaseServiceGrpc;
 import io.drover.proto.v1.MigrateRequest;
 import io.drover.proto.v1.RenewRequest;
 import io.drover.proto.v1.ReportRequest;
@@ -83,7 +84,7 @@ public final class Authorization implements ServerInterceptor {
             throws StatusException {
         CertificateSubject caller;
         try {
-            caller = tls.keys().identify(certificate);
+            caller = identify(certificate, method);
         } catch (CertificateException e) {
             throw Status.UNAUTHENTICATED.withDescription(e.getMessage()).asException();
         }
@@ -93,6 +94,19 @@ public final class Authorization implements ServerInterceptor {
             throw denied(caller.name() + " has the role " + caller.role() + ", and this needs the role " + needed);
         }
         return caller;
+    }
+
+    /** An expiry locks out everything but the renewal of leases, so that it stops no VM. */
+    private CertificateSubject identify(X509Certificate certificate, MethodDescriptor<?, ?> method)
+            throws CertificateException {
+        return isRenewal(method)
+                ? tls.keys().identifyAtAnyDate(certificate)
+                : tls.keys().identify(certificate);
+    }
+
+    private static boolean isRenewal(MethodDescriptor<?, ?> method) {
+        return method.getFullMethodName()
+                .equals(LeaseServiceGrpc.getRenewMethod().getFullMethodName());
     }
 
     private static StatusException denied(String why) {
@@ -170,7 +184,9 @@ public final class Authorization implements ServerInterceptor {
 
         private void requireValid() throws StatusException {
             try {
-                tls.keys().requireValid(certificate);
+                if (!isRenewal(getMethodDescriptor())) {
+                    tls.keys().requireValid(certificate);
+                }
             } catch (CertificateException e) {
                 throw Status.UNAUTHENTICATED.withDescription(e.getMessage()).asException();
             }

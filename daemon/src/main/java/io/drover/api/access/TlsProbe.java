@@ -27,7 +27,10 @@ public final class TlsProbe {
         return new ProbeStatus(
                 name(tls.mode()),
                 isWarning ? HealthLevel.WARNING : HealthLevel.HEALTHY,
-                "its certificate expires at " + expires
+                (expires.isBefore(now)
+                                ? "it only renews its lease until it gets a new certificate: its own expired at "
+                                : "its certificate expires at ")
+                        + expires
                         + failure.map(why -> ", and its files are unusable: " + why)
                                 .orElse(""),
                 now);
