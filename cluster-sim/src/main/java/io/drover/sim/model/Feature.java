@@ -28,6 +28,8 @@ public enum Feature {
     FAILOVER,
     /** VMs migrate. */
     MIGRATION,
+    /** Migrations end as Hyper-V's do: the guest runs on the target at once, and the source keeps nothing. */
+    ATOMIC_SWITCH_OVER,
     /** A coordinator's write may be carried out long after it was decided. */
     LATE_WRITES
 }

@@ -8,7 +8,7 @@ import io.drover.sim.model.ClusterVariables.Stream;
 import io.drover.sim.model.ClusterVariables.Target;
 import java.util.List;
 
-/** One migration with an explicit hand-over: the hypervisors, the two agents' sessions, and what restarted agents do. */
+/** One migration: the hypervisors, the two agents' sessions, and what restarted agents do. */
 final class MigrationRules extends Rules {
     MigrationRules(ClusterVariables cluster, List<Command> commands) {
         super(cluster, commands);
@@ -36,17 +36,11 @@ final class MigrationRules extends Rules {
                 "node " + n + " holds vm " + v + " for the end of its copy",
                 s -> isSending(s, n, v) && c.guest.is(s, n, v, Guest.RUNNING),
                 s -> c.guest.set(s, n, v, Guest.SWITCHING));
-        command(
-                "the copy of vm " + v + " from node " + n + " is complete",
-                s -> isSending(s, n, v) && c.guest.is(s, n, v, Guest.SWITCHING) && isAtTarget(s, v, Guest.INCOMING),
-                s -> c.guest.set(s, c.target.get(s, v), v, Guest.ARRIVED));
-        command(
-                "vm " + v + " has left node " + n,
-                s -> isSending(s, n, v) && c.guest.is(s, n, v, Guest.SWITCHING) && isAtTarget(s, v, Guest.ARRIVED),
-                s -> {
-                    c.guest.set(s, n, v, Guest.DEPARTED);
-                    c.copying.set(s, v, false);
-                });
+        if (c.has(Feature.ATOMIC_SWITCH_OVER)) {
+            switchOver(n, v);
+        } else {
+            departure(n, v);
+        }
         command(
                 "the hypervisor of node " + n + " lets vm " + v + " go on by itself",
                 s -> c.on.is(s, n) && c.guest.is(s, n, v, Guest.SWITCHING),
@@ -58,6 +52,48 @@ final class MigrationRules extends Rules {
                 "the sending of vm " + v + " from node " + n + " fails",
                 s -> isSending(s, n, v) && c.guest.is(s, n, v, Guest.RUNNING),
                 s -> c.copying.set(s, v, false));
+    }
+
+    private void departure(int n, int v) {
+        command(
+                "the copy of vm " + v + " from node " + n + " is complete",
+                s -> isSending(s, n, v) && c.guest.is(s, n, v, Guest.SWITCHING) && isAtTarget(s, v, Guest.INCOMING),
+                s -> c.guest.set(s, c.target.get(s, v), v, Guest.ARRIVED));
+        command(
+                "vm " + v + " has left node " + n,
+                s -> isSending(s, n, v) && c.guest.is(s, n, v, Guest.SWITCHING) && isAtTarget(s, v, Guest.ARRIVED),
+                s -> {
+                    c.guest.set(s, n, v, Guest.DEPARTED);
+                    c.copying.set(s, v, false);
+                });
+    }
+
+    /** The source ends the copy when its target falls silent, long before the target's lease ends. */
+    private void switchOver(int n, int v) {
+        command(
+                "vm " + v + " switches over from node " + n,
+                s -> isSending(s, n, v)
+                        && c.guest.is(s, n, v, Guest.SWITCHING)
+                        && isAtTarget(s, v, Guest.INCOMING)
+                        && (isInTime(s, v) || c.is(Mutant.LATE_SWITCH_OVER)),
+                s -> {
+                    remove(s, n, v);
+                    c.copying.set(s, v, false);
+                    execute(s, c.target.get(s, v), v);
+                });
+        command(
+                "node " + n + " finds that vm " + v + " has left",
+                s -> leads(s, n, v, Source.SENDING) && c.guest.is(s, n, v, Guest.NONE),
+                s -> c.source.set(s, v, Source.HANDED_OVER));
+        command(
+                "node " + n + " gives up vm " + v + ", of which it has nothing",
+                s -> receives(s, n, v, Target.RECEIVING) && c.guest.is(s, n, v, Guest.NONE),
+                s -> c.targetSide.set(s, v, Target.GAVE_UP));
+    }
+
+    private boolean isInTime(State s, int v) {
+        int target = c.target.get(s, v);
+        return c.note.is(s, v, Note.NONE) && (target >= leased || c.lease.get(s, target) > 0);
     }
 
     private boolean isSending(State s, int n, int v) {
@@ -134,7 +170,9 @@ final class MigrationRules extends Rules {
         boolean isLost = !c.stream.is(s, v, Stream.OPEN);
         if (leads(s, n, v, Source.SENDING)) {
             return switch (c.guest.get(s, n, v)) {
-                case RUNNING, PAUSED, NONE -> !c.copying.is(s, v);
+                case RUNNING, PAUSED -> !c.copying.is(s, v);
+                case NONE ->
+                    !c.copying.is(s, v) && (!c.has(Feature.ATOMIC_SWITCH_OVER) || c.is(Mutant.TAKE_BACK_SWITCHED));
                 case DEPARTED -> isLost;
                 case SWITCHING, INCOMING, ARRIVED -> false;
             };

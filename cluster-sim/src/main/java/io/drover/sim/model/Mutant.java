@@ -43,6 +43,8 @@ public enum Mutant {
     RUN_WITHOUT_HAND_OVER("the target runs a complete copy without a hand-over", "migration"),
     TAKE_BACK_HANDED_OVER("a source that has handed over takes back when the stream breaks", "migration"),
     NOTE_RESUMES("a restarted target that finds nothing says that the source may resume", "migration"),
+    TAKE_BACK_SWITCHED("a source takes back a guest that its hypervisor has switched over", "atomic"),
+    LATE_SWITCH_OVER("a hypervisor switches over to a target whose lease has ended", "atomic"),
     TWO_CHANGES("voters change again while a change is not known yet", "shrink"),
     NEXT_CHANGE_AT_ONCE("voters change again without one lease in between", "move"),
     LONG_LEASES_UNMARKED("voters change without marking the nodes that may hold a lease from earlier ones", "long"),
