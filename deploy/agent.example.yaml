@@ -24,6 +24,13 @@ grpc: 0.0.0.0:7443
 # The gRPC address others connect to. Default: the value of grpc, with the machine's name in place of a wildcard.
 advertisedGrpc: hv1.example:7443
 
+# This host's addresses in further networks, where it also answers renewals of leases, at the port of grpc. Default: all
+# its IPv4 addresses if grpc is a wildcard or TLS is required; otherwise none.
+# leaseAddresses: [10.0.1.5]
+
+# Settings that a new cluster starts with, if this agent founds it. Later, use: drover config set
+# initialSettings: {lease.blip: 20s}
+
 # Serves the web page, /metrics, /healthz, /readyz and the JSON pages. Default: 127.0.0.1:7480
 http: 127.0.0.1:7480
 

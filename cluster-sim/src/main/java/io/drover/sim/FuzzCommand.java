@@ -56,7 +56,7 @@ public final class FuzzCommand implements Callable<Integer> {
             paramLabel = "P",
             description = "Which faults may occur: swarm (all), crashes, partitions, freezes, zookeeper, hosts,"
                     + " releases, fencing, leases, voters, disks, moves, handovers, belonging, lengths,"
-                    + " minority, versions, replacements, storage; default swarm, with --defect the one that meets it soonest."
+                    + " minority, versions, replacements, storage, harm; default swarm, with --defect the one that meets it soonest."
                     + " Each seed enables a random subset.")
     private @Nullable String profile;
 

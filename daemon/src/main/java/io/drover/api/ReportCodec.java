@@ -15,6 +15,7 @@ import io.drover.model.OperationId;
 import io.drover.model.ProbeStatus;
 import io.drover.model.RenewalSeen;
 import io.drover.model.VmId;
+import io.drover.model.VoterPath;
 import io.drover.model.VoterSet;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Cancellation;
@@ -82,12 +83,16 @@ public final class ReportCodec {
                 .setTransport(report.transport())
                 .setLeaseVoterSetVersion(report.leaseVotersVersion())
                 .setVoters(PolicyCodec.toProto(report.voters()));
-        message.addAllClosedFor(report.closedFor());
+        message.addAllClosedFor(report.closedFor()).addAllLoginServers(report.loginServers());
         if (!report.clockAhead().isZero()) {
             message.setClockAhead(Times.toProto(report.clockAhead()));
         }
         report.mayStart().forEach(vm -> message.addMayStart(vm.value()));
         report.terms().map(PolicyCodec::toProto).ifPresent(message::setLeaseTerms);
+        report.brokenPaths()
+                .forEach(path -> message.addBrokenPathsBuilder()
+                        .setVoter(path.voter().value())
+                        .setAddress(path.address()));
         report.renewals().forEach(renewal -> message.addRenewals(toProto(renewal)));
         report.probes().forEach(probe -> message.addProbes(toProto(probe)));
         report.guests().forEach(guest -> message.addGuests(toProto(guest)));
@@ -99,12 +104,16 @@ public final class ReportCodec {
                 .setNode(renewal.node().value())
                 .setIncarnation(renewal.incarnation())
                 .setAge(Times.toProto(renewal.age()))
+                .setTrouble(renewal.trouble())
                 .build();
     }
 
     private static RenewalSeen fromProto(io.drover.proto.v1.RenewalSeen message) {
         return new RenewalSeen(
-                new NodeId(message.getNode()), message.getIncarnation(), Times.fromProto(message.getAge()));
+                new NodeId(message.getNode()),
+                message.getIncarnation(),
+                Times.fromProto(message.getAge()),
+                message.getTrouble());
     }
 
     private static io.drover.proto.v1.GuestReport toProto(GuestReport guest) {
@@ -165,7 +174,11 @@ public final class ReportCodec {
                 message.hasVoters() ? PolicyCodec.fromProto(message.getVoters()) : VoterSet.NONE,
                 message.getLeaseVoterSetVersion(),
                 message.getKeepsSavedGuests(),
-                message.getTransport());
+                message.getTransport(),
+                message.getBrokenPathsList().stream()
+                        .map(path -> new VoterPath(new NodeId(path.getVoter()), path.getAddress()))
+                        .toList(),
+                message.getLoginServersList());
     }
 
     private static GuestReport fromProto(io.drover.proto.v1.GuestReport message) {

@@ -5,6 +5,7 @@ import io.drover.coordination.codec.OperationCodec;
 import io.drover.coordination.codec.SettingsCodec;
 import io.drover.coordination.codec.VmCodec;
 import io.drover.engine.coordinator.status.Arrivals;
+import io.drover.engine.coordinator.status.ColdStart;
 import io.drover.engine.coordinator.status.Explanation;
 import io.drover.engine.coordinator.status.QuorumView;
 import io.drover.engine.coordinator.status.RuleStates;
@@ -12,6 +13,7 @@ import io.drover.engine.coordinator.status.VmStates;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.model.DrainStatus;
 import io.drover.model.FailoverPolicy;
@@ -19,6 +21,7 @@ import io.drover.model.FencingState;
 import io.drover.model.GuestReport;
 import io.drover.model.HealthLevel;
 import io.drover.model.LeaseState;
+import io.drover.model.LeaseTerms;
 import io.drover.model.LiveNode;
 import io.drover.model.MoveProgress;
 import io.drover.model.NodeId;
@@ -29,6 +32,7 @@ import io.drover.model.Operation;
 import io.drover.model.OperationState;
 import io.drover.model.Phase;
 import io.drover.model.StorageMove;
+import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmState;
 import io.drover.model.text.DurationText;
@@ -43,6 +47,7 @@ import io.drover.proto.v1.QuorumStatus;
 import io.drover.proto.v1.VmStatus;
 import io.drover.proto.v1.VoterStatus;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -62,7 +67,7 @@ public final class StatusResponses {
      *
      * @param since when a node or VM entered its current state, by kind and name; empty if this coordinator did not see it
      */
-    public static GetStatusResponse.Builder of(ClusterView view, Function<String, Optional<java.time.Instant>> since) {
+    public static GetStatusResponse.Builder of(ClusterView view, Function<String, Optional<Instant>> since) {
         GetStatusResponse.Builder answer = GetStatusResponse.newBuilder()
                 .setEpoch(view.epoch())
                 .setCoordinatorSince(Times.toProto(view.since()))
@@ -77,7 +82,8 @@ public final class StatusResponses {
             NodeStatus.Builder status = node(node, view);
             since.apply("node/" + node.id()).ifPresent(at -> status.setSince(Times.toProto(at)));
             answer.addNodes(status);
-            nodeProblem(status).ifPresent(problems::add);
+            nodeProblem(status, NodeStates.leaseless(node, view).compareTo(NodeStates.SILENCE) >= 0)
+                    .ifPresent(problems::add);
         });
         VmStates states = new VmStates(view);
         Arrivals arrivals = new Arrivals(view);
@@ -93,6 +99,7 @@ public final class StatusResponses {
         });
         operations(view).forEach(operation -> answer.addOperations(OperationCodec.toProto(operation)));
         answer.addAllProblems(problems);
+        leaseAdvice(view.settings().lease()).ifPresent(answer::addAdvice);
         answer.setHealth(
                 problems.isEmpty() ? ClusterHealth.CLUSTER_HEALTH_HEALTHY : ClusterHealth.CLUSTER_HEALTH_DEGRADED);
         return answer;
@@ -129,10 +136,42 @@ public final class StatusResponses {
                 .filter(report -> report.featureLevel() < view.settings().featureLevel())
                 .forEach(report -> problems.add(
                         "node " + report.node() + " is too old for the cluster's feature level: upgrade it"));
+        view.nodes().values().forEach(node -> problems.addAll(pathProblems(node, view)));
+        List<String> controllers =
+                ColdStart.neededFirst(view).stream().map(VmId::value).toList();
+        if (!controllers.isEmpty()) {
+            problems.add(
+                    "no VM would start after a power failure: the agents need a domain controller, and all are VMs of this cluster ("
+                            + String.join(", ", controllers)
+                            + "); take one out and let Hyper-V start it, or log in by certificate");
+        }
         RuleStates.broken(view)
                 .forEach(broken -> problems.add("rule " + broken.rule().name() + " does not hold: " + broken.where()
                         + (broken.why().isEmpty() ? "" : "; " + broken.why())));
         return problems;
+    }
+
+    /** A voter that nobody hears is a problem of its own, and the ways to it are not listed. */
+    private static List<String> pathProblems(NodeView node, ClusterView view) {
+        Instant lately = view.now().minus(Reports.NEXT_REPORT.multipliedBy(3).dividedBy(2));
+        return node.report().filter(report -> NodeStates.isHeard(node, view.now())).stream()
+                .flatMap(report -> report.brokenPaths().stream())
+                .filter(path -> view.node(path.voter())
+                        .flatMap(NodeView::heard)
+                        .filter(heard -> heard.at().isAfter(lately))
+                        .isPresent())
+                .map(path -> "the way from " + node.id() + " to " + path.voter() + " at " + path.address()
+                        + " is broken: lease renewals get no answer")
+                .toList();
+    }
+
+    private static Optional<String> leaseAdvice(LeaseTerms lease) {
+        Duration usual = LeaseTerms.DEFAULTS.blip();
+        return lease.blip().compareTo(usual) >= 0
+                ? Optional.empty()
+                : Optional.of("an outage of more than " + DurationText.format(lease.blip())
+                        + " can pause VMs; unless failover has to be this fast: drover config set lease.blip="
+                        + DurationText.format(usual));
     }
 
     private static Optional<String> clockProblem(NodeView node) {
@@ -259,7 +298,8 @@ public final class StatusResponses {
         List<String> parts = new ArrayList<>();
         switch (state) {
             case ISOLATED -> parts.add(NodeStates.isolated(node, view));
-            case JOINING -> parts.add("waiting for its first report");
+            case JOINING ->
+                parts.add(NodeStates.isWithoutLease(node) ? "holds no lease" : "waiting for its first report");
             case DOWN -> parts.add(down(node.record()));
             case QUARANTINED ->
                 parts.add("was lost " + node.record().departures().size() + " times recently; may own no VMs until "
@@ -312,7 +352,7 @@ public final class StatusResponses {
                 + operation.steps().size() + " VMs" + waits;
     }
 
-    private static Optional<String> nodeProblem(NodeStatus.Builder status) {
+    private static Optional<String> nodeProblem(NodeStatus.Builder status, boolean getsNoLease) {
         boolean bad = switch (status.getState()) {
             case NODE_STATE_UP, NODE_STATE_PAUSED, NODE_STATE_JOINING ->
                 status.getHealthValue()
@@ -320,7 +360,8 @@ public final class StatusResponses {
                                         .toProto(HealthLevel.HEALTHY)
                                         .getNumber()
                         || status.getDrainStatus() == io.drover.proto.v1.DrainStatus.DRAIN_STATUS_FAILED
-                        || status.getClosedForCount() > 0;
+                        || status.getClosedForCount() > 0
+                        || getsNoLease;
             case NODE_STATE_ISOLATED, NODE_STATE_QUARANTINED, NODE_STATE_DOWN, NODE_STATE_UNSPECIFIED, UNRECOGNIZED ->
                 true;
         };

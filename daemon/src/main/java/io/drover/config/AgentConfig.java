@@ -1,5 +1,6 @@
 package io.drover.config;
 
+import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,6 +24,8 @@ import java.util.Set;
  * @param watchdog the timer that resets the host when its guard hangs, if any
  * @param tls empty if the node is open to everybody who can reach it
  * @param notifications empty if this agent tells nobody
+ * @param initialSettings what a cluster starts with if this agent founds it
+ * @param leaseAddresses the host's addresses in further networks, at which it renews leases; empty for all that it has
  */
 public record AgentConfig(
         String cluster,
@@ -39,7 +42,9 @@ public record AgentConfig(
         FencingConfig fencing,
         Optional<WatchdogConfig> watchdog,
         Optional<TlsConfig> tls,
-        Optional<NotificationConfig> notifications) {
+        Optional<NotificationConfig> notifications,
+        ClusterSettings initialSettings,
+        Optional<List<String>> leaseAddresses) {
     /** Wildcard listen addresses, which others cannot connect to. */
     public static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::", "0:0:0:0:0:0:0:0");
 

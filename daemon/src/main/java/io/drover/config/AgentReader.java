@@ -1,7 +1,9 @@
 package io.drover.config;
 
 import io.drover.config.ZooKeeperConfig.ServerAddress;
+import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
+import io.drover.model.SettingDefinition;
 import io.drover.model.text.NameMatch;
 import io.drover.model.text.SizeText;
 import io.drover.tls.TlsFolder;
@@ -10,8 +12,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -70,6 +74,10 @@ final class AgentReader {
         Optional<TlsConfig> tls = root.section("tls").map(section -> tls(section, dataDirectory));
         Optional<NotificationConfig> notifications =
                 root.section("notifications").map(section -> new NotificationReader(folder).read(section));
+        ClusterSettings initialSettings = root.section("initialSettings")
+                .map(AgentReader::initialSettings)
+                .orElse(ClusterSettings.DEFAULTS);
+        Optional<List<String>> leaseAddresses = leaseAddresses(grpc, tls);
         root.finish();
         return new AgentConfig(
                 cluster,
@@ -86,7 +94,34 @@ final class AgentReader {
                 host.fencing,
                 host.watchdog,
                 tls,
-                notifications);
+                notifications,
+                initialSettings,
+                leaseAddresses);
+    }
+
+    private static ClusterSettings initialSettings(Section section) {
+        Map<String, String> texts = new TreeMap<>();
+        for (SettingDefinition setting : ClusterSettings.SETTINGS.all()) {
+            section.optional(setting.name(), ValueKind.of(setting)).ifPresent(text -> texts.put(setting.name(), text));
+        }
+        section.finish();
+        try {
+            return ClusterSettings.DEFAULTS.with(texts).leaseKnown();
+        } catch (IllegalArgumentException e) {
+            section.reject(String.valueOf(e.getMessage()), "settings that fit each other");
+            return ClusterSettings.DEFAULTS;
+        }
+    }
+
+    /** An agent that takes callers without a certificate is not opened to networks that its file does not name. */
+    private Optional<List<String>> leaseAddresses(HostPort grpc, Optional<TlsConfig> tls) {
+        if (root.has("leaseAddresses")) {
+            return Optional.of(root.list("leaseAddresses", ValueKind.IP_ADDRESS));
+        }
+        boolean isClosed = tls.filter(own -> !own.mode().acceptsPlain()).isPresent();
+        boolean mayUseAll =
+                AgentConfig.WILDCARDS.contains(grpc.host()) || (isClosed && !OwnName.isLoopback(grpc.host()));
+        return mayUseAll ? Optional.empty() : Optional.of(List.of());
     }
 
     /** The settings that concern the VMs on this host and on others. */

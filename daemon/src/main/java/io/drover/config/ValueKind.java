@@ -5,6 +5,7 @@ import io.drover.model.SettingDefinition;
 import io.drover.model.text.DurationText;
 import io.drover.model.text.SizeText;
 import io.drover.model.text.Words;
+import java.net.InetAddress;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,6 +49,15 @@ public record ValueKind<T>(
     /** A host and port; port 0 means any free port. */
     static final ValueKind<HostPort> HOST_PORT =
             new ValueKind<>(HostPortText.EXPECTED, new HostPort("x", 0), HostPortText::parse);
+
+    /** An IPv4 or IPv6 address in numbers. */
+    static final ValueKind<String> IP_ADDRESS = new ValueKind<>(
+            "an IP address, such as 10.0.1.5",
+            "127.0.0.1",
+            text -> OwnName.literal(text)
+                    .filter(address -> !address.isAnyLocalAddress())
+                    .map(InetAddress::getHostAddress)
+                    .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is not the address of a host")));
 
     /** true or false. */
     public static final ValueKind<Boolean> TRUTH = new ValueKind<>("true or false", false, Words::truth);

@@ -174,7 +174,9 @@ public final class DataDirectory implements AutoCloseable {
                 config.fencing(),
                 config.watchdog(),
                 config.tls(),
-                config.notifications());
+                config.notifications(),
+                config.initialSettings(),
+                config.leaseAddresses());
     }
 
     /** Returns the node's configured name if it differs from the folder's. */

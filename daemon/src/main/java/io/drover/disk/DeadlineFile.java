@@ -84,7 +84,7 @@ public final class DeadlineFile {
         return page.boot() != 0 && boot.isSame(new BootMark(page.boot()));
     }
 
-    private static GuardPage map(Path file) throws IOException {
+    static GuardPage map(Path file) throws IOException {
         try (FileChannel channel =
                 FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             return new GuardPage(channel.map(FileChannel.MapMode.READ_WRITE, 0, GuardPage.BYTES)

@@ -2,6 +2,7 @@ package io.drover.disk;
 
 import io.drover.coordination.codec.PolicyCodec;
 import io.drover.model.NodeId;
+import io.drover.model.VoterPath;
 import io.drover.node.port.Disk;
 import io.drover.proto.v1.LeaseMemoryFile;
 import io.drover.proto.v1.VoterAddress;
@@ -51,7 +52,10 @@ public final class LeaseFile {
                 Math.max(message.getIncarnation(), message.getLastIncarnation()),
                 PolicyCodec.fromProto(message.getVoters()),
                 PolicyCodec.fromProto(message.getTerms()),
-                addresses);
+                addresses,
+                message.getFurtherAddressesList().stream()
+                        .map(each -> new VoterPath(new NodeId(each.getNode()), each.getGrpcAddress()))
+                        .toList());
     }
 
     public void write(Disk.LeaseRecord kept) throws IOException {
@@ -64,6 +68,10 @@ public final class LeaseFile {
         kept.addresses()
                 .forEach((node, address) -> message.addAddresses(
                         VoterAddress.newBuilder().setNode(node.value()).setGrpcAddress(address)));
+        kept.furtherPaths()
+                .forEach(path -> message.addFurtherAddressesBuilder()
+                        .setNode(path.voter().value())
+                        .setGrpcAddress(path.address()));
         file.write(message.build());
     }
 }

@@ -64,18 +64,21 @@ public record ClusterSettings(
     public static final SettingTable<ClusterSettings> SETTINGS = new SettingTable<>(ClusterSettings.class, "");
 
     /**
-     * The defaults. Two migrations per host is Hyper-V's own default (Set-VMHost, MaximumVirtualMachineMigrations);
+     * The settings where none are stored: the defaults, but with {@link LeaseTerms#UNSTORED}. Two migrations per host is Hyper-V's own default (Set-VMHost, MaximumVirtualMachineMigrations);
      * the cluster-wide limit of one that Windows introduced in 2022 makes drains slow and is not followed.
      */
-    public static final ClusterSettings DEFAULTS = SETTINGS.defaults(
-            LeaseTerms.DEFAULTS,
+    public static final ClusterSettings UNSTORED = SETTINGS.defaults(
+            LeaseTerms.UNSTORED,
             FailoverPolicy.DEFAULTS,
             List.of(),
-            LeaseTerms.DEFAULTS,
+            LeaseTerms.UNSTORED,
             FeatureLevel.FIRST,
             Optional.empty(),
             PlacementPolicy.DEFAULTS,
             Optional.empty());
+
+    /** The settings of a new cluster. */
+    public static final ClusterSettings DEFAULTS = UNSTORED.withLease(LeaseTerms.DEFAULTS);
 
     public ClusterSettings {
         rules = List.copyOf(rules);

@@ -17,6 +17,8 @@ public enum FaultKind {
     DISARMED(false, "()the cluster is disarmed"),
     FENCING_ON_HOLD(true, "()fencing is on hold"),
     CLOCK_SKEW(false, "the clock of node (\\S+) is "),
+    PATH_BROKEN(false, "the way from (\\S+ to \\S+ at \\S+) is broken"),
+    NO_COLD_START(false, "()no VM would start after a power failure"),
     NODE_TOO_OLD(false, "node (\\S+) is too old"),
 
     /** Isolated or down: one follows the other, and they are one fault. */

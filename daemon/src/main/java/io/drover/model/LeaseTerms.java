@@ -15,11 +15,11 @@ import java.util.Objects;
  */
 public record LeaseTerms(
         @Setting(
-                byDefault = "3500ms",
+                byDefault = "12250ms",
                 least = "1ms",
                 most = "1h",
                 help =
-                        "length of the lease that a voter grants with each renewal, at least four times lease.renewEvery")
+                        "length of the lease that a voter grants with each renewal; follows from lease.blip, and is at least four times lease.renewEvery")
         Duration duration,
 
         @Setting(byDefault = "500ms", least = "10ms", most = "1m", help = "time between two renewals")
@@ -56,7 +56,14 @@ public record LeaseTerms(
 
     public static final SettingTable<LeaseTerms> SETTINGS = new SettingTable<>(LeaseTerms.class, "lease.");
 
+    /** The terms of a new cluster. */
     public static final LeaseTerms DEFAULTS = SETTINGS.defaults();
+
+    /** The terms where none are stored: the defaults of versions 0.1 and 0.2, which their clusters keep. */
+    public static final LeaseTerms UNSTORED = DEFAULTS.withDuration(Duration.ofMillis(3500));
+
+    /** The time that the first renewal after an outage may take, with a new connection. */
+    private static final Duration RECONNECTING = Duration.ofMillis(250);
 
     /**
      * Checks that the values fit each other.
@@ -84,6 +91,35 @@ public record LeaseTerms(
         return duration.minus(renewEvery.multipliedBy(2));
     }
 
+    /** Returns how long after its last renewal a node begins to pause its VMs. */
+    public Duration pausesAfter() {
+        return duration.minus(pauseBefore);
+    }
+
+    /** Returns the longest outage that pauses no VM; zero if any may. */
+    @Setting(
+            byDefault = "10s",
+            most = "50m",
+            help =
+                    "the longest outage of a network or an agent that no VM notices; sets lease.duration, and a failover takes about 3 s longer")
+    public Duration blip() {
+        return TimeOrder.longer(Duration.ZERO, pausesAfter().minus(aroundBlip()));
+    }
+
+    /** Returns terms with the lease that this {@link #blip} needs. */
+    public LeaseTerms withBlip(Duration blip) {
+        return withDuration(TimeOrder.longer(blip.plus(aroundBlip()).plus(pauseBefore), shortest(renewEvery)));
+    }
+
+    /** An outage may begin just before a renewal, and end just after another. */
+    private Duration aroundBlip() {
+        return renewEvery.multipliedBy(2).plus(RECONNECTING);
+    }
+
+    private LeaseTerms withDuration(Duration length) {
+        return new LeaseTerms(length, renewEvery, pauseBefore, keepPaused, killTime, granularity, driftPpm);
+    }
+
     /** Returns the time after which a renewal counts as missed rather than late. */
     public Duration missedAfter() {
         return Duration.ofNanos(renewEvery.toNanos() * 3 / 2);
@@ -105,10 +141,11 @@ public record LeaseTerms(
      * Returns the valid terms nearest to stored values, which may predate the limits. They may be shorter than what
      * voters still promise; a node uses the shorter of the two.
      *
-     * @param stored by name; an absent value means the default
+     * @param stored by name; an absent value is that of {@link #UNSTORED}
      */
     public static LeaseTerms stored(Map<String, Object> stored) {
-        Map<String, Object> values = SETTINGS.values(DEFAULTS);
+        Map<String, Object> values = SETTINGS.values(UNSTORED);
+        values.remove("lease.blip");
         values.putAll(SETTINGS.nearest(stored));
         Duration renewEvery = time(values, "lease.renewEvery");
         Duration duration = TimeOrder.longer(time(values, "lease.duration"), shortest(renewEvery));
@@ -116,7 +153,7 @@ public record LeaseTerms(
         values.put(
                 "lease.pauseBefore",
                 TimeOrder.shorter(time(values, "lease.pauseBefore"), earliestPause(duration, renewEvery)));
-        return SETTINGS.with(DEFAULTS, values);
+        return SETTINGS.with(UNSTORED, values);
     }
 
     private static Duration time(Map<String, Object> values, String name) {

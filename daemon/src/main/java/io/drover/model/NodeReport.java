@@ -37,6 +37,8 @@ import java.util.Optional;
  * @param leaseVotersVersion it relies on no lease from a voter set older than this; 0 if it cannot say
  * @param keepsSavedGuests whether saved guests cannot leave its host, so that a quick migration restarts them
  * @param transport the hypervisor and transport of its migrations; empty if it is too old to say
+ * @param brokenPaths the ways on which its renewals get no answer
+ * @param loginServers the host names of the domain controllers, one of which it needs to log in to its hypervisor
  */
 @RecordBuilder
 public record NodeReport(
@@ -68,7 +70,9 @@ public record NodeReport(
         VoterSet voters,
         long leaseVotersVersion,
         boolean keepsSavedGuests,
-        String transport) {
+        String transport,
+        List<VoterPath> brokenPaths,
+        List<String> loginServers) {
 
     public NodeReport {
         guests = List.copyOf(guests);
@@ -77,6 +81,8 @@ public record NodeReport(
         renewals = List.copyOf(renewals);
         closedFor = List.copyOf(closedFor);
         mayStart = List.copyOf(mayStart);
+        brokenPaths = List.copyOf(brokenPaths);
+        loginServers = List.copyOf(loginServers);
     }
 
     /** Returns a copy with the given renewals. */

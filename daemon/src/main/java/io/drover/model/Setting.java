@@ -11,9 +11,12 @@ import java.lang.annotation.Target;
  *
  * <p>The component is an {@code int}, a {@code boolean}, an enum, a {@code Duration}, a {@code long} of bytes, or a
  * list of nodes or VMs. Values are written here as an operator types them.
+ *
+ * <p>On a method {@code x()}, it makes a <em>derived</em> setting, which is not stored: it is computed from the others,
+ * and {@code withX(value)} changes those.
  */
 @Retention(RetentionPolicy.RUNTIME)
-@Target(ElementType.RECORD_COMPONENT)
+@Target({ElementType.RECORD_COMPONENT, ElementType.METHOD})
 public @interface Setting {
     /** What it means, as a phrase. The range is added to it. */
     String help();

@@ -4,8 +4,8 @@ import io.drover.model.text.DurationText;
 import io.drover.model.text.RateText;
 import io.drover.model.text.SizeText;
 import io.drover.model.text.Words;
+import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,16 +24,18 @@ public final class SettingDefinition {
     private final Setting entry;
     private final Class<?> type;
     private final boolean isList;
+    private final boolean isDerived;
     private final Optional<Object> least;
     private final Optional<Object> most;
 
-    SettingDefinition(String name, RecordComponent component) {
+    SettingDefinition(String name, Method accessor, boolean isDerived) {
+        this.isDerived = isDerived;
         this.name = name;
-        this.entry = component.getAnnotation(Setting.class);
-        this.isList = component.getType() == List.class;
+        this.entry = accessor.getAnnotation(Setting.class);
+        this.isList = accessor.getReturnType() == List.class;
         this.type = isList
-                ? (Class<?>) ((ParameterizedType) component.getGenericType()).getActualTypeArguments()[0]
-                : component.getType();
+                ? (Class<?>) ((ParameterizedType) accessor.getGenericReturnType()).getActualTypeArguments()[0]
+                : accessor.getReturnType();
         boolean hasRange = type == int.class || type == long.class || type == Duration.class;
         this.least = hasRange ? Optional.of(read(entry.least())) : Optional.empty();
         this.most = entry.most().isEmpty() ? Optional.empty() : Optional.of(read(entry.most()));
@@ -52,6 +54,11 @@ public final class SettingDefinition {
     /** Returns whether its value is a list of nodes or VMs. */
     public boolean isList() {
         return isList;
+    }
+
+    /** Returns whether it is computed from other settings, and not stored itself. */
+    public boolean isDerived() {
+        return isDerived;
     }
 
     /** Returns the default; empty if a value must be given. */

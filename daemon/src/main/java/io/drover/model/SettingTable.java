@@ -4,13 +4,17 @@ import io.drover.model.text.NearMiss;
 import io.drover.model.text.Words;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 
@@ -25,6 +29,9 @@ public final class SettingTable<R extends Record> {
 
     private final Map<String, SettingTable<?>> groups = new LinkedHashMap<>();
 
+    /** The methods that compute the record's derived settings, by the names that operators type. */
+    private final SortedMap<String, Method> derived = new TreeMap<>();
+
     /** All settings, by the names that operators type. */
     private final Map<String, SettingDefinition> all = new LinkedHashMap<>();
 
@@ -38,10 +45,18 @@ public final class SettingTable<R extends Record> {
         this.components = List.of(type.getRecordComponents());
         this.constructor = reflect(() -> type.getConstructor(
                 components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new)));
+        for (Method method : type.getMethods()) {
+            if (method.isAnnotationPresent(Setting.class)
+                    && components.stream()
+                            .noneMatch(component -> component.getName().equals(method.getName()))) {
+                derived.put(prefix + method.getName(), method);
+            }
+        }
+        derived.forEach((name, method) -> all.put(name, new SettingDefinition(name, method, true)));
         for (RecordComponent component : components) {
             String name = prefix + component.getName();
             if (component.isAnnotationPresent(Setting.class)) {
-                SettingDefinition setting = new SettingDefinition(name, component);
+                SettingDefinition setting = new SettingDefinition(name, component.getAccessor(), false);
                 own.put(component.getName(), setting);
                 all.put(name, setting);
             } else if (component.isAnnotationPresent(Setting.Group.class)) {
@@ -100,6 +115,7 @@ public final class SettingTable<R extends Record> {
     /** Returns the values of all settings, by name. */
     public Map<String, Object> values(R record) {
         Map<String, Object> values = new LinkedHashMap<>();
+        derived.forEach((name, method) -> values.put(name, reflect(() -> method.invoke(record))));
         for (RecordComponent component : components) {
             SettingDefinition setting = own.get(component.getName());
             SettingTable<?> group = groups.get(component.getName());
@@ -112,11 +128,12 @@ public final class SettingTable<R extends Record> {
         return values;
     }
 
-    /** Returns the settings that differ from their defaults, as text by name. */
-    public Map<String, String> changedTexts(R record) {
+    /** Returns the stored settings in which a record differs from another, as text by name. */
+    public Map<String, String> differences(R record, R other) {
+        Map<String, Object> before = values(other);
         Map<String, String> texts = new LinkedHashMap<>();
         values(record).forEach((name, value) -> {
-            if (!named(name).byDefault().equals(Optional.of(value))) {
+            if (!named(name).isDerived() && !value.equals(before.get(name))) {
                 texts.put(name, named(name).format(value));
             }
         });
@@ -129,7 +146,7 @@ public final class SettingTable<R extends Record> {
      * @throws IllegalArgumentException if a value is out of range, or the values do not fit each other
      */
     public R with(R record, Map<String, Object> values) {
-        return create(component -> {
+        R next = create(component -> {
             SettingDefinition setting = own.get(component.getName());
             SettingTable<?> group = groups.get(component.getName());
             Object value = setting == null ? null : values.get(setting.name());
@@ -139,6 +156,30 @@ public final class SettingTable<R extends Record> {
             }
             return group == null ? get(component, record) : group.copyOf(get(component, record), values);
         });
+        for (String name : derived.keySet()) {
+            next = withDerived(next, name, values);
+        }
+        return next;
+    }
+
+    private R withDerived(R record, String name, Map<String, Object> given) {
+        Object value = given.get(name);
+        if (value == null || value.equals(values(record).get(name))) {
+            return record;
+        }
+        named(name).check(value);
+        Method getter = Objects.requireNonNull(derived.get(name));
+        String setter = "with" + Character.toUpperCase(getter.getName().charAt(0))
+                + getter.getName().substring(1);
+        R next = type.cast(
+                reflect(() -> type.getMethod(setter, getter.getReturnType()).invoke(record, value)));
+        values(next).forEach((other, result) -> {
+            if (!given.getOrDefault(other, result).equals(result)) {
+                throw new IllegalArgumentException(name + ": it makes " + other + " "
+                        + named(other).format(result) + " (expected: only one of the two)");
+            }
+        });
+        return next;
     }
 
     /**

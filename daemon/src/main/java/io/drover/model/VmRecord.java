@@ -138,9 +138,16 @@ public record VmRecord(
         return told.build();
     }
 
-    /** Returns the record after the source has taken the VM back. */
+    /**
+     * Returns the record after the source has taken the VM back. A guest that was lost may have run on the target as the
+     * next generation, so it starts as the one after that.
+     */
     public VmRecord takenBackBy(NodeId source, long incarnation, MigrationResult result) {
-        return next(new Phase.Placed(source, incarnation)).lastMigration(result).build();
+        boolean isLost = result.outcome() == MigrationResult.Outcome.LOST;
+        return next(new Phase.Placed(source, incarnation))
+                .generation(isLost ? generation + 2 : generation)
+                .lastMigration(result)
+                .build();
     }
 
     /** Returns the record stopped, with no owner. */

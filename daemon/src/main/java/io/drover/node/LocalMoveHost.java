@@ -44,7 +44,7 @@ final class LocalMoveHost implements MoveHost {
 
     @Override
     public ClusterSettings settings() {
-        return keeper == null ? ClusterSettings.DEFAULTS : keeper.settings();
+        return keeper == null ? ClusterSettings.UNSTORED : keeper.settings();
     }
 
     @Override

@@ -79,7 +79,7 @@ public final class Node {
      * Creates a node that has not joined yet.
      *
      * @param lease the node's lease and voter, which do not wait for the node
-     * @param decide the engine: {@code Coordinator::decide}
+     * @param decide the engine: {@code Coordinator.decide}
      * @param probes supplies the current probe results
      * @param fatal receives the reason when the process must exit
      */
@@ -139,6 +139,11 @@ public final class Node {
         reporting.closedFor(why);
     }
 
+    /** Notes the {@linkplain io.drover.model.NodeReport#loginServers domain controllers} that the node needs. Thread-safe. */
+    public void loginServersAre(List<String> names) {
+        reporting.loginServersAre(names);
+    }
+
     public CoordinatorSeat seat() {
         return seat;
     }
@@ -191,7 +196,7 @@ public final class Node {
         neighbours.start();
         records.follow(RecordKey.VOTERS, found -> found.ifPresent(lease.keeper()::votersAre));
         records.follow(RecordKey.CONFIG, found -> {
-            ClusterSettings settings = found.orElse(ClusterSettings.DEFAULTS);
+            ClusterSettings settings = found.orElse(ClusterSettings.UNSTORED);
             lease.keeper().termsAre(settings.lease(), settings.longestLease());
             joining.requireLevel(settings.featureLevel());
             reporting.levelIs(settings.featureLevel());

@@ -47,6 +47,7 @@ final class Reporting {
     private final StorageMoves storageMoves;
     private final HostLeave leave;
     private final List<Supplier<Optional<String>>> closedFor = new ArrayList<>();
+    private volatile List<String> loginServers = List.of();
     private Runnable answered = () -> {};
     private Optional<Subject> subject = Optional.empty();
     private HostLoad load = new HostLoad(0, 0);
@@ -90,6 +91,11 @@ final class Reporting {
      */
     void closedFor(Supplier<Optional<String>> why) {
         closedFor.add(why);
+    }
+
+    /** See {@link NodeReport#loginServers}. Thread-safe. */
+    void loginServersAre(List<String> names) {
+        loginServers = names;
     }
 
     /** Notes the cluster's feature level. */
@@ -160,6 +166,10 @@ final class Reporting {
     /** Sends a report now, if there is anything to report. */
     void report() {
         isDue = false;
+        lease.keeper()
+                .troubleIs(subject.flatMap(now -> now.keeper.whyNotLooked())
+                        .map(why -> "its hypervisor does not list its guests: " + why)
+                        .orElse(""));
         subject.filter(now -> now.keeper.hasLooked()).map(this::next).ifPresent(this::send);
     }
 
@@ -185,6 +195,9 @@ final class Reporting {
         for (CancelOrder order : orders.cancellations()) {
             storageMoves.cancel(order.vm(), order.operation(), order.attempt());
             moves.cancel(order.vm(), order.operation(), order.attempt(), order.reason());
+            // Only a target waits for an offer, and it gets this order only when the source is gone.
+            subject.ifPresent(
+                    now -> now.keeper.feed(new NodeEvent.SourceGone(order.vm(), order.operation(), order.attempt())));
         }
     }
 
@@ -231,7 +244,9 @@ final class Reporting {
                 lease.keeper().voters(),
                 lease.keeper().votersVersion(),
                 !ports.moves().hasRegistrations(),
-                now.facts.transport());
+                now.facts.transport(),
+                lease.keeper().brokenPaths(),
+                loginServers);
     }
 
     /** An older coordinator would drop the whole report because of one guest whose name it cannot read. */

@@ -11,9 +11,11 @@ import io.drover.config.AgentConfig;
 import io.drover.config.HypervisorConfig;
 import io.drover.coordination.zookeeper.ZooKeeperCoordination;
 import io.drover.disk.DataDirectory;
+import io.drover.disk.GuardMemory;
 import io.drover.fencing.FencingDevices;
 import io.drover.fencing.fenceagent.FenceAgentDevice;
 import io.drover.fencing.redfish.RedfishDevice;
+import io.drover.hyperv.DomainControllers;
 import io.drover.hyperv.HypervHypervisor;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
@@ -39,6 +41,7 @@ import io.drover.runtime.ensemble.AgentEnsemble;
 import io.drover.runtime.ensemble.LeaveForGood;
 import io.drover.runtime.ensemble.OwnServer;
 import io.drover.runtime.guard.GuardProcess;
+import io.drover.runtime.host.HostNetworks;
 import io.drover.runtime.host.HostPower;
 import io.drover.runtime.process.AgentClock;
 import io.drover.runtime.process.Closing;
@@ -48,10 +51,10 @@ import io.drover.runtime.process.Version;
 import io.drover.runtime.process.Workers;
 import io.drover.tls.NodeTls;
 import io.drover.transport.Channels;
-import io.drover.transport.lease.LeaseServer;
 import io.grpc.BindableService;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,6 +82,9 @@ final class Agent implements AutoCloseable {
 
     /** Transaction logs are kept back to the third snapshot, and by default 4 GiB of them may lie between two. */
     private static final List<String> ZOOKEEPER_FLAGS = List.of("-Dzookeeper.snapSizeLimitInKb=262144");
+
+    /** How often the domain controllers are looked up. */
+    private static final Duration LOOK_UP_EVERY = Duration.ofMinutes(10);
 
     private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
 
@@ -120,14 +126,22 @@ final class Agent implements AutoCloseable {
                 .map(settings ->
                         closing.add("certificates", new AgentTls(config, settings, InstantSource.system(), reasons)));
         Optional<NodeTls> tls = security.map(AgentTls::tls);
-        Supplier<Channels> newChannels =
-                () -> security.map(AgentTls::newChannels).orElseGet(Channels::new);
-        LeaseParts lease = LeaseWiring.open(config, clock, newChannels, reasons, meter, metrics.lease(), closing);
+        Supplier<Channels> leaseChannels =
+                () -> security.map(AgentTls::newLeaseChannels).orElseGet(Channels::new);
+        HostNetworks networks = HostNetworks.find();
+        GuardMemory memory = LeaseWiring.guardMemory(config);
+        LeaseParts lease = LeaseWiring.open(
+                config, memory, clock, leaseChannels, networks, reasons, meter, metrics.lease(), closing);
+        security.ifPresent(
+                own -> own.goBy(() -> lease.keeper().voters().members().size() > 1
+                        ? clock.instant().minus(lease.keeper().clockAhead())
+                        : InstantSource.system().instant()));
         EventLoop loop = closing.add("event loop", new EventLoop("drover-loop", clock, Thread.NORM_PRIORITY));
         metrics.queueLengthFrom(loop::queueLength);
         Workers workers = closing.add("workers", new Workers("drover-worker"));
         Hypervisor hypervisor = closing.add("hypervisor", hypervisor(config, clock, tls));
-        Channels channels = closing.add("channels", newChannels.get());
+        Channels channels =
+                closing.add("channels", security.map(AgentTls::newChannels).orElseGet(Channels::new));
         ZooKeeperCoordination coordination = closing.add(
                 "coordination",
                 new ZooKeeperCoordination(
@@ -178,7 +192,7 @@ final class Agent implements AutoCloseable {
         List<BindableService> services = new ArrayList<>(List.of(
                 service,
                 new ReportServer(node),
-                new LeaseServer(lease.localVoter(), InstantSource.system()),
+                LeaseWiring.serve(config, lease.localVoter(), networks, tls, reasons, closing),
                 new EnsembleServiceServer(context -> ensemble.thenCompose(own -> own.force(context))),
                 new HostServer(node)));
         if (!config.isWitness()) {
@@ -187,7 +201,8 @@ final class Agent implements AutoCloseable {
         security.ifPresent(own -> services.add(own.start(access, coordination)));
         closing.add("grpc", GrpcPort.open(config.grpc(), tls, services));
         closing.add("http", StatusPages.open(config, tls, access, service, channels, metrics, loop, node));
-        OwnServer server = closing.add("zookeeper", supervise(config, configFile, data, clock, node, hypervisor));
+        OwnServer server =
+                closing.add("zookeeper", supervise(config, configFile, data, clock, node, hypervisor, memory));
         LeaveForGood leave = new LeaveForGood(
                 new LeaveMarks(data.path()),
                 config.node(),
@@ -203,6 +218,12 @@ final class Agent implements AutoCloseable {
         if (hypervisor instanceof QemuHypervisor qemu) {
             LongSupplier membership = () -> node.node().isMember() ? node.node().incarnation() : 0;
             closing.add("disk sweeper", new DiskSweeper(qemu::leftovers, coordination.records(), membership).start());
+        }
+        if (config.hypervisor() instanceof HypervisorConfig.Hyperv hyperv) {
+            EventLoop lookups = closing.add("lookups", new EventLoop("drover-lookups", clock, Thread.NORM_PRIORITY));
+            Runnable lookUp = () -> node.node().loginServersAre(DomainControllers.neededFor(hyperv));
+            lookups.execute(lookUp);
+            lookups.every(LOOK_UP_EVERY, lookUp);
         }
         if (notifies) {
             new Notifications(config, service, channels, metrics, reasons, clock).start(coordination, closing);
@@ -248,7 +269,8 @@ final class Agent implements AutoCloseable {
             DataDirectory data,
             InstantSource clock,
             AgentNode node,
-            Hypervisor hypervisor) {
+            Hypervisor hypervisor,
+            GuardMemory memory) {
         ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(task -> {
             Thread thread = new Thread(task, "drover-supervisor");
             thread.setDaemon(true);
@@ -266,7 +288,10 @@ final class Agent implements AutoCloseable {
             // The guard outlives this process: guests keep running and must be paused if no agent returns in time.
             closing.add("guard", guard);
             start(guard, "its guard", folder);
-            GuardCheck check = GuardProcess.check(data.path());
+            if (memory.hasMoved()) {
+                guard.replace("it reads its deadlines from the data folder");
+            }
+            GuardCheck check = GuardProcess.check(memory);
             node.node().closedFor(check::trouble);
             var unused = executor.scheduleWithFixedDelay(
                     () -> check.reasonToReplace().ifPresent(guard::replace), 1, 1, TimeUnit.SECONDS);

@@ -231,7 +231,7 @@ final class AgentAccess implements ClusterAccess {
                 0,
                 loop.instant(),
                 loop.instant(),
-                ClusterSettings.DEFAULTS,
+                ClusterSettings.UNSTORED,
                 nodes,
                 vms,
                 new TreeMap<>(),

@@ -119,7 +119,7 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
                         reasons,
                         observer),
                 lease,
-                Coordinator::decide,
+                view -> Coordinator.decide(view, config.initialSettings()),
                 statuses,
                 ending);
         this.migrations = new MigrationServer(node.moves(), place, targets);

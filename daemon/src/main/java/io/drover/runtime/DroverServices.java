@@ -59,7 +59,7 @@ public final class DroverServices implements Services {
 
     @Override
     public void checkSettings(Map<String, String> values) {
-        ClusterSettings.DEFAULTS.with(values);
+        ClusterSettings.UNSTORED.with(values);
     }
 
     @Override

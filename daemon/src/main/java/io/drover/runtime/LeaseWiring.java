@@ -1,13 +1,19 @@
 package io.drover.runtime;
 
 import io.drover.config.AgentConfig;
+import io.drover.config.HostPort;
+import io.drover.config.OwnName;
 import io.drover.disk.BootMark;
 import io.drover.disk.DeadlineFile;
+import io.drover.disk.GuardMemory;
 import io.drover.disk.NodeDisk;
 import io.drover.metrics.LeaseMetrics;
 import io.drover.model.Problem;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
 import io.drover.node.LeaseParts;
 import io.drover.node.guard.GuardPage;
 import io.drover.node.lease.LeaseKeeper;
@@ -17,17 +23,25 @@ import io.drover.node.port.Disk;
 import io.drover.node.port.Failures;
 import io.drover.node.port.Log;
 import io.drover.node.port.NodeObserver;
+import io.drover.node.port.VoterCalls;
 import io.drover.runtime.guard.CodeInMemory;
 import io.drover.runtime.guard.GuardProcess;
+import io.drover.runtime.host.HostNetworks;
 import io.drover.runtime.host.HostTime;
 import io.drover.runtime.process.Closing;
 import io.drover.runtime.process.EventLoop;
+import io.drover.tls.NodeTls;
 import io.drover.transport.Channels;
 import io.drover.transport.lease.LeaseClient;
+import io.drover.transport.lease.LeaseServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 
@@ -36,30 +50,51 @@ final class LeaseWiring {
     private LeaseWiring() {}
 
     /**
+     * Prepares the folder that the agent shares with its guard.
+     *
+     * @throws ProblemException if the data directory cannot be used
+     */
+    static GuardMemory guardMemory(AgentConfig config) {
+        Path folder = GuardProcess.folder(config.dataDirectory());
+        try {
+            return GuardMemory.prepare(folder);
+        } catch (IOException e) {
+            throw new ProblemException(Problem.of(
+                    ProblemKind.FAILED,
+                    "the agent does not start",
+                    "it cannot use " + folder + ": " + e,
+                    "repair the disk"));
+        }
+    }
+
+    /**
      * Opens the components and starts renewing.
      *
      * @throws ProblemException if the data directory cannot be used
      */
     static LeaseParts open(
             AgentConfig config,
+            GuardMemory memory,
             InstantSource clock,
             Supplier<Channels> channels,
+            HostNetworks networks,
             Log log,
             NodeObserver observer,
             LeaseMetrics metrics,
             Closing closing) {
         Path data = config.dataDirectory();
         try {
-            Path deadlines = GuardProcess.deadlines(data);
+            Path deadlines = memory.deadlines();
             BootMark boot =
                     DeadlineFile.presentRun(deadlines, BootMark.ofKernel(), InstantSource.system(), System.nanoTime());
             GuardPage page = DeadlineFile.open(deadlines, boot);
-            NodeDisk disk = closing.add("disk", new NodeDisk(data, GuardProcess.folder(data), boot));
+            NodeDisk disk = closing.add("disk", new NodeDisk(data, memory.folder(), boot));
             Disk.LeaseRecord kept = disk.lease();
             HostTime time = new HostTime();
             LocalVoter localVoter = new LocalVoter(config.node(), kept.terms(), disk.voter(), disk, time);
             localVoter.open().toCompletableFuture().join();
-            LeaseClient client = closing.add("lease channels", new LeaseClient(channels));
+            LeaseClient client =
+                    closing.add("lease channels", new LeaseClient(channels, config.cluster(), networks::isNeighbour));
             VoterAccess access = new VoterAccess(config.node(), localVoter, client, kept.addresses());
             EventLoop loop = closing.add("lease loop", new EventLoop("drover-lease", clock, time, Thread.MAX_PRIORITY));
             LeaseKeeper keeper = new LeaseKeeper(
@@ -86,5 +121,41 @@ final class LeaseWiring {
                     "its voter state cannot be read or written in " + data + ": " + cause.getMessage(),
                     "repair the disk; a voter that has lost its state has to be removed and added again"));
         }
+    }
+
+    /** Serves the voter in the host's further networks, and returns its service for the agent's own port. */
+    static LeaseServer serve(
+            AgentConfig config,
+            LocalVoter voter,
+            HostNetworks networks,
+            Optional<NodeTls> tls,
+            Log log,
+            Closing closing) {
+        List<String> further = new CopyOnWriteArrayList<>();
+        LeaseServer server = new LeaseServer(
+                voter, config.cluster(), () -> new VoterCalls.Sender(config.node(), further), InstantSource.system());
+        boolean listensEverywhere = AgentConfig.WILDCARDS.contains(
+                OwnName.listeningFor(config.grpc().host()));
+        Set<String> main = OwnName.addressesOf(config.advertisedGrpc().host());
+        for (String host : config.leaseAddresses().orElseGet(networks::addresses)) {
+            HostPort address = new HostPort(host, config.grpc().port());
+            if (main.contains(host)) {
+                continue;
+            }
+            try {
+                if (!listensEverywhere
+                        && !OwnName.addressesOf(config.grpc().host()).contains(host)) {
+                    closing.add("lease port", GrpcPort.open(address, tls, List.of(server)));
+                }
+                further.add(address.toString());
+            } catch (ProblemException e) {
+                log.tell(Reason.of(
+                        Severity.WARNING,
+                        Topic.NODE,
+                        config.node(),
+                        "renews no leases in a further network: " + e.problem().why()));
+            }
+        }
+        return server;
     }
 }

@@ -10,6 +10,7 @@ import io.drover.engine.migration.RefusalCause;
 import io.drover.model.MoveProgress;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Accept;
+import io.drover.proto.v1.Alive;
 import io.drover.proto.v1.Cancel;
 import io.drover.proto.v1.Committed;
 import io.drover.proto.v1.HandOver;
@@ -84,7 +85,10 @@ final class MigrationCodec {
             response.setAccept(Accept.newBuilder()
                     .setEndpoint(accept.endpoint())
                     .setExpiry(Times.toProto(accept.expiry()))
-                    .setMemoryPromised(memory));
+                    .setMemoryPromised(memory)
+                    .setAnswersProgress(true));
+        } else if (action instanceof MigrationAction.SendAlive) {
+            response.setAlive(Alive.getDefaultInstance());
         } else if (action instanceof MigrationAction.SendReject reject) {
             response.setReject(reject(reject.refusal()));
         } else if (action instanceof MigrationAction.SendResumed) {
@@ -109,7 +113,9 @@ final class MigrationCodec {
             case ACCEPT ->
                 new MigrationEvent.Accepted(
                         response.getAccept().getEndpoint(),
-                        duration(response.getAccept().getExpiry()));
+                        duration(response.getAccept().getExpiry()),
+                        response.getAccept().getAnswersProgress());
+            case ALIVE -> new MigrationEvent.TargetAlive();
             case REJECT -> new MigrationEvent.Rejected(refusal(response.getReject()));
             case RESUMED -> new MigrationEvent.ResumedAtTarget();
             case COMMITTED ->

@@ -21,6 +21,7 @@ final class OfferCodec {
                 .setTransport(offer.transport())
                 .addAllCpuFeatures(offer.cpuFeatures())
                 .setMachine(offer.machine())
+                .setWantsAnswers(true)
                 .build();
     }
 

@@ -18,6 +18,7 @@ final class TargetStream implements MoveStreams.Stream, StreamObserver<MigrateRe
     private final MoveStreams.Offers offers;
     private @Nullable Consumer<MigrationEvent.ForTarget> heard;
     private long memory;
+    private boolean wantsAnswers;
     private boolean isOver;
 
     TargetStream(ServerCallStreamObserver<MigrateResponse> responses, MoveStreams.Offers offers) {
@@ -28,6 +29,9 @@ final class TargetStream implements MoveStreams.Stream, StreamObserver<MigrateRe
 
     @Override
     public synchronized void send(MigrationAction message) {
+        if (message instanceof MigrationAction.SendAlive && !wantsAnswers) {
+            return;
+        }
         if (!isOver) {
             responses.onNext(MigrationCodec.response(message, memory)
                     .orElseThrow(() -> new AssertionError("not for a target: " + message)));
@@ -63,6 +67,7 @@ final class TargetStream implements MoveStreams.Stream, StreamObserver<MigrateRe
                 MigrationOffer offer = OfferCodec.fromWire(request.getOffer());
                 synchronized (this) {
                     memory = offer.spec().memory();
+                    wantsAnswers = request.getOffer().getWantsAnswers();
                 }
                 heard = offers.offered(offer, this);
             } else {

@@ -48,7 +48,7 @@ class ClockProblemTest {
                 1,
                 NOW,
                 NOW,
-                ClusterSettings.DEFAULTS,
+                ClusterSettings.UNSTORED,
                 new TreeMap<>(Map.of(NODE, node)),
                 new TreeMap<>(),
                 new TreeMap<>(),

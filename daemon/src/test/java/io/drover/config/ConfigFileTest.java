@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.config.ProbeConfig.Check;
 import io.drover.config.ZooKeeperConfig.EmbeddedServer;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
+import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
 import java.io.IOException;
 import java.net.URI;
@@ -55,6 +56,8 @@ class ConfigFileTest {
                         new FencingConfig(Duration.ofSeconds(30), new TreeMap<>()),
                         Optional.empty(),
                         Optional.empty(),
+                        Optional.empty(),
+                        ClusterSettings.DEFAULTS,
                         Optional.empty()));
     }
 
@@ -146,7 +149,9 @@ class ConfigFileTest {
                                         new NodeId("n3"), List.of(pinnedController())))),
                         Optional.of(new WatchdogConfig(path("/dev/watchdog1"), Duration.ofSeconds(2))),
                         Optional.empty(),
-                        Optional.empty()));
+                        Optional.empty(),
+                        ClusterSettings.DEFAULTS,
+                        Optional.of(List.of())));
     }
 
     @Test
@@ -257,5 +262,22 @@ class ConfigFileTest {
     private static ProbeConfig probe(String name, Check check) {
         return new ProbeConfig(
                 name, check, Duration.ofSeconds(10), Duration.ofSeconds(5), 3, 4, Duration.ofSeconds(30));
+    }
+
+    @Test
+    void aNewClusterStartsWithTheInitialSettings() throws IOException {
+        assertThat(read(MINIMAL + "initialSettings: {lease.blip: 1.25s}\n").initialSettings())
+                .isEqualTo(ClusterSettings.UNSTORED);
+    }
+
+    @Test
+    void anOpenAgentOnOneAddressRenewsLeasesOnlyWhereItsFileSays() throws IOException {
+        String one = MINIMAL + "grpc: 10.0.0.1:7443\n";
+
+        assertThat(read(one).leaseAddresses()).contains(List.of());
+        assertThat(read(one + "leaseAddresses: [10.0.1.1]\n").leaseAddresses()).contains(List.of("10.0.1.1"));
+        assertThat(read(one + "tls: {mode: require}\n").leaseAddresses())
+                .as("all")
+                .isEmpty();
     }
 }

@@ -60,7 +60,7 @@ class TakeoverTimesTest {
                         ? vm.claimedBy(placed.owner(), placed.incarnation())
                         : vm.assignedTo(phase.node().orElseThrow()));
         times.look(new ClusterView(
-                1, START, now, ClusterSettings.DEFAULTS, nodes, vms, new TreeMap<>(), VoterSet.NONE, new TreeMap<>()));
+                1, START, now, ClusterSettings.UNSTORED, nodes, vms, new TreeMap<>(), VoterSet.NONE, new TreeMap<>()));
     }
 
     private static NodeReport report(NodeId node, boolean runs) {

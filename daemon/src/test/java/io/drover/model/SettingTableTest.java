@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,10 +15,11 @@ class SettingTableTest {
     @ParameterizedTest
     @ValueSource(strings = {"0", "100MiB", "100MB", "1234567 B", "1.5GiB", "10Gbit"})
     void whatIsShownCanBeSetAgain(String bandwidth) {
-        ClusterSettings settings = ClusterSettings.DEFAULTS.with(
+        ClusterSettings settings = ClusterSettings.UNSTORED.with(
                 Map.of("migrationBandwidth", bandwidth, "lease.duration", "7500ms", "failover.failback", "none"));
 
-        assertThat(ClusterSettings.DEFAULTS.with(ClusterSettings.SETTINGS.changedTexts(settings)))
+        assertThat(ClusterSettings.UNSTORED.with(
+                        ClusterSettings.SETTINGS.differences(settings, ClusterSettings.UNSTORED)))
                 .isEqualTo(settings);
     }
 
@@ -33,13 +35,13 @@ class SettingTableTest {
         lease.pauseBefore      | 3s         | lease.pauseBefore: 3s (expected: to leave at least two renewals, so at most 2s500ms)
         """)
     void aWrongValueIsRefusedWithWhatWouldBeRight(String name, String value, String message) {
-        assertThatThrownBy(() -> ClusterSettings.DEFAULTS.with(Map.of(name, value)))
+        assertThatThrownBy(() -> ClusterSettings.UNSTORED.with(Map.of(name, value)))
                 .hasMessage(message);
     }
 
     @Test
     void settingsThatMustFitEachOtherChangeTogether() {
-        LeaseTerms lease = ClusterSettings.DEFAULTS
+        LeaseTerms lease = ClusterSettings.UNSTORED
                 .with(Map.of("lease.renewEvery", "2s", "lease.duration", "10s"))
                 .lease();
 
@@ -49,18 +51,43 @@ class SettingTableTest {
 
     @Test
     void aBlankValueIsTheDefault() {
-        ClusterSettings changed = ClusterSettings.DEFAULTS.with(Map.of("Placement.Spare-Hosts", "2"));
+        ClusterSettings changed = ClusterSettings.UNSTORED.with(Map.of("Placement.Spare-Hosts", "2"));
 
         assertThat(changed.placement().spareHosts()).isEqualTo(2);
-        assertThat(changed.with(Map.of("placement.spareHosts", ""))).isEqualTo(ClusterSettings.DEFAULTS);
+        assertThat(changed.with(Map.of("placement.spareHosts", ""))).isEqualTo(ClusterSettings.UNSTORED);
     }
 
     @Test
     void everyDefaultIsInItsRange() {
         assertThatCode(() -> {
-                    ClusterSettings.SETTINGS.check(ClusterSettings.DEFAULTS);
+                    ClusterSettings.SETTINGS.check(ClusterSettings.UNSTORED);
                     VmSpec.SETTINGS.check(VmSpec.of(new VmId("vm1"), 1 << 20));
                 })
                 .doesNotThrowAnyException();
+    }
+
+    @Test
+    void theLeaseFollowsFromTheBlip() {
+        assertThat(LeaseTerms.DEFAULTS.blip()).isEqualTo(Duration.ofSeconds(10));
+        assertThat(ClusterSettings.UNSTORED.with(Map.of("lease.blip", "")).lease())
+                .isEqualTo(LeaseTerms.DEFAULTS);
+        assertThat(ClusterSettings.DEFAULTS.with(Map.of("lease.blip", "1.25s")).lease())
+                .isEqualTo(LeaseTerms.UNSTORED);
+        assertThat(ClusterSettings.DEFAULTS
+                        .with(Map.of("lease.blip", "20s", "lease.pauseBefore", "3s"))
+                        .lease()
+                        .duration())
+                .isEqualTo(Duration.ofMillis(24_250));
+        assertThat(ClusterSettings.DEFAULTS
+                        .with(Map.of("lease.duration", "30s"))
+                        .lease()
+                        .blip())
+                .isEqualTo(Duration.ofMillis(27_750));
+    }
+
+    @Test
+    void aBlipAndALeaseThatDisagreeAreRefused() {
+        assertThatThrownBy(() -> ClusterSettings.DEFAULTS.with(Map.of("lease.blip", "5s", "lease.duration", "30s")))
+                .hasMessage("lease.blip: it makes lease.duration 7s250ms (expected: only one of the two)");
     }
 }

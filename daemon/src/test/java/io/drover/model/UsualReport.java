@@ -41,6 +41,8 @@ public final class UsualReport {
                 VoterSet.NONE,
                 0,
                 false,
-                ""));
+                "",
+                List.of(),
+                List.of()));
     }
 }

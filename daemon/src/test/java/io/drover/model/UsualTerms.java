@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /** The default terms of leases but for one, for tests. */
 public final class UsualTerms {
-    private static final LeaseTerms USUAL = LeaseTerms.DEFAULTS;
+    private static final LeaseTerms USUAL = LeaseTerms.UNSTORED;
 
     private UsualTerms() {}
 

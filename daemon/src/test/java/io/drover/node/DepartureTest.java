@@ -45,7 +45,7 @@ class DepartureTest {
     @Test
     void nodeStaysUntilTheOthersCanDoWithoutItsVoteButNotForEver() {
         isVoteNeeded = true;
-        CompletionStage<Void> first = departure.awaitOthers(LeaseTerms.DEFAULTS.duration());
+        CompletionStage<Void> first = departure.awaitOthers(LeaseTerms.UNSTORED.duration());
         loop.pass(Duration.ofSeconds(5));
         assertThat(first.toCompletableFuture()).isNotDone();
         isVoteNeeded = false;
@@ -53,7 +53,7 @@ class DepartureTest {
         assertThat(first).isCompleted();
 
         isVoteNeeded = true;
-        CompletionStage<Void> second = departure.awaitOthers(LeaseTerms.DEFAULTS.duration());
+        CompletionStage<Void> second = departure.awaitOthers(LeaseTerms.UNSTORED.duration());
         loop.pass(Duration.ofSeconds(21));
         assertThat(second).isCompleted();
     }

@@ -65,9 +65,14 @@ class NodeTest {
     private final SlowRecords store = new SlowRecords(records);
     private final List<GuestStatus> guests = new ArrayList<>();
     private final Deque<NodeReport> reports = new ArrayDeque<>();
+    private boolean isNextLookBroken;
     private final EmptyHost host = new EmptyHost(MEMORY) {
         @Override
         public CompletionStage<List<GuestStatus>> look() {
+            if (isNextLookBroken) {
+                isNextLookBroken = false;
+                throw new IllegalStateException("a bug");
+            }
             return CompletableFuture.completedStage(List.copyOf(guests));
         }
     };
@@ -82,7 +87,7 @@ class NodeTest {
     void join() throws IOException {
         records.put(RecordKey.VOTERS, VOTERS);
         TestDisk disk = new TestDisk();
-        localVoter = new LocalVoter(SELF, LeaseTerms.DEFAULTS, disk.voter(), disk, loop::nanos);
+        localVoter = new LocalVoter(SELF, LeaseTerms.UNSTORED, disk.voter(), disk, loop::nanos);
         assertThat(localVoter.open()).isCompleted();
         assertThat(localVoter.announce(VOTERS, Map.of(), 1)).isCompleted();
         VoterAccess access = new VoterAccess(SELF, localVoter, new Alone(), Map.of());
@@ -221,7 +226,7 @@ class NodeTest {
 
     @Test
     void agentThatIsTooOldForTheClusterEnds() {
-        records.put(RecordKey.CONFIG, ClusterSettings.DEFAULTS.withFeatureLevel(FeatureLevel.NEWEST + 1));
+        records.put(RecordKey.CONFIG, ClusterSettings.UNSTORED.withFeatureLevel(FeatureLevel.NEWEST + 1));
 
         assertThatThrownBy(() -> loop.pass(Duration.ofSeconds(1)))
                 .rootCause()
@@ -238,9 +243,20 @@ class NodeTest {
         loop.pass(Duration.ofSeconds(5));
         assertThat(reports.getLast().guests()).extracting(GuestReport::vm).containsExactly(guest.plain());
 
-        records.put(RecordKey.CONFIG, ClusterSettings.DEFAULTS.withFeatureLevel(FeatureLevel.FREE_NAMES));
+        records.put(RecordKey.CONFIG, ClusterSettings.UNSTORED.withFeatureLevel(FeatureLevel.FREE_NAMES));
         loop.pass(Duration.ofSeconds(2));
 
         assertThat(reports.getLast().guests()).extracting(GuestReport::vm).containsExactly(guest);
+    }
+
+    @Test
+    void nodeBeginsAnewAfterAStepThatBrokeOff() {
+        long before = node.incarnation();
+
+        isNextLookBroken = true;
+        loop.pass(Duration.ofSeconds(10));
+
+        assertThat(node.incarnation()).isEqualTo(before + 1);
+        assertThat(node.isAtRest()).isTrue();
     }
 }

@@ -143,7 +143,7 @@ class MigrationsTest extends TwoAgents {
     }
 
     private void fillSlots() {
-        b.settings = ClusterSettingsBuilder.builder(ClusterSettings.DEFAULTS)
+        b.settings = ClusterSettingsBuilder.builder(ClusterSettings.UNSTORED)
                 .migrationsPerNode(1)
                 .downtimeLimit(Duration.ofMillis(100))
                 .build();
@@ -241,7 +241,7 @@ class MigrationsTest extends TwoAgents {
 
     @Test
     void aCopyThatDoesNotConvergeIsEndedAndSaysWithWhichFigures() {
-        a.settings = ClusterSettingsBuilder.builder(ClusterSettings.DEFAULTS)
+        a.settings = ClusterSettingsBuilder.builder(ClusterSettings.UNSTORED)
                 .downtimeLimit(Duration.ofMillis(100))
                 .migrationTimeout(Duration.ofMillis(300))
                 .build();

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.drover.config.HypervisorConfig;
 import io.drover.disk.BootMark;
 import io.drover.disk.DeadlineFile;
+import io.drover.disk.GuardMemory;
 import io.drover.engine.guard.Deadlines;
 import io.drover.hypervisor.simulated.SimulatedHypervisor;
 import io.drover.model.GuestState;
@@ -130,7 +131,7 @@ class ReplacedJarTest {
                 new NodeId("node1"),
                 InstantSource.system());
         host.start(VmSpec.of(VM, 1L << 20));
-        Path deadlines = GuardProcess.deadlines(data);
+        Path deadlines = GuardMemory.prepare(GuardProcess.folder(data)).deadlines();
         BootMark boot =
                 DeadlineFile.presentRun(deadlines, BootMark.ofKernel(), InstantSource.system(), System.nanoTime());
         GuardPage page = DeadlineFile.open(deadlines, boot);
@@ -157,14 +158,14 @@ class ReplacedJarTest {
 
         public static void main(String[] arguments) throws Exception {
             CodeInMemory.ofLease();
-            try (LeaseClient client = new LeaseClient(Channels::new)) {
+            try (LeaseClient client = new LeaseClient(Channels::new, "prod", address -> true)) {
                 System.out.println("ready");
                 int unusedWord = System.in.read();
                 try {
                     client.renew(
                                     arguments[0],
                                     new VoterCalls.Request(
-                                            new NodeId("node1"), 1, 1, Duration.ZERO, false, Optional.empty()),
+                                            new NodeId("node1"), 1, 1, Duration.ZERO, false, Optional.empty(), ""),
                                     Duration.ofSeconds(1))
                             .toCompletableFuture()
                             .get();

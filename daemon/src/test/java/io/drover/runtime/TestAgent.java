@@ -68,7 +68,7 @@ final class TestAgent implements AutoCloseable, MoveHost, MovePlace.Knowledge, N
     volatile HostFacts facts;
     volatile Optional<String> notAccepting = Optional.empty();
     volatile boolean isLeaseHeld = true;
-    volatile ClusterSettings settings = ClusterSettings.DEFAULTS;
+    volatile ClusterSettings settings = ClusterSettings.UNSTORED;
     private final NodeId node;
     private final long incarnation;
     private final MemoryRecords records;

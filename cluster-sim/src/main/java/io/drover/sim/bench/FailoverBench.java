@@ -2,6 +2,9 @@ package io.drover.sim.bench;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Timestamp;
+import io.drover.cli.shell.Durations;
+import io.drover.model.LeaseTerms;
+import io.drover.model.text.DurationText;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.Event;
@@ -38,7 +41,7 @@ import picocli.CommandLine.Option;
         name = "failover",
         description =
                 "Kills everything of a host at once, again and again, and measures from the guests' own serial logs"
-                        + " when they count again on another one. As root each host has a network namespace of its own.",
+                        + " when they count again on another one. Then finds the longest outage that no guest notices. As root each host has a network namespace of its own.",
         mixinStandardHelpOptions = true)
 final class FailoverBench extends Bench {
     private static final int NODES = 3;
@@ -118,6 +121,14 @@ final class FailoverBench extends Bench {
     @Option(names = "--tls", description = "Let the cluster use mutual TLS; only with real guests.")
     private boolean tls;
 
+    @Option(
+            names = "--blip",
+            paramLabel = "TIME",
+            converter = Durations.class,
+            description = "The cluster's lease.blip; only with real guests. Default: that of a new cluster.")
+    private Duration blip = LeaseTerms.DEFAULTS.blip();
+
+    private Duration unnoticed = Duration.ZERO;
     private final Figures ofOthers = new Figures();
     private final Figures ofCoordinators = new Figures();
 
@@ -144,6 +155,7 @@ final class FailoverBench extends Bench {
                     "--victim",
                     victim.name().toLowerCase(Locale.ROOT),
                     "other with simulated guests");
+            require(blip.equals(LeaseTerms.DEFAULTS.blip()), "--guests", "sim", "qemu with --blip");
             require(!tls, "--guests", "sim", "qemu with --tls");
             LargeHost.measure(program(), folder, runs, vms, out(), figures);
             return;
@@ -161,7 +173,7 @@ final class FailoverBench extends Bench {
         long memoryMiB = (vms + 1) * 2L * (MEMORY >> 20);
         LabCluster.Layout layout =
                 new LabCluster.Layout(Collections.nCopies(NODES, memoryMiB), NODES, isNamespaced, devices);
-        try (LabCluster lab = LabCluster.of(root, layout);
+        try (LabCluster lab = LabCluster.withDefaults(root, layout);
                 GuestLedger ledger = new GuestLedger(root)) {
             if (tls) {
                 lab.requireTls(root);
@@ -177,6 +189,11 @@ final class FailoverBench extends Bench {
                     crash(run, true, lab, ledger, figures);
                 }
             }
+            unnoticed = new LongestBlip(lab, ledger, names()).find(() -> choose(lab, false), blip, isNamespaced);
+            figures.write(figures.line("blip")
+                    .put("vms", vms)
+                    .put("setting_ms", blip.toMillis())
+                    .put("unnoticed_ms", unnoticed.toMillis()));
             if (!ledger.doubles().isEmpty()) {
                 throw new IOException("guests executed twice at a time: " + ledger.doubles());
             }
@@ -193,6 +210,7 @@ final class FailoverBench extends Bench {
         var unused = lab.ask(stub -> stub.setConfig(SetConfigRequest.newBuilder()
                 .setContext(LabCluster.context())
                 .putValues("failover.quarantineAfter", "0")
+                .putValues("lease.blip", DurationText.format(blip))
                 .build()));
         for (String vm : names()) {
             VmSpec spec = VmSpec.newBuilder()
@@ -360,6 +378,10 @@ final class FailoverBench extends Bench {
                         crash == Crash.SYSTEM ? "crashes" : "loses its power");
         print("another host than the coordinator's dies", ofOthers);
         print("the coordinator's host dies", ofCoordinators);
+        out().printf(
+                        "longest %s that no guest noticed: %.2f s%n",
+                        isNamespaced ? "outage of the host's network" : "stall of the host's agent",
+                        unnoticed.toMillis() / 1e3);
     }
 
     private void print(String what, Figures figures) {

@@ -119,11 +119,11 @@ final class ScheduleBench extends Bench {
         Racks racks = Racks.of(problem.racks().list().stream()
                 .map(rack -> new Rack(rack.name(), "", rack.nodes(), LINK, uplink))
                 .toList());
-        ClusterSettings settings = ClusterSettingsBuilder.builder(ClusterSettings.DEFAULTS)
+        ClusterSettings settings = ClusterSettingsBuilder.builder(ClusterSettings.UNSTORED)
                 // With fewer than two slots for each host, its link idles between two migrations.
                 .migrationsPerCluster(16)
                 .rules(problem.rules())
-                .placement(ClusterSettings.DEFAULTS.placement().withRacks(racks))
+                .placement(ClusterSettings.UNSTORED.placement().withRacks(racks))
                 .build();
         return LargeCluster.start(nodes, vms, settings, 1);
     }

@@ -3,6 +3,7 @@ package io.drover.sim.bench;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.model.ClusterSettings;
 import io.drover.model.FencingState;
+import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.VmId;
@@ -13,9 +14,11 @@ import io.drover.sim.shell.Defects;
 import io.drover.sim.shell.SimCluster;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -37,6 +40,8 @@ final class SimulatedFailoverBench extends Bench {
     private static final long LIMIT = SETTLED + 120 * SECOND;
     private static final long MEMORY = 1L << 30;
     private static final int DRIFT_PPM = 100;
+    private static final Duration STEP = Duration.ofMillis(250);
+    private static final int CUTS = 5;
     private static final NodeId HOST = new NodeId("node1");
 
     @Option(names = "--runs", defaultValue = "200", description = "Crashes of each kind. Default: 200.")
@@ -72,6 +77,31 @@ final class SimulatedFailoverBench extends Bench {
             kind(isFenced, false, figures);
             kind(isFenced, true, figures);
         }
+        Duration unnoticed = LeaseTerms.DEFAULTS.duration();
+        while (!unnoticed.isZero() && !isUnnoticed(unnoticed)) {
+            unnoticed = unnoticed.minus(STEP);
+        }
+        figures.write(figures.line("blip").put("vms", vms).put("unnoticed_ms", unnoticed.toMillis()));
+        out().printf(
+                        Locale.ROOT,
+                        "longest outage of the host's network that no VM noticed: %.2f s%n",
+                        unnoticed.toMillis() / 1e3);
+    }
+
+    /** Cuts the host off for this long, at several points between two renewals. */
+    private boolean isUnnoticed(Duration outage) {
+        SimCluster cluster = new SimCluster(plan(false), 1, Defects.NONE, 0);
+        BooleanSupplier isNoticed = () ->
+                names().anyMatch(vm -> cluster.ledger().account(vm).hosts().isEmpty());
+        for (int cut = 1; cut <= CUTS && !isNoticed.getAsBoolean(); cut++) {
+            long at = cut * (SETTLED + SECOND / 2 / CUTS);
+            cluster.runUntil(at);
+            cluster.world().network().attach(cluster.machine(HOST).number(), false);
+            cluster.runUntil(at + outage.toNanos(), isNoticed);
+            cluster.world().network().attach(cluster.machine(HOST).number(), true);
+            cluster.runUntil(at + SETTLED / 2, isNoticed);
+        }
+        return !isNoticed.getAsBoolean();
     }
 
     private void kind(boolean hasDevices, boolean ofCoordinator, RawFile figures) throws IOException {

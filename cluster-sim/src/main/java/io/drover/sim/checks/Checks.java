@@ -30,6 +30,7 @@ public final class Checks implements Truth, Ensemble.Observer {
         invariants.add(new OwnerExecutes(cluster, executions, report));
         invariants.add(new OnlyWithLease(cluster, executions, report));
         invariants.add(new StoppedForAReason(cluster, executions, report));
+        invariants.add(new NoHarm(cluster, report));
         invariants.add(new FencedStandsStill(cluster, executions, report));
         invariants.add(new FencedHoldsNoLease(cluster, report));
         invariants.add(new OneEpoch(cluster, report));

@@ -4,6 +4,7 @@ import io.drover.model.ClusterSettings;
 import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
 import io.drover.model.VoterSet;
+import io.drover.sim.shell.SimAgent;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.function.BiConsumer;
 
 /**
  * The voter set changes by one member at a time, and only once the current set is known and every promise counted under
- * the previous set has expired.
+ * the previous set has expired. A voter may be added sooner, if no node relies on such a promise.
  */
 final class OneVoterAtATime extends Invariant {
     private long knownSince = Long.MIN_VALUE;
@@ -67,6 +68,12 @@ final class OneVoterAtATime extends Invariant {
                         first + " counts while " + agent.machine().id() + " holds a lease of " + agent.voters()));
     }
 
+    private static boolean reliesOnEarlier(SimAgent agent, VoterSet present) {
+        return agent.leaseState() == LeaseState.HELD
+                && agent.leaseVotersVersion() > 0
+                && agent.leaseVotersVersion() < present.version();
+    }
+
     private void check(VoterSet before, VoterSet after) {
         if (after.era() > before.era()) {
             knownSince = Long.MIN_VALUE;
@@ -78,7 +85,9 @@ final class OneVoterAtATime extends Invariant {
         same.retainAll(after.members());
         different.removeAll(same);
         long rested = cluster.world().kernel().now() - knownSince;
-        if (knownSince != Long.MIN_VALUE && rested < longestPromise()) {
+        boolean growsSafely = after.members().size() > before.members().size()
+                && cluster.agents().stream().noneMatch(agent -> reliesOnEarlier(agent, before));
+        if (knownSince != Long.MIN_VALUE && rested < longestPromise() && !growsSafely) {
             broken(before + " becomes " + after + " only " + rested / 1_000_000 + " ms after it was known");
         }
         if (different.size() > 1 || !before.known() || after.version() != before.version() + 1) {

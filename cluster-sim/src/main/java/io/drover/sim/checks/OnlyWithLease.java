@@ -121,7 +121,7 @@ final class OnlyWithLease extends Invariant {
      */
     private long over(NodeId host) {
         Machine machine = cluster.machine(host);
-        Optional<Long> killAt = machine.latestDeadlines().map(Deadlines::killAt);
+        Optional<Long> killAt = machine.page().read().map(Deadlines::killAt);
         if (killAt.isEmpty()) {
             latestEnds.remove(host);
             return Long.MAX_VALUE;
@@ -130,10 +130,6 @@ final class OnlyWithLease extends Invariant {
         Long before = lastEnds.put(host, killAt.get());
         if (before == null || killAt.get() > before) {
             renewedAt.put(host, cluster.world().kernel().now());
-        }
-        if (areLengthsChanged && machine.page().read().isEmpty()) {
-            // The disk is lost, and the guard may not have had time to learn of the shorter lease.
-            return Long.MIN_VALUE;
         }
         long now = cluster.world().kernel().now();
         long over = machine.clock().read() - killAt.get();

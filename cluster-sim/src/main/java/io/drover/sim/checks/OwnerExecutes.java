@@ -13,7 +13,7 @@ import java.util.function.BiConsumer;
 
 /**
  * A VM runs only on its recorded owner, or on the source or target of its migration. It never runs on disks that the
- * record does not name yet.
+ * record does not name yet, unless the hypervisor moves them with it in one step.
  */
 final class OwnerExecutes extends Invariant {
     private final Executions executions;
@@ -46,7 +46,8 @@ final class OwnerExecutes extends Invariant {
         executions.hosts(vm).forEach((host, execution) -> {
             boolean isOnNewDisks = record.phase() instanceof Phase.Migrating move
                     && move.target().equals(host)
-                    && !move.storage().isEmpty();
+                    && !move.storage().isEmpty()
+                    && !cluster.world().isAtomic();
             if ((isOnNewDisks || !record.phase().nodes().contains(host)) && !execution.isLate()) {
                 broken(vm + " on " + host + " " + what + ", its record says " + record.phase() + "; "
                         + cluster.console().describe(host));

@@ -69,14 +69,13 @@ final class StoppedForAReason extends Invariant {
 
     /**
      * Returns whether lease expiry can be ruled out as the cause. A guest that could not be paused may turn off just
-     * after the lease is regained. If the disk was replaced while the host ran, the guard cannot know how long the
-     * lease lasts.
+     * after the lease is regained.
      */
     private boolean holdsLease(NodeId host) {
         Machine machine = cluster.machine(host);
         return !machine.page().isHeld()
-                && !machine.disk().isWiped()
-                && machine.latestDeadlines()
+                && machine.page()
+                        .read()
                         .filter(deadlines -> machine.clock().read() - deadlines.holdAt() < 0)
                         .isPresent();
     }

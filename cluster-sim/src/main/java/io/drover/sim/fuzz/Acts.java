@@ -12,12 +12,14 @@ import io.drover.sim.scenario.Scenario;
 import io.drover.sim.world.Baseboard;
 import io.drover.sim.world.GuestList;
 import io.drover.sim.world.Machine;
+import io.drover.sim.world.SimDisk;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Turns troubles into actions: usually a fault, followed by its repair a while later. */
 final class Acts {
@@ -87,6 +89,11 @@ final class Acts {
             case SHUT_OUT -> shutOut(node, at);
             case SEVERED_MOVE -> commands.severedMove(node, at);
             case STORAGE -> chance.pair(at, new Act.Storage(node, false), new Act.Storage(node, true));
+            case DATA_FOLDER -> dataFolder(node, at);
+            case CERTIFICATE -> chance.pair(at, new Act.Certificate(node, false), new Act.Certificate(node, true));
+            case RENEWALS -> chance.pair(at, new Act.Renewals(node, false), new Act.Renewals(node, true));
+            case ROOM -> room(at);
+            case SECOND_NETWORK -> secondNetwork(node, at);
             case WIPE_DISK -> wipe(node, at);
             case DEVICE -> device(node, at);
             case CLOCK -> List.of(at(at, new Act.ClockDrift(node, (int) dice.between(-CLOCK_PPM, CLOCK_PPM))));
@@ -186,6 +193,38 @@ final class Acts {
             }
         }
         return List.of(at(at, slow.toArray(Act[]::new)), at(at + 5 * chance.length(), mended.toArray(Act[]::new)));
+    }
+
+    private List<Scenario.Moment> dataFolder(NodeId node, long at) {
+        SimDisk.State state = dice.chance(0.5) ? SimDisk.State.FROZEN : SimDisk.State.FAILED;
+        List<Scenario.Moment> all = new ArrayList<>(
+                chance.pair(at, new Act.DataFolder(node, state), new Act.DataFolder(node, SimDisk.State.WELL)));
+        if (dice.chance(0.3)) {
+            all.addAll(of(Trouble.KILL, node, at + dice.between(0, 3 * SECOND)));
+        }
+        return all;
+    }
+
+    private List<Scenario.Moment> room(long at) {
+        List<NodeId> room = nodes.subList((nodes.size() + 1) / 2, nodes.size());
+        Function<Boolean, Act[]> power =
+                isOn -> room.stream().map(node -> new Act.Power(node, isOn)).toArray(Act[]::new);
+        return dice.chance(0.5)
+                ? List.of(at(at, power.apply(false)), at(at + chance.length(), power.apply(true)))
+                : chance.pair(
+                        at,
+                        new Act.Partition(
+                                List.of(Set.copyOf(room), Set.copyOf(nodes.subList(0, nodes.size() - room.size())))),
+                        new Act.Heal());
+    }
+
+    private List<Scenario.Moment> secondNetwork(NodeId node, long at) {
+        List<Scenario.Moment> all =
+                new ArrayList<>(chance.pair(at, new Act.SecondNetwork(node, false), new Act.SecondNetwork(node, true)));
+        if (dice.chance(0.5)) {
+            all.addAll(of(Trouble.NETWORK, node, at + dice.between(0, 3 * SECOND)));
+        }
+        return all;
     }
 
     private Act lists(NodeId node) {

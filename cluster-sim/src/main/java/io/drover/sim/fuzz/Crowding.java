@@ -6,6 +6,7 @@ import io.drover.model.Priority;
 import io.drover.model.VmSpecBuilder;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.shell.ClusterPlan;
+import io.drover.sim.shell.ClusterPlanBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -46,15 +47,13 @@ final class Crowding {
         long memory = Math.max(Collections.max(used.values()), (total - largest) / used.size() / GIB * GIB + largest);
         PlacementPolicy policy =
                 PlacementPolicy.DEFAULTS.withPreempt(dice.chance(0.5)).withLink(dice.chance(0.5) ? GIB : 0);
-        return new ClusterPlan(
-                plan.nodes().stream()
+        return ClusterPlanBuilder.builder(plan)
+                .nodes(plan.nodes().stream()
                         .map(node -> new ClusterPlan.Node(
                                 node.id(), memory, node.cpus(), node.isPowered(), node.hasFencing(), node.isWitness()))
-                        .toList(),
-                vms,
-                plan.settings().withPlacement(policy),
-                plan.servers(),
-                plan.driftPpm(),
-                plan.hasRegistrations());
+                        .toList())
+                .vms(vms)
+                .settings(plan.settings().withPlacement(policy))
+                .build();
     }
 }

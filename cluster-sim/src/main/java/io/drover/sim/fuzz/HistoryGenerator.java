@@ -181,7 +181,16 @@ final class HistoryGenerator {
             guests.add(new ClusterPlan.Vm(vm, Optional.of(nodes.get(dice.below(count))), dice.chance(0.9)));
         }
         boolean hasRegistrations = dice.of("registrations").chance(0.3);
-        return new ClusterPlan(all, guests, settings(), ClusterPlan.usualServers(count), DRIFT_PPM, hasRegistrations);
+        return new ClusterPlan(
+                all,
+                guests,
+                settings(),
+                ClusterPlan.usualServers(count),
+                DRIFT_PPM,
+                hasRegistrations,
+                Optional.empty(),
+                dice.of("switch-over").chance(0.5),
+                dice.of("networks").chance(0.15));
     }
 
     private VmSpec spec(VmId vm) {
@@ -199,7 +208,10 @@ final class HistoryGenerator {
                 // With so few VMs, none would otherwise wait for another to start.
                 .startsPerNode(isStrict ? 1 : FailoverPolicy.DEFAULTS.startsPerNode())
                 .build();
-        ClusterSettings settings = ClusterSettings.DEFAULTS.withFailover(policy);
+        // Short leases end more often, and so show more.
+        boolean isPatient = dice.of("lease").chance(profile == Profile.HARM ? 0.7 : 0.2);
+        ClusterSettings settings =
+                (isPatient ? ClusterSettings.DEFAULTS : ClusterSettings.UNSTORED).withFailover(policy);
         boolean isUpgrading = dice.of("feature level").chance(0.1);
         return isUpgrading ? settings : settings.withFeatureLevel(FeatureLevel.NEWEST);
     }

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 
 /** Lengthens leases and shortens them again, as administrators do for network maintenance. */
 final class LeaseLengths {
-    private static final Duration USUAL = LeaseTerms.DEFAULTS.duration();
+    private static final Duration USUAL = LeaseTerms.UNSTORED.duration();
 
     private final Chance chance;
     private final Commands commands;

@@ -78,6 +78,18 @@ public enum Profile {
             Trouble.MIGRATE,
             Trouble.START_STOP)),
 
+    /** Parts of hosts and rooms that fail while the guests could run on. */
+    HARM(EnumSet.of(
+            Trouble.DATA_FOLDER,
+            Trouble.CERTIFICATE,
+            Trouble.RENEWALS,
+            Trouble.ROOM,
+            Trouble.SECOND_NETWORK,
+            Trouble.NETWORK,
+            Trouble.PARTITION,
+            Trouble.FREEZE,
+            Trouble.RESTART,
+            Trouble.MIGRATE)),
     /** Fencing devices, and nodes that have to be fenced. */
     FENCING(EnumSet.of(
             Trouble.DEVICE,

@@ -56,6 +56,16 @@ enum Trouble {
     STORAGE,
     /** Agents' disks are slow. */
     SLOW_DISKS,
+    /** A host's data folder freezes or fails, and its agent may die meanwhile. */
+    DATA_FOLDER,
+    /** A node's certificate is out of date by the others' clocks. */
+    CERTIFICATE,
+    /** A node is heard, but its renewals are lost. */
+    RENEWALS,
+    /** A room with up to half of the hosts loses its power or its network. */
+    ROOM,
+    /** A host is unplugged from the second network, and often from the first too. */
+    SECOND_NETWORK,
     /** An agent restarts with an empty disk. */
     WIPE_DISK,
     /** A fencing device misbehaves. */

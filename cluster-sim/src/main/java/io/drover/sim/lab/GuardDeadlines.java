@@ -2,6 +2,7 @@ package io.drover.sim.lab;
 
 import io.drover.disk.BootMark;
 import io.drover.disk.DeadlineFile;
+import io.drover.disk.GuardMemory;
 import io.drover.engine.guard.Deadlines;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,7 +16,7 @@ final class GuardDeadlines {
     /** Returns the deadlines in a data folder; empty if none are written yet, or a write is under way. */
     static Optional<Deadlines> read(Path data) {
         try {
-            return DeadlineFile.existing(data.resolve("guard").resolve("deadlines"), BootMark.ofKernel())
+            return DeadlineFile.existing(GuardMemory.find(data.resolve("guard")).deadlines(), BootMark.ofKernel())
                     .read();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

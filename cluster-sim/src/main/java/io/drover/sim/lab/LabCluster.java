@@ -100,6 +100,11 @@ public final class LabCluster implements AutoCloseable {
         return of(root, layout, FreePorts::of, node -> {});
     }
 
+    /** Like {@link #of}, but the cluster has the lease of a new one, rather than the short one of scenario files. */
+    public static LabCluster withDefaults(Path root, Layout layout) {
+        return of(root, layout, FreePorts::of, LabNode::setUsualLease);
+    }
+
     /** Sets up a cluster, and lets {@code prepare} change each node before its configuration is written. */
     static LabCluster of(Path root, Layout layout, LabSetup.Ports ports, Consumer<LabNode> prepare) {
         int count = layout.memoryMiB().size();

@@ -41,6 +41,8 @@ final class LabNode {
     private final Map<Integer, ServerAddress> servers;
     private final long memoryMiB;
     private boolean probed;
+    private boolean hasShortLease = true;
+    private boolean hasSecondNetwork;
     private final LabSite site;
     private String fencing = "";
     private volatile @Nullable Process agent;
@@ -144,6 +146,16 @@ final class LabNode {
         return root.resolve(name + ".log");
     }
 
+    /** Also renews leases at a second loopback address, which no proxy stands before. */
+    void setSecondNetwork() {
+        hasSecondNetwork = true;
+    }
+
+    /** Founds the cluster with the defaults, rather than with the short lease that scenario files have. */
+    void setUsualLease() {
+        hasShortLease = false;
+    }
+
     /** Writes the configuration. If there is a probe, it reads {@link #probeFile()}. */
     void writeConfig() throws IOException {
         Files.createDirectories(root.resolve(name));
@@ -177,6 +189,7 @@ final class LabNode {
                 %s%sbuiltInProbes: false
                 %s
                 %s
+                %s
                 """.formatted(
                         name,
                         root.resolve(name),
@@ -189,7 +202,9 @@ final class LabNode {
                         zookeeper(servers),
                         host,
                         probed ? probe() : "probes: []",
-                        fencing));
+                        fencing,
+                        (hasShortLease ? "initialSettings: {lease.blip: 1250ms}\n" : "")
+                                + (hasSecondNetwork ? "leaseAddresses: [127.0.0.2]" : "")));
     }
 
     /** Returns the config for an embedded server, or a connect string if the node runs none. */

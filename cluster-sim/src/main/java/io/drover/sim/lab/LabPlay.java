@@ -112,7 +112,8 @@ final class LabPlay {
         lab.nodes().forEach(lab::powerOn);
         lab.awaitAllWell(new TreeSet<>(lab.nodes()));
         ClusterSettings settings = scenario.plan().settings();
-        SortedMap<String, String> texts = new TreeMap<>(ClusterSettings.SETTINGS.changedTexts(settings));
+        SortedMap<String, String> texts =
+                new TreeMap<>(ClusterSettings.SETTINGS.differences(settings, ClusterSettings.UNSTORED));
         if (!texts.isEmpty()) {
             send(new Act.Configure(texts));
         }

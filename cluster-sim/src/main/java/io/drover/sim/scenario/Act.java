@@ -11,6 +11,7 @@ import io.drover.model.VmSpec;
 import io.drover.sim.world.Baseboard;
 import io.drover.sim.world.GuestList;
 import io.drover.sim.world.Machine;
+import io.drover.sim.world.SimDisk;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -85,6 +86,18 @@ public sealed interface Act {
 
     /** Writes to a host's local disk take this much longer. Zero restores normal speed. */
     record SlowDisk(NodeId node, Duration length) implements Act {}
+
+    /** A host's data folder freezes, fails or is repaired. */
+    record DataFolder(NodeId node, SimDisk.State state) implements Act {}
+
+    /** A host is unplugged from the second network, or plugged in. */
+    record SecondNetwork(NodeId node, boolean isUp) implements Act {}
+
+    /** A node's certificate expires by its peers' clocks, or is valid again. Then only its renewals are accepted. */
+    record Certificate(NodeId node, boolean isValid) implements Act {}
+
+    /** A node's renewals are lost while everything else reaches the others, or they get through again. */
+    record Renewals(NodeId node, boolean isUp) implements Act {}
 
     /** A host's local disk is replaced by an empty one while no agent is running. */
     record WipeDisk(NodeId node) implements Act {}

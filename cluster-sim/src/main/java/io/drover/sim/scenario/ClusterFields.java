@@ -70,7 +70,7 @@ final class ClusterFields {
                         VmSpec.of(name.read(section), VM_MEMORY), VmSpec.SETTINGS.parse(vmSettings(section))),
                 (spec, out) -> {
                     name.write(spec.id(), out);
-                    out.putAll(VmSpec.SETTINGS.changedTexts(spec));
+                    out.putAll(VmSpec.SETTINGS.differences(spec, VmSpec.of(spec.id(), VM_MEMORY)));
                 });
     }
 
@@ -93,7 +93,7 @@ final class ClusterFields {
                             .orElse(true);
                     String why = ofFailover(section, failover, "disarmReason", ValueKind.TEXT)
                             .orElse("");
-                    ClusterSettings settings = ClusterSettings.DEFAULTS
+                    ClusterSettings settings = ClusterSettings.UNSTORED
                             .with(clusterSettings(section, failover))
                             .leaseKnown();
                     return isArmed
@@ -101,7 +101,7 @@ final class ClusterFields {
                             : settings.withFailover(settings.failover().disarmed(Optional.empty(), why));
                 },
                 (settings, out) -> {
-                    out.putAll(ClusterSettings.SETTINGS.changedTexts(settings));
+                    out.putAll(ClusterSettings.SETTINGS.differences(settings, ClusterSettings.UNSTORED));
                     Field.optional("armed", ValueKind.TRUTH, true)
                             .write(settings.failover().armed(), out);
                 });

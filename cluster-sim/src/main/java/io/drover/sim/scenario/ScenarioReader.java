@@ -125,13 +125,15 @@ public final class ScenarioReader {
                 servers.orElse(ClusterPlan.usualServers(all.size())),
                 root.optional("driftPpm", ValueKind.integer(0, 100_000), DRIFT_PPM),
                 root.optional("registrations", ValueKind.TRUTH, false),
-                root.optional("replaceServersAfter", ScenarioValues.MOMENT));
+                root.optional("replaceServersAfter", ScenarioValues.MOMENT),
+                root.optional("atomicSwitchOver", ValueKind.TRUTH, false),
+                root.optional("secondNetwork", ValueKind.TRUTH, false));
     }
 
     private ClusterSettings settings(ClusterFields cluster) {
         ClusterSettings settings = root.section("settings")
                 .flatMap(ClusterFields.settings()::readWhole)
-                .orElse(ClusterSettings.DEFAULTS);
+                .orElse(ClusterSettings.UNSTORED);
         Racks racks = Racks.NONE;
         try {
             racks = Racks.of(all(root.sections("racks"), number -> cluster.rack()));

@@ -34,6 +34,8 @@ public final class ScenarioWriter {
         file.put("servers", plan.servers());
         file.put("driftPpm", plan.driftPpm());
         file.put("registrations", plan.hasRegistrations());
+        file.put("atomicSwitchOver", plan.isAtomic());
+        file.put("secondNetwork", plan.hasSecondNetwork());
         plan.replaceAfter().ifPresent(time -> file.put("replaceServersAfter", time));
         file.put("featureLevel", plan.settings().featureLevel());
         file.put("settings", ClusterFields.settings().written(plan.settings()));

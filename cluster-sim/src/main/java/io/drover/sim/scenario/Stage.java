@@ -12,6 +12,7 @@ import io.drover.sim.world.Baseboard;
 import io.drover.sim.world.FaultRates;
 import io.drover.sim.world.GuestList;
 import io.drover.sim.world.Machine;
+import io.drover.sim.world.SimDisk;
 import io.drover.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,6 +70,12 @@ public final class Stage {
     private boolean performOnNetwork(Act act) {
         if (act instanceof Act.Network network) {
             world.network().attach(number(network.node()), network.isUp());
+        } else if (act instanceof Act.SecondNetwork second) {
+            world.secondNetwork().attach(number(second.node()), second.isUp());
+        } else if (act instanceof Act.Certificate certificate) {
+            world.network().refuseCertificate(number(certificate.node()), !certificate.isValid());
+        } else if (act instanceof Act.Renewals renewals) {
+            cluster.network().loseRenewals(renewals.node(), !renewals.isUp());
         } else if (act instanceof Act.Partition partition) {
             world.network().partition(groups(partition.groups()));
         } else if (act instanceof Act.Link link) {
@@ -119,6 +126,8 @@ public final class Stage {
             rewrite(rewritten);
         } else if (act instanceof Act.SlowDisk slow) {
             machine(slow.node()).disk().slow(slow.length().toNanos());
+        } else if (act instanceof Act.DataFolder folder) {
+            machine(folder.node()).disk().become(folder.state());
         } else if (act instanceof Act.Device device) {
             machine(device.node()).baseboard().mood(device.mood());
         } else if (act instanceof Act.ClockDrift drift) {
@@ -236,6 +245,9 @@ public final class Stage {
         world.ensemble().writes().makeReadable();
         for (Machine machine : world.machines()) {
             world.network().attach(machine.number(), true);
+            world.secondNetwork().attach(machine.number(), true);
+            world.network().refuseCertificate(machine.number(), false);
+            cluster.network().loseRenewals(machine.id(), false);
             hosts.wake(machine.id());
             machine.storage(true);
             machine.baseboard().mood(Baseboard.Mood.WELL);
@@ -245,6 +257,7 @@ public final class Stage {
             machine.stopsGuestsAsUsual();
             machine.hypervisor().listings().lists(GuestList.Extent.ALL);
             machine.disk().slow(0);
+            machine.disk().become(SimDisk.State.WELL);
             machine.agent().thaw();
             if (machine.isUp() && !cluster.isServing(machine.id())) {
                 cluster.restart(machine.id());

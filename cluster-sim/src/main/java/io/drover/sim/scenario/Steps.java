@@ -11,6 +11,7 @@ import io.drover.model.text.Words;
 import io.drover.sim.world.Baseboard;
 import io.drover.sim.world.GuestList;
 import io.drover.sim.world.Machine;
+import io.drover.sim.world.SimDisk;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -53,6 +54,9 @@ final class Steps {
         add("link", Act.Link.class, Field.required("from", cluster.node), Field.required("to", cluster.node), UP);
         add("oneWay", Act.OneWay.class, node, Field.required("outgoing", ValueKind.TRUTH), UP);
         add("coordinationLink", Act.StoreLink.class, node, UP);
+        add("secondNetwork", Act.SecondNetwork.class, node, UP);
+        add("renewals", Act.Renewals.class, node, UP);
+        add("certificate", Act.Certificate.class, node, Field.required("valid", ValueKind.TRUTH));
         add("heal", Act.Heal.class);
     }
 
@@ -79,6 +83,11 @@ final class Steps {
                 Field.required("extent", ScenarioValues.constant(GuestList.Extent.values())));
         add("storage", Act.Storage.class, node, UP);
         add("slowDisk", Act.SlowDisk.class, node, Field.optional("by", ScenarioValues.MOMENT, Duration.ZERO));
+        add(
+                "dataFolder",
+                Act.DataFolder.class,
+                node,
+                Field.required("state", ScenarioValues.constant(SimDisk.State.values())));
         add("wipeDisk", Act.WipeDisk.class, node);
         add("reinstall", Act.Reinstall.class, node);
         add("namesake", Act.Namesake.class, node, Field.required("on", cluster.node));

@@ -40,7 +40,7 @@ final class AgentCalls implements VoterCalls, ReportLine {
         return node + ":7443";
     }
 
-    /** An unanswered renewal never completes, since the next one follows anyway. */
+    /** A renewal on a broken way fails. One that is lost otherwise never completes, since the next one follows anyway. */
     @Override
     public CompletionStage<Renewed> renew(String address, Request request, Duration expected) {
         long version = defects.has(Defect.COUNT_BY_OLD_VOTERS) ? Long.MAX_VALUE : request.votersVersion();
@@ -50,17 +50,24 @@ final class AgentCalls implements VoterCalls, ReportLine {
                 version,
                 request.least(),
                 request.isEarlierOver(),
-                request.longest());
-        CompletableFuture<Renewed> answer = new CompletableFuture<>();
+                request.longest(),
+                request.trouble());
+        CompletableFuture<Renewed> answer =
+                cluster.network().carriesRenewals(self, address) ? new CompletableFuture<>() : within(expected);
         cluster.network()
-                .ask(
+                .renew(
                         self,
                         address,
                         (other, reply) -> reply.accept(other.lease()
                                 .localVoter()
                                 .renew(sent)
                                 .toRenewed()
-                                .at(other.machine().clock().instant())),
+                                .at(other.machine().clock().instant())
+                                .from(new Sender(
+                                        other.machine().id(),
+                                        cluster.network()
+                                                .furtherAddresses(
+                                                        other.machine().id())))),
                         (Renewed renewed) -> answer.complete(sabotaged(renewed)));
         return sabotaged(address + request.incarnation(), answer);
     }

@@ -148,7 +148,7 @@ final class AgentGuests implements Guests, GuestMoves {
 
     @Override
     public boolean isAtomic() {
-        return false;
+        return cluster.world().isAtomic();
     }
 
     @Override

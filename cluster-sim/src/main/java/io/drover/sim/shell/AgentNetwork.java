@@ -2,17 +2,29 @@ package io.drover.sim.shell;
 
 import io.drover.model.NodeId;
 import io.drover.sim.kernel.Program;
+import io.drover.sim.world.Network;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Carries calls between agents over the simulated network. */
-final class AgentNetwork {
+/** Carries calls between agents over the simulated networks. */
+public final class AgentNetwork {
+    private static final String SECOND = ".second:7443";
+
     private final Map<String, NodeId> nodesAt = new HashMap<>();
+    private final Set<NodeId> withLostRenewals = new HashSet<>();
     private boolean isInstant;
     private final SimCluster cluster;
+
+    /** Says whether a message gets from one host to another, by their numbers. */
+    private interface Way {
+        boolean isOpen(int from, int to);
+    }
 
     AgentNetwork(SimCluster cluster) {
         this.cluster = cluster;
@@ -20,6 +32,16 @@ final class AgentNetwork {
 
     void add(NodeId node) {
         nodesAt.put(AgentCalls.addressOf(node), node);
+        nodesAt.put(secondAddressOf(node), node);
+    }
+
+    private static String secondAddressOf(NodeId node) {
+        return node + SECOND;
+    }
+
+    /** Returns a node's addresses in further networks. */
+    List<String> furtherAddresses(NodeId node) {
+        return cluster.plan().hasSecondNetwork() ? List.of(secondAddressOf(node)) : List.of();
     }
 
     /** Returns the node at an address; empty for a duplicate agent, which answers no calls. */
@@ -32,12 +54,60 @@ final class AgentNetwork {
         this.isInstant = isInstant;
     }
 
-    /** Calls the agent at an address, which answers when it can. No answer comes if it is unreachable. */
-    <T> void ask(NodeId from, String address, BiConsumer<SimAgent, Consumer<T>> question, Consumer<T> answer) {
-        nodeAt(address).ifPresent(to -> ask(from, to, question, answer));
+    /** Sets whether a node's renewals are lost, in all networks. */
+    public void loseRenewals(NodeId node, boolean areLost) {
+        if (areLost) {
+            withLostRenewals.add(node);
+        } else {
+            withLostRenewals.remove(node);
+        }
     }
 
-    private <T> void ask(NodeId from, NodeId to, BiConsumer<SimAgent, Consumer<T>> question, Consumer<T> answer) {
+    /** Returns whether a node's renewals reach a voter and are answered, in any network. */
+    public boolean carriesRenewals(NodeId node, NodeId voter) {
+        return node.equals(voter)
+                || carriesRenewals(node, AgentCalls.addressOf(voter))
+                || furtherAddresses(voter).stream().anyMatch(address -> carriesRenewals(node, address));
+    }
+
+    /** Returns whether a node's renewals reach an address and are answered. */
+    boolean carriesRenewals(NodeId node, String address) {
+        int here = cluster.machine(node).number();
+        return !withLostRenewals.contains(node)
+                && nodeAt(address)
+                        .map(voter -> cluster.machine(voter).number())
+                        .filter(there -> networkOf(address).carriesRenewals(here, there)
+                                && networkOf(address).carriesRenewals(there, here))
+                        .isPresent();
+    }
+
+    private Network networkOf(String address) {
+        return address.endsWith(SECOND)
+                ? cluster.world().secondNetwork()
+                : cluster.world().network();
+    }
+
+    /** Calls the agent at an address, which answers when it can. No answer comes if it is unreachable. */
+    <T> void ask(NodeId from, String address, BiConsumer<SimAgent, Consumer<T>> question, Consumer<T> answer) {
+        Network network = cluster.world().network();
+        nodeAt(address).ifPresent(to -> ask(from, to, network, network::reaches, question, answer));
+    }
+
+    /** Like {@link #ask}, for a renewal. */
+    <T> void renew(NodeId from, String address, BiConsumer<SimAgent, Consumer<T>> question, Consumer<T> answer) {
+        Network network = networkOf(address);
+        nodeAt(address)
+                .filter(to -> !withLostRenewals.contains(from))
+                .ifPresent(to -> ask(from, to, network, network::carriesRenewals, question, answer));
+    }
+
+    private <T> void ask(
+            NodeId from,
+            NodeId to,
+            Network network,
+            Way way,
+            BiConsumer<SimAgent, Consumer<T>> question,
+            Consumer<T> answer) {
         int here = cluster.machine(from).number();
         int there = cluster.machine(to).number();
         Program asking = cluster.machine(from).agent();
@@ -45,17 +115,18 @@ final class AgentNetwork {
         if (isInstant) {
             cluster.agent(to)
                     .filter(other -> other.machine().agent().isResponsive()
-                            && cluster.world().network().links(here, there))
+                            && way.isOpen(here, there)
+                            && way.isOpen(there, here))
                     .ifPresent(other -> question.accept(other, answer));
             return;
         }
-        cluster.world().network().send(here, there, cluster.machine(to).agent(), () -> {
-            SimAgent other = cluster.agent(to).orElse(null);
-            if (other != null) {
-                question.accept(
-                        other,
-                        found -> cluster.world().network().send(there, here, asking, life, () -> answer.accept(found)));
-            }
-        });
+        Consumer<T> reply = found -> network.send(
+                there, here, () -> way.isOpen(there, here), asking, () -> asking.run(life, () -> answer.accept(found)));
+        network.send(
+                here,
+                there,
+                () -> way.isOpen(here, there),
+                cluster.machine(to).agent(),
+                () -> cluster.agent(to).ifPresent(other -> question.accept(other, reply)));
     }
 }

@@ -131,9 +131,11 @@ final class AgentStreams implements MoveStreams {
         } else if (said instanceof MigrationAction.SendSourceFailed failed) {
             return new MigrationEvent.SourceFailed(failed.text());
         } else if (said instanceof MigrationAction.SendAccept accept) {
-            return new MigrationEvent.Accepted(accept.endpoint(), accept.expiry());
+            return new MigrationEvent.Accepted(accept.endpoint(), accept.expiry(), true);
         } else if (said instanceof MigrationAction.SendReject reject) {
             return new MigrationEvent.Rejected(reject.refusal());
+        } else if (said instanceof MigrationAction.SendAlive) {
+            return new MigrationEvent.TargetAlive();
         } else if (said instanceof MigrationAction.SendResumed) {
             return new MigrationEvent.ResumedAtTarget();
         } else if (said instanceof MigrationAction.SendCommitted committed) {

@@ -3,6 +3,7 @@ package io.drover.sim.shell;
 import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
 import io.drover.model.VmSpec;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,10 @@ import java.util.Optional;
  * @param hasRegistrations whether, as with Hyper-V, a live host that last ran a VM blocks others from starting it until
  *     it hands over the registration
  * @param replaceAfter how long a node may be down before the agents replace its server; empty if the servers are fixed
+ * @param isAtomic whether, as with Hyper-V, a migrated guest runs on its target without being told to
+ * @param hasSecondNetwork whether the hosts also share a network that carries only renewals
  */
+@RecordBuilder
 public record ClusterPlan(
         List<Node> nodes,
         List<Vm> vms,
@@ -25,8 +29,10 @@ public record ClusterPlan(
         int servers,
         int driftPpm,
         boolean hasRegistrations,
-        Optional<Duration> replaceAfter) {
-    /** Plans a cluster whose servers are fixed. */
+        Optional<Duration> replaceAfter,
+        boolean isAtomic,
+        boolean hasSecondNetwork) {
+    /** Plans a cluster with one network, whose servers are fixed and whose hosts hand over as QEMU does. */
     public ClusterPlan(
             List<Node> nodes,
             List<Vm> vms,
@@ -34,19 +40,19 @@ public record ClusterPlan(
             int servers,
             int driftPpm,
             boolean hasRegistrations) {
-        this(nodes, vms, settings, servers, driftPpm, hasRegistrations, Optional.empty());
+        this(nodes, vms, settings, servers, driftPpm, hasRegistrations, Optional.empty(), false, false);
     }
 
     public ClusterPlan withNodes(List<Node> others) {
-        return new ClusterPlan(others, vms, settings, servers, driftPpm, hasRegistrations, replaceAfter);
+        return ClusterPlanBuilder.builder(this).nodes(others).build();
     }
 
     public ClusterPlan withVms(List<Vm> others) {
-        return new ClusterPlan(nodes, others, settings, servers, driftPpm, hasRegistrations, replaceAfter);
+        return ClusterPlanBuilder.builder(this).vms(others).build();
     }
 
     public ClusterPlan replacingServersAfter(Duration time) {
-        return new ClusterPlan(nodes, vms, settings, servers, driftPpm, hasRegistrations, Optional.of(time));
+        return ClusterPlanBuilder.builder(this).replaceAfter(Optional.of(time)).build();
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.drover.sim.shell;
 
-import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
 import io.drover.node.guard.GuardPage;
 import io.drover.sim.world.Machine;
@@ -36,12 +35,8 @@ public final class HostTroubles {
         int life = machine.agent().life();
         cluster.world().kernel().after(RECKONED, () -> {
             // An agent that was frozen, or has since measured a different time, may not have updated its lease.
-            // The deadlines of an inherited lease are fixed, so the agent must hold its own.
             boolean isReckoned = machine.agent().life() == life
                     && machine.agent().isResponsive()
-                    && cluster.agent(node)
-                            .filter(agent -> agent.leaseState() == LeaseState.HELD)
-                            .isPresent()
                     && isAtLeast(machine.page().holding(), pausing)
                     && isAtLeast(machine.page().killing(), turningOff);
             if (machine.powerCycles() == cycle && (isReckoned || isHidden)) {

@@ -4,6 +4,7 @@ import io.drover.coordination.RecordKind;
 import io.drover.engine.coordinator.failover.FencingDuties;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.engine.lease.LeaseVoter;
 import io.drover.model.DesiredState;
 import io.drover.model.GuestStatus;
@@ -125,9 +126,8 @@ final class IdleSkipper {
     private boolean grants(SimAgent agent, NodeId voter) {
         Optional<SimAgent> other = cluster.agent(voter)
                 .filter(found -> found.machine().agent().isResponsive())
-                .filter(found -> cluster.world()
-                        .network()
-                        .links(agent.machine().number(), found.machine().number()));
+                .filter(found ->
+                        cluster.network().carriesRenewals(agent.machine().id(), voter));
         long version = agent.lease().keeper().voters().version();
         return other.map(found -> found.lease()
                         .localVoter()
@@ -189,7 +189,9 @@ final class IdleSkipper {
         Optional<ClusterView> view = viewThen(leader, Duration.ofNanos(ahead));
         return view.isPresent()
                 && cluster.decide(view.get()).isEmpty()
-                && FencingDuties.of(view.get()).isEmpty();
+                && FencingDuties.of(view.get()).isEmpty()
+                // A skip looks like an outage of the coordinator, which would delay the fencing.
+                && Suspicion.all(view.get()).stream().allMatch(Suspicion::isDue);
     }
 
     /** Projects the coordinator's view ahead, assuming nothing changes: silent nodes have been silent for longer. */

@@ -14,6 +14,7 @@ import io.drover.model.VoterSet;
 import io.drover.node.port.Disk;
 import io.drover.sim.world.Machine;
 import io.drover.sim.world.World;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -45,8 +46,8 @@ final class InitialState {
                     .seed(
                             RecordKey.of(node.id()),
                             node.isPowered() ? joined : joined.withFencing(FencingState.LEFT, ""));
-            Disk.LeaseRecord lease =
-                    new Disk.LeaseRecord(joined.incarnation(), joined.incarnation(), set, cluster.terms(), addresses);
+            Disk.LeaseRecord lease = new Disk.LeaseRecord(
+                    joined.incarnation(), joined.incarnation(), set, cluster.terms(), addresses, List.of());
             cluster.machine(node.id()).disk().seed(votes ? VoterMemory.EMPTY.knowing(set) : VoterMemory.EMPTY, lease);
         }
         cluster.plan().vms().forEach(this::seed);

@@ -53,7 +53,7 @@ public final class LargeCluster {
 
     /** Returns the cluster at time zero. Its agents are about to join. */
     public SimCluster start(long seed) {
-        return start(nodes, vms, ClusterSettings.DEFAULTS, seed);
+        return start(nodes, vms, ClusterSettings.UNSTORED, seed);
     }
 
     /** Returns a cluster of any hosts and running VMs at time zero. */

@@ -69,7 +69,7 @@ final class Misreadings {
     }
 
     private ClusterSettings present() {
-        return cluster.world().ensemble().truth(RecordKey.CONFIG).orElse(ClusterSettings.DEFAULTS);
+        return cluster.world().ensemble().truth(RecordKey.CONFIG).orElse(ClusterSettings.UNSTORED);
     }
 
     /** Returns a node's report as the coordinator receives it. */

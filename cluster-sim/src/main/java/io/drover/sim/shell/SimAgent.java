@@ -23,6 +23,7 @@ import io.drover.sim.world.JournalLog;
 import io.drover.sim.world.Machine;
 import io.drover.sim.world.StoreClient;
 import io.drover.sim.world.VirtualLoop;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -38,6 +39,7 @@ public final class SimAgent {
     private final VirtualLoop loop;
     private final Node node;
     private final Optional<AgentServer> server;
+    private boolean isOpen;
 
     SimAgent(SimCluster cluster, Machine machine) {
         this.machine = machine;
@@ -105,7 +107,7 @@ public final class SimAgent {
         LocalVoter localVoter =
                 new LocalVoter(machine.id(), kept.terms(), new Misreadings(cluster).voter(disk.voter()), disk, clock);
         isStarted[0] = true;
-        var unused = localVoter.open();
+        var unused = localVoter.open().thenRun(() -> isOpen = true);
         VoterAccess access = new VoterAccess(machine.id(), localVoter, calls, kept.addresses());
         LeaseKeeper keeper = new LeaseKeeper(
                 loop, localVoter, access, machine.page(), disk, kept, log, NOBODY, machine.dice()::share);
@@ -114,13 +116,19 @@ public final class SimAgent {
     }
 
     private List<ProbeStatus> probes() {
-        return machine.reachesStorage()
-                ? List.of()
-                : List.of(new ProbeStatus(
-                        "storage",
-                        HealthLevel.CRITICAL,
-                        "the shared storage is not reached",
-                        machine.clock().instant()));
+        List<ProbeStatus> critical = new ArrayList<>();
+        if (!machine.reachesStorage()) {
+            critical.add(critical("storage", "the shared storage is not reached"));
+        }
+        if (!machine.disk().isWell()) {
+            critical.add(critical("data", "the data folder cannot be written"));
+        }
+        return critical;
+    }
+
+    private ProbeStatus critical(String probe, String evidence) {
+        return new ProbeStatus(
+                probe, HealthLevel.CRITICAL, evidence, machine.clock().instant());
     }
 
     public Machine machine() {
@@ -152,6 +160,16 @@ public final class SimAgent {
 
     public LeaseState leaseState() {
         return lease.keeper().state(node.incarnation());
+    }
+
+    /** Returns whether its voter grants renewals at all. One that lost its disk, or could not write it at its start, does not. */
+    public boolean isVoting() {
+        return lease.localVoter().votersOnDisk() > 0 && isOpen;
+    }
+
+    /** Returns the version of the voter set that its lease relies on; 0 if it has none of its own. */
+    public long leaseVotersVersion() {
+        return lease.keeper().votersVersion();
     }
 
     /** Returns the voters whose promises it counts. */

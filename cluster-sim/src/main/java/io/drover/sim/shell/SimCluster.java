@@ -5,6 +5,7 @@ import io.drover.coordination.RecordKey;
 import io.drover.engine.coordinator.Coordinator;
 import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.ClusterSettings;
 import io.drover.model.GuestState;
 import io.drover.model.LeaseState;
 import io.drover.model.LeaseTerms;
@@ -75,6 +76,9 @@ public final class SimCluster {
                 seed, sizes, plan.servers(), new World.Clocks(plan.driftPpm(), WALL_OFFSET), journalKept, ledger);
         ledger.of(world);
         world.wire(plan.settings().placement());
+        if (plan.isAtomic()) {
+            world.switchesAtomically();
+        }
         if (plan.hasRegistrations()) {
             world.registers();
         }
@@ -135,6 +139,15 @@ public final class SimCluster {
     }
 
     private void startAgent(Machine machine) {
+        if (!machine.disk().isWell()) {
+            // An agent does not start without its data folder, and the service manager keeps trying.
+            machine.disk().onRepair(() -> {
+                if (machine.isAwake() && !machine.agent().isRunning()) {
+                    startAgent(machine);
+                }
+            });
+            return;
+        }
         machine.agent().start();
         if (!defects.has(Defect.NO_GUARD) && !isWitness(machine.id())) {
             machine.guard();
@@ -190,7 +203,7 @@ public final class SimCluster {
         return namesakes;
     }
 
-    AgentNetwork network() {
+    public AgentNetwork network() {
         return network;
     }
 
@@ -251,7 +264,7 @@ public final class SimCluster {
 
     List<Proposal> decide(ClusterView view) {
         ClusterView seen = sabotage.view(view);
-        List<Proposal> decisions = sabotage.decisions(seen, Coordinator.decide(seen));
+        List<Proposal> decisions = sabotage.decisions(seen, Coordinator.decide(seen, ClusterSettings.DEFAULTS));
         onDecision.run();
         return decisions;
     }

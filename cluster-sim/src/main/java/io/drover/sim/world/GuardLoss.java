@@ -40,7 +40,8 @@ final class GuardLoss {
     }
 
     private boolean isMissed() {
-        Duty duty = machine.latestDeadlines()
+        Duty duty = machine.page()
+                .read()
                 .map(deadlines -> deadlines.at(machine.clock().read()))
                 .orElse(Duty.NONE);
         return duty != Duty.NONE && machine.hypervisor().isExecutingAny();

@@ -1,6 +1,5 @@
 package io.drover.sim.world;
 
-import io.drover.engine.guard.Deadlines;
 import io.drover.model.NodeId;
 import io.drover.node.guard.GuardPage;
 import io.drover.sim.kernel.Clock;
@@ -9,7 +8,6 @@ import io.drover.sim.kernel.Kernel;
 import io.drover.sim.kernel.Program;
 import java.time.Duration;
 import java.util.EnumMap;
-import java.util.Optional;
 
 /** A host: power, clock, disk, hypervisor, fencing device and Drover's processes. */
 public final class Machine {
@@ -56,7 +54,7 @@ public final class Machine {
     private final Baseboard baseboard;
     private final SimDisk disk;
     private final GuardPage page = new GuardPage();
-    private Optional<Deadlines> wipedDeadlines = Optional.empty();
+
     private final SimGuard guard;
     private final Sleep sleep;
     private boolean isPowered = true;
@@ -142,25 +140,11 @@ public final class Machine {
         return page;
     }
 
-    /** Returns the last deadlines that an agent wrote since boot, even if they were wiped. */
-    public Optional<Deadlines> latestDeadlines() {
-        return page.read().or(() -> wipedDeadlines);
-    }
-
     /** Returns whether the latest deadlines forbid running any guest. */
     boolean isLeaseOver() {
-        return latestDeadlines()
+        return page.read()
                 .filter(deadlines -> clock.read() - deadlines.killAt() < 0)
                 .isEmpty();
-    }
-
-    /** Clears the page as agents see it. */
-    void wipePage() {
-        guard.readLastDeadlines();
-        wipedDeadlines = latestDeadlines();
-        page.begin(1 + powerCycles);
-        // As after a boot, the measurements are gone, and a host that is slower than measured is not covered.
-        hypervisor.calls().stopsGuestsIn(0, 0);
     }
 
     /** Starts the guard, as the agent does when there is none. */
@@ -193,7 +177,7 @@ public final class Machine {
     /** Accounts for skipped time in which the guard would have checked the deadlines. */
     public void leapt() {
         if (guard.isWell()) {
-            guard.beat();
+            guard.catchUp();
         }
     }
 
@@ -349,6 +333,7 @@ public final class Machine {
         agent.kill();
         guard.end();
         sleep.lost();
+        disk.powerLost();
         hypervisor.powerLost();
         // A host forgets its measurements on boot, so it keeps to the configured times until it has new ones.
         hypervisor.calls().stopsGuestsIn(0, 0);
@@ -367,7 +352,6 @@ public final class Machine {
             if (isPowered && powerCycles == cycle && !isUp) {
                 isUp = true;
                 page.begin(1 + powerCycles);
-                wipedDeadlines = Optional.empty();
                 world.journal().note(id + " has booted");
                 listener.booted();
             }

@@ -3,6 +3,7 @@ package io.drover.sim.world;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.kernel.Kernel;
 import io.drover.sim.kernel.Program;
+import java.util.function.BooleanSupplier;
 
 /** The network between hosts, which are identified by number. Each direction of a link can be cut. */
 public final class Network {
@@ -16,6 +17,7 @@ public final class Network {
     private final boolean[] attached;
     private final boolean[][] cut;
     private final boolean[] isCutFromStore;
+    private final boolean[] isRefused;
     private FaultRates faultRates = FaultRates.FAIR;
 
     /** Creates a fully connected network. */
@@ -26,6 +28,7 @@ public final class Network {
         this.attached = new boolean[hosts];
         this.cut = new boolean[hosts][hosts];
         this.isCutFromStore = new boolean[hosts];
+        this.isRefused = new boolean[hosts];
         java.util.Arrays.fill(attached, true);
     }
 
@@ -72,7 +75,17 @@ public final class Network {
 
     /** Returns whether traffic from one host reaches the other. */
     public boolean reaches(int from, int to) {
+        return carriesRenewals(from, to) && (from == to || !(isRefused[from] || isRefused[to]));
+    }
+
+    /** Returns whether a renewal or its answer gets from one host to the other. They need no valid certificate. */
+    public boolean carriesRenewals(int from, int to) {
         return from == to || (attached[from] && attached[to] && !cut[from][to]);
+    }
+
+    /** Makes the other hosts refuse a host's certificate as expired, or accept it again. */
+    public void refuseCertificate(int host, boolean refuses) {
+        isRefused[host] = refuses;
     }
 
     /** Returns whether two hosts can reach each other. */
@@ -91,13 +104,7 @@ public final class Network {
 
     /** Sends a message, which may randomly be lost, delayed, duplicated or reordered. */
     public void send(int from, int to, Program receiver, Runnable arrival) {
-        if (!reaches(from, to) || (from != to && dice.chance(faultRates.loss()))) {
-            return;
-        }
-        deliver(from, to, receiver, arrival);
-        if (from != to && dice.chance(faultRates.doubling())) {
-            deliver(from, to, receiver, arrival);
-        }
+        send(from, to, () -> reaches(from, to), receiver, arrival);
     }
 
     /** Sends a message, such as an answer, that only one life of the receiver accepts. */
@@ -105,11 +112,19 @@ public final class Network {
         send(from, to, receiver, () -> receiver.run(life, arrival));
     }
 
-    private void deliver(int from, int to, Program receiver, Runnable arrival) {
-        kernel.after(latency(from, to), () -> {
-            if (reaches(from, to)) {
+    /** Sends a message that gets through if the way is open both when it leaves and when it arrives. */
+    public void send(int from, int to, BooleanSupplier isOpen, Program receiver, Runnable arrival) {
+        if (!isOpen.getAsBoolean() || (from != to && dice.chance(faultRates.loss()))) {
+            return;
+        }
+        Runnable delivery = () -> {
+            if (isOpen.getAsBoolean()) {
                 receiver.run(arrival);
             }
-        });
+        };
+        kernel.after(latency(from, to), delivery);
+        if (from != to && dice.chance(faultRates.doubling())) {
+            kernel.after(latency(from, to), delivery);
+        }
     }
 }

@@ -21,6 +21,8 @@ final class SimGuard implements AsyncRestraint {
     /** Less frequent than on a real host, where the cost of a poll is negligible. */
     private static final Duration LOOK_EVERY = Duration.ofMillis(100);
 
+    private static final long RENEWED = 500_000;
+
     /** The version of all simulated programs. */
     private static final String VERSION = "sim";
 
@@ -48,13 +50,6 @@ final class SimGuard implements AsyncRestraint {
         look = guard::look;
     }
 
-    /** Lets the guard read a page that is about to be cleared. A real one keeps its mapping of a deleted file. */
-    void readLastDeadlines() {
-        if (isWell()) {
-            look.run();
-        }
-    }
-
     void end() {
         program.kill();
     }
@@ -64,9 +59,10 @@ final class SimGuard implements AsyncRestraint {
         return program.isResponsive();
     }
 
-    /** Writes the guard's heartbeat. */
-    void beat() {
+    /** Writes the guard's heartbeat after skipped time, and reads the deadlines once the agent has renewed them. */
+    void catchUp() {
         machine.page().setBeat(program.clock().read(), VERSION);
+        program.after(RENEWED, look);
     }
 
     void hang() {

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * An outgoing migration. The guest is copied for a while, then paused for the last part. After that it is complete at
  * the target and no longer runs here. If the transfer fails late, the source may resume the guest on its own although
- * the target's copy is complete, but never after reporting that the guest departed.
+ * the target's copy is complete, but never after reporting that the guest departed. An atomic hypervisor runs the
+ * guest on the target by itself instead.
  */
 final class SimMigration {
     private static final long MILLI = 1_000_000L;
@@ -153,6 +154,10 @@ final class SimMigration {
         Guest copy = copy();
         boolean isThere = copy != null && copy.state == GuestState.INCOMING;
         boolean isLinked = isLinked();
+        if (source.world.isAtomic()) {
+            completeAtomically(isThere && isLinked && target.reachesStorage() ? copy : null);
+            return;
+        }
         // The last message may get through although its answer does not.
         boolean hasArrived = isThere && (isLinked || (source.dice.chance(0.5) && target.isAwake()));
         if (hasArrived && copy != null) {
@@ -167,6 +172,32 @@ final class SimMigration {
         } else {
             end(GuestState.RUNNING, "goes on after a failed switch-over");
             tell(() -> listener.unclear("the connection to " + target.id() + " broke off at the switch-over"));
+        }
+    }
+
+    /** Moves the guest, or leaves it here if there is no copy to take its place. The job does not always say which. */
+    private void completeAtomically(@Nullable Guest copy) {
+        if (copy == null) {
+            stay(false, "the switch-over to " + target.id() + " failed");
+            return;
+        }
+        isOver = true;
+        shared.ifPresent(SharedLinks.Transfer::abort);
+        guest.sending = null;
+        source.remove(guest, "has departed");
+        SimHypervisor there = target.hypervisor();
+        // The source decided this when it began, and no agent can stop it now. The guard has to.
+        boolean isLate = target.isLeaseOver();
+        if (there.execute(guest.spec, copy, "has arrived", isLate).isPresent()) {
+            there.remove(copy, "is lost on its way");
+        } else if (isHeld) {
+            there.become(copy, GuestState.PAUSED, "arrives paused");
+        }
+        Duration time = Duration.ofNanos(source.kernel.now() - begun);
+        if (source.dice.chance(0.1)) {
+            tell(() -> listener.unclear("the job of the migration has vanished"));
+        } else {
+            tell(() -> listener.departed(time, guest.spec.memory()));
         }
     }
 

@@ -22,6 +22,7 @@ public final class World {
     private final Journal journal;
 
     private final Network network;
+    private final Network secondNetwork;
     private final Storage storage = new Storage();
     private final GuestFaults faults = new GuestFaults();
     private final Map<NodeId, Machine> machines = new TreeMap<>();
@@ -31,6 +32,7 @@ public final class World {
     private SharedLinks links;
     private boolean isFair = true;
     private boolean hasRegistrations;
+    private boolean isAtomic;
     private BiConsumer<NodeId, GuestState> watcher = (host, state) -> {};
 
     /** Limits on clock drift and offset. */
@@ -50,6 +52,7 @@ public final class World {
         this.journal = new Journal(kernel, journalKept);
         Dice dice = new Dice(seed);
         this.network = new Network(kernel, dice.of("network"), sizes.size());
+        this.secondNetwork = new Network(kernel, dice.of("second network"), sizes.size());
         this.links = new SharedLinks(kernel, PlacementPolicy.DEFAULTS);
         this.truth = truth;
         Dice clockDice = dice.of("clocks");
@@ -78,6 +81,11 @@ public final class World {
         return network;
     }
 
+    /** Returns the network that only renewals use, in clusters that have it. */
+    public Network secondNetwork() {
+        return secondNetwork;
+    }
+
     /** Lays out the migration networks. Without rates, each migration has a link of its own. */
     public void wire(PlacementPolicy policy) {
         links = new SharedLinks(kernel, policy);
@@ -98,6 +106,15 @@ public final class World {
      */
     public void registers() {
         hasRegistrations = true;
+    }
+
+    /** Makes migrations end as Hyper-V's do: the guest runs on its target at once, and the source keeps nothing. */
+    public void switchesAtomically() {
+        isAtomic = true;
+    }
+
+    public boolean isAtomic() {
+        return isAtomic;
     }
 
     /** Returns whether registrations are enabled. */
@@ -142,6 +159,7 @@ public final class World {
     public void faultRates(FaultRates faultRates) {
         isFair = faultRates.isFair();
         network.faultRates(faultRates);
+        secondNetwork.faultRates(faultRates);
         ensemble.writes().faultRates(faultRates);
         inOrder.forEach(machine -> machine.faultRates(faultRates));
     }

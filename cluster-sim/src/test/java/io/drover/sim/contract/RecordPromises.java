@@ -50,7 +50,7 @@ interface RecordPromises extends CoordinationPromises {
     @Test
     default void theRecordOfAKindOfWhichThereIsOneIsListed() {
         RecordStore records = records("hv1");
-        write(records, RecordKey.CONFIG, new Change.Create<>(RecordKey.CONFIG, ClusterSettings.DEFAULTS));
+        write(records, RecordKey.CONFIG, new Change.Create<>(RecordKey.CONFIG, ClusterSettings.UNSTORED));
         write(records, RecordKey.VOTERS, new Change.Create<>(RecordKey.VOTERS, VoterSet.NONE));
 
         assertThat(get(records.list(RecordKind.CONFIG))).hasSize(1);

@@ -82,7 +82,7 @@ interface WatchPromises extends CoordinationPromises {
 
         RecordStore others = other.coordination().records();
         commit(others, new Change.Create<>(SQL1, Records.vm("sql1").assignedTo(HV2)));
-        commit(others, new Change.Create<>(RecordKey.CONFIG, ClusterSettings.DEFAULTS));
+        commit(others, new Change.Create<>(RecordKey.CONFIG, ClusterSettings.UNSTORED));
         join(other.coordination(), HV2, new ArrayList<>());
         campaign(other);
 

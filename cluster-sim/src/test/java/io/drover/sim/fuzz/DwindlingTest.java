@@ -110,7 +110,7 @@ class DwindlingTest {
                         .map(node ->
                                 new ClusterPlan.Vm(VmSpec.of(new VmId("vm-of-" + node), GIB), Optional.of(node), true))
                         .toList(),
-                ClusterSettings.DEFAULTS,
+                ClusterSettings.UNSTORED,
                 5,
                 400,
                 false);

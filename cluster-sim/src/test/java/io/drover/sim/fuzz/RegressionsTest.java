@@ -35,67 +35,84 @@ class RegressionsTest {
                     markHold();
             """;
 
-    private static final Map<String, PlantedMistake> WITHOUT_FIX = Map.of(
-            "voter-with-empty-disk.yaml",
-            new PlantedMistake(
-                    "a voter with an empty disk may grant",
-                    "sim.checks.VotersAreTold",
-                    "&& !hasLostItsDisk(member, set)",
-                    ""),
-            "paused-and-agent-restarts.yaml",
-            new PlantedMistake(
-                    "that a migration paused a guest is not put on record",
-                    "engine.agent.CoreState",
-                    BOTH_MARKS,
-                    BOTH_MARKS.replace("markHold();", "")),
-            "paused-without-an-agent.yaml",
-            new PlantedMistake(
-                    "a recovery does not put the pause on record",
-                    "engine.agent.Recoveries",
-                    "core.pausedByMigration(vm);",
-                    "vm.isHeldByUnknown = true;"),
-            "paused-and-source-rejoins.yaml",
-            new PlantedMistake(
-                    "a source does not put the pause on record",
-                    "engine.migration.SourceMigration",
-                    "act(new MigrationAction.MarkHold());",
-                    ""),
-            "lease-from-earlier-voters.yaml",
-            new PlantedMistake(
-                    "a lease from earlier voters is forgotten",
-                    "engine.coordinator.failover.Fencing",
-                    "node.record().mayHoldEarlierLease())\n                .isPresent",
-                    "false)\n                .isPresent"),
-            "slow-host-before-joining.yaml",
-            new PlantedMistake(
-                    "the time to self-fence is unknown until the agent joins",
-                    "node.lease.LeaseKeeper",
-                    "releaseChanged();\n        vote.judge",
-                    "vote.judge"),
-            "stop-delivered-late.yaml",
-            new PlantedMistake(
-                    "a call counts from its delivery",
-                    "sim.shell.AgentGuests",
-                    "permit::holds, decidedAt,",
-                    "permit::holds, cluster.world().kernel().now(),"),
-            "poll-from-before-a-move.yaml",
-            new PlantedMistake(
-                    "an old poll proves that a guest runs",
-                    "engine.agent.NodeCore",
-                    "&& tracked != null && !core.isBlind(tracked)",
-                    ""),
-            "stop-read-late.yaml",
-            new PlantedMistake(
-                    "a stop counts from when it is written",
-                    "sim.checks.StoppedForAReason",
-                    "delivered.stream()",
-                    "Stream.<Long>empty()"),
-            "start-after-the-lease.yaml",
-            new PlantedMistake(
-                    "every host turns a late guest off equally fast",
-                    "sim.checks.OnlyWithLease",
-                    "allowed(host, execution)\n",
-                    "killTime\n"));
+    private static final Map<String, PlantedMistake> WITHOUT_FIX = Map.ofEntries(
+            Map.entry(
+                    "lost-after-a-switch-over.yaml",
+                    new PlantedMistake(
+                            "a lost guest starts as its old generation",
+                            "model.VmRecord",
+                            "isLost ? generation + 2 : generation",
+                            "generation")),
+            Map.entry(
+                    "voter-with-empty-disk.yaml",
+                    new PlantedMistake(
+                            "a voter with an empty disk may grant",
+                            "sim.checks.VotersAreTold",
+                            "&& !hasLostItsDisk(member, set)",
+                            "")),
+            Map.entry(
+                    "paused-and-agent-restarts.yaml",
+                    new PlantedMistake(
+                            "that a migration paused a guest is not put on record",
+                            "engine.agent.CoreState",
+                            BOTH_MARKS,
+                            BOTH_MARKS.replace("markHold();", ""))),
+            Map.entry(
+                    "paused-without-an-agent.yaml",
+                    new PlantedMistake(
+                            "a recovery does not put the pause on record",
+                            "engine.agent.Recoveries",
+                            "core.pausedByMigration(vm);",
+                            "vm.isHeldByUnknown = true;")),
+            Map.entry(
+                    "paused-and-source-rejoins.yaml",
+                    new PlantedMistake(
+                            "a source does not put the pause on record",
+                            "engine.migration.SourceMigration",
+                            "act(new MigrationAction.MarkHold());",
+                            "")),
+            Map.entry(
+                    "lease-from-earlier-voters.yaml",
+                    new PlantedMistake(
+                            "a lease from earlier voters is forgotten",
+                            "engine.coordinator.failover.Fencing",
+                            "node.record().mayHoldEarlierLease())\n                .isPresent",
+                            "false)\n                .isPresent")),
+            Map.entry(
+                    "slow-host-before-joining.yaml",
+                    new PlantedMistake(
+                            "the time to self-fence is unknown until the agent joins",
+                            "node.lease.LeaseKeeper",
+                            "releaseChanged();\n        vote.judge",
+                            "vote.judge")),
+            Map.entry(
+                    "stop-delivered-late.yaml",
+                    new PlantedMistake(
+                            "a call counts from its delivery",
+                            "sim.shell.AgentGuests",
+                            "permit::holds, decidedAt,",
+                            "permit::holds, cluster.world().kernel().now(),")),
+            Map.entry(
+                    "poll-from-before-a-move.yaml",
+                    new PlantedMistake(
+                            "an old poll proves that a guest runs",
+                            "engine.agent.NodeCore",
+                            "&& tracked != null && !core.isBlind(tracked)",
+                            "")),
+            Map.entry(
+                    "stop-read-late.yaml",
+                    new PlantedMistake(
+                            "a stop counts from when it is written",
+                            "sim.checks.StoppedForAReason",
+                            "delivered.stream()",
+                            "Stream.<Long>empty()")),
+            Map.entry(
+                    "start-after-the-lease.yaml",
+                    new PlantedMistake(
+                            "every host turns a late guest off equally fast",
+                            "sim.checks.OnlyWithLease",
+                            "allowed(host, execution)\n",
+                            "killTime\n")));
 
     static Stream<Path> histories() throws IOException {
         try (Stream<Path> files = Files.list(FOLDER)) {

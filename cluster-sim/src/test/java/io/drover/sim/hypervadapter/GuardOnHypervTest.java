@@ -29,7 +29,7 @@ class GuardOnHypervTest {
         try (EmulatedHosts hosts = EmulatedHosts.start(settings)) {
             WatchedSession session = new WatchedSession(WsmanSession.of(Emulated.settings(hosts, "HV1")));
             try (PortRestraint restraint =
-                    new PortRestraint(TwoHosts.over(session, "HV1"), new ClusteredFile(folder))) {
+                    new PortRestraint(TwoHosts.over(session, "HV1"), new ClusteredFile(folder), identifier -> false)) {
                 Set<VmId> guests = restraint.guests().keySet();
                 assertThat(guests).hasSize(VMS);
                 assertThat(session.asked()).containsExactly("GetSummaryInformation");

@@ -112,7 +112,7 @@ class SilentHostTest {
     /** What the guard feeds the watchdog by. */
     @Test
     void guardIsNotToldThatNobodyIsThere() {
-        Restraint restraint = new PortRestraint(host, new ClusteredFile(folder));
+        Restraint restraint = new PortRestraint(host, new ClusteredFile(folder), identifier -> false);
         assertThat(restraint.guests()).containsOnlyKeys(VM);
         site.hosts.misbehave("HV1", Misbehaviour.SERVICE_ENDED, true);
 

@@ -91,9 +91,9 @@ final class Lab implements AutoCloseable {
         return start(Map.of(), probed ? LabNode::setProbed : node -> {}, memoryMiB);
     }
 
-    /** Starts a cluster whose agents have these environment variables. */
+    /** Starts a cluster whose agents have these environment variables, and no initial settings, which old versions do not know. */
     static Lab start(Map<String, String> environment, long... memoryMiB) {
-        return start(environment, node -> {}, memoryMiB);
+        return start(environment, LabNode::setUsualLease, memoryMiB);
     }
 
     /**
@@ -103,6 +103,20 @@ final class Lab implements AutoCloseable {
      */
     static Lab startProxied(long... memoryMiB) {
         Lab lab = start(Map.of(), LabNode::setProxied, memoryMiB);
+        lab.awaitVoters();
+        return lab;
+    }
+
+    /** Like {@link #startProxied}, with the lease of a new cluster and a second way between the agents. */
+    static Lab startWithTwoNetworks(long... memoryMiB) {
+        Lab lab = start(
+                Map.of(),
+                node -> {
+                    node.setProxied();
+                    node.setUsualLease();
+                    node.setSecondNetwork();
+                },
+                memoryMiB);
         lab.awaitVoters();
         return lab;
     }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,7 +24,7 @@ class LostRecordsLabTest {
 
     @BeforeAll
     static void start() {
-        lab = Lab.start(false, 1024, 1024, 1024);
+        lab = Lab.start(Map.of(), 1024, 1024, 1024);
         // The guests run on only if their leases outlast the restart of all agents and servers.
         lab.setLease(Duration.ofMinutes(1));
         lab.addGuest("vm1", "node1", 48, 8);

@@ -60,7 +60,7 @@ class ManyGuestsLabTest {
             List<ProcessHandle> others = List.of(cluster.agent("node2"), cluster.agent("node3"));
             LabNode.signal("STOP", others);
             try {
-                Instant proved = cluster.leaseEnd("node1").plus(LeaseTerms.DEFAULTS.killTime());
+                Instant proved = cluster.leaseEnd("node1").plus(LeaseTerms.UNSTORED.killTime());
 
                 assertStoppedBefore(proved, cluster, vms);
             } finally {

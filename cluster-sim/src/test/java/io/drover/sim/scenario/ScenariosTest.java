@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.api.RequestCodec;
 import io.drover.config.ConfigException;
+import io.drover.model.VmId;
 import io.drover.proto.v1.RequestContext;
 import io.grpc.MethodDescriptor;
 import java.io.IOException;
@@ -106,5 +107,21 @@ class ScenariosTest {
 
         assertThat(ScenarioWriter.lines(ScenarioReader.read(String.join("\n", written), file)))
                 .isEqualTo(written);
+    }
+
+    @Test
+    void aNodeThatCannotReportSaysWhyThroughItsRenewals(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("unlisted.yaml"), """
+        name: a hypervisor never lists its guests to a new agent
+        nodes: {count: 3}
+        vms: [{name: vm1, owner: node2}]
+        timeline:
+          - {at: 20s, listGuests: {node: node2, extent: none}, process: {node: node2, action: restart}}
+        until: 60s
+        """);
+
+        Result result = Play.play(ScenarioFiles.read(file, warning -> {}), 0);
+
+        assertThat(result.vms().get(new VmId("vm1")).message()).contains("its hypervisor does not list its guests");
     }
 }

@@ -43,6 +43,8 @@ public final class BackupFile {
             }
         }
         config.getSettingsList().stream()
+                // It follows from lease.duration, and older versions do not know it.
+                .filter(setting -> !setting.getName().equals("lease.blip"))
                 .filter(setting -> !setting.getValue().equals(setting.getDefaultValue()))
                 .forEach(setting -> backup.putSettings(setting.getName(), setting.getValue()));
         config.getRulesList().forEach(rule -> backup.addRules(rule.getRule()));

@@ -81,7 +81,7 @@ public final class LocalCluster {
         LocalDirectory directory = LocalDirectory.find(wish.directory, surroundings);
         refuseIfUsed(directory);
         List<LocalNode> nodes = Ports.choose(wish.nodes, wish.witness, wish.basePort);
-        LocalPlan plan = new LocalPlan(directory.path(), nodes, wish.hypervisor, Map.of(), wish.tls);
+        LocalPlan plan = new LocalPlan(directory.path(), nodes, wish.hypervisor, Map.of(), wish.tls, wish.settings);
         Thread cleaner = new Thread(() -> endAll(directory), "local-up-cleaner");
         Runtime.getRuntime().addShutdownHook(cleaner);
         boolean done = false;

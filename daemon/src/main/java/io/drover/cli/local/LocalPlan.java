@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.drover.model.ClusterSettings;
 import io.drover.tls.TrialKeys;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,9 +23,15 @@ import java.util.stream.Collectors;
  * @param directory its folder, as an absolute path
  * @param hosts addresses of emulated Hyper-V hosts by name, one per node; empty for other hypervisors
  * @param tls whether the cluster requires mutual TLS
+ * @param settings the cluster settings that it starts with, by name
  */
 record LocalPlan(
-        Path directory, List<LocalNode> nodes, LocalHypervisor hypervisor, Map<String, String> hosts, boolean tls) {
+        Path directory,
+        List<LocalNode> nodes,
+        LocalHypervisor hypervisor,
+        Map<String, String> hosts,
+        boolean tls,
+        Map<String, String> settings) {
     private static final String CLUSTER = "local";
     private static final String MEMORY_OF_NODE = "2GiB";
     private static final String MEMORY_RESERVE = "64MiB";
@@ -38,7 +45,7 @@ record LocalPlan(
 
     /** Returns a copy with the emulated hosts' addresses. */
     LocalPlan with(Map<String, String> addresses) {
-        return new LocalPlan(directory, nodes, hypervisor, addresses, tls);
+        return new LocalPlan(directory, nodes, hypervisor, addresses, tls, settings);
     }
 
     boolean simulated() {
@@ -98,6 +105,10 @@ record LocalPlan(
         ObjectNode config = object();
         config.put("cluster", CLUSTER);
         config.put("node", node.name());
+        ClusterSettings.SETTINGS
+                .differences(ClusterSettings.DEFAULTS.with(settings), ClusterSettings.DEFAULTS)
+                .forEach((name, value) ->
+                        config.withObjectProperty("initialSettings").put(name, value));
         if (node.witness()) {
             config.put("role", "witness");
         }

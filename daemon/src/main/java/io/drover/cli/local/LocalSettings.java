@@ -14,13 +14,12 @@ import java.util.function.Consumer;
 /**
  * The settings of a local cluster while it starts.
  *
- * <p>All its processes start at once on one machine, which may then be too busy for the usual lease. So once a node
- * falters, the cluster gets more patient settings until its guests run. It does not begin with them, because each new
- * voter waits for a whole lease.
+ * <p>All its processes start at once on one machine, which may then be too busy to answer in time. So once a
+ * node falters, the cluster gets more patient settings until its guests run.
  */
 final class LocalSettings {
     private static final Map<String, String> PATIENT =
-            Map.of("lease.duration", "15s", "failover.suspectAfter", "10s", "failover.quarantineAfter", "0");
+            Map.of("failover.suspectAfter", "10s", "failover.quarantineAfter", "0");
 
     private final Map<String, String> wanted;
     private final Map<String, String> patient = new TreeMap<>(PATIENT);

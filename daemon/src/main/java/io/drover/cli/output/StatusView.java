@@ -148,6 +148,7 @@ public final class StatusView {
             lines.add(line(label, Colour.RED.paint(problem, colours)));
             label = "";
         }
+        status.getAdviceList().forEach(advice -> lines.add(line("advice", advice)));
         return lines;
     }
 

@@ -46,7 +46,7 @@ public final class SettingsCodec {
      */
     public static ClusterSettings fromProto(ClusterSettingsRecord message) {
         return ClusterSettingsBuilder.builder(
-                        ClusterSettings.SETTINGS.with(ClusterSettings.DEFAULTS, FIELDS.read(message)))
+                        ClusterSettings.SETTINGS.with(ClusterSettings.UNSTORED, FIELDS.read(message)))
                 .lease(PolicyCodec.fromProto(message.getLease()))
                 .failover(PolicyCodec.fromProto(message.getFailover()))
                 .rules(message.getRulesList().stream()

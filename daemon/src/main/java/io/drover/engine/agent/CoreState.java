@@ -29,8 +29,11 @@ final class CoreState {
     final LeaseHold lease = new LeaseHold();
     final ClusteredGuests clustered = new ClusteredGuests(this);
     final SortedMap<VmId, TrackedVm> vms = new TreeMap<>();
-    ClusterSettings settings = ClusterSettings.DEFAULTS;
+    ClusterSettings settings = ClusterSettings.UNSTORED;
     Instant now = Instant.MIN;
+    /** Whether the guard has just found that no guest runs, whatever this agent has last seen. */
+    boolean isHeldByGuard;
+
     /** Whether the assignments have been read. */
     boolean isFollowing;
     /** Until this time, calls by an earlier process whose state this node has lost may still take effect. */

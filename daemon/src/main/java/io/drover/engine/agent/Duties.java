@@ -202,7 +202,7 @@ public final class Duties {
 
     /** Records a failure using the default settings. */
     public Duty.Store failed(VmRecord record, String why, Instant now) {
-        return failed(record, why, ClusterSettings.DEFAULTS, now);
+        return failed(record, why, ClusterSettings.UNSTORED, now);
     }
 
     /**

@@ -65,6 +65,7 @@ public final class NodeCore {
     private Instant leaseChangesAt = Instant.MAX;
     private Optional<NodeRecord> node = Optional.empty();
     private boolean isRevoked;
+    private String lookFailure = "";
 
     /**
      * Creates the core for one incarnation of a node. The first event must be {@link NodeEvent.Started}.
@@ -113,6 +114,7 @@ public final class NodeCore {
             polls.answered(looked.id(), looked.guests());
         } else if (event instanceof NodeEvent.LookFailed failed) {
             polls.failed(failed.id());
+            lookFailure = failed.text();
         } else if (event instanceof NodeEvent.RecordRead read) {
             known(read.vm()).ifPresent(vm -> reads.answered(vm, read.id(), read.found()));
         } else if (event instanceof NodeEvent.RecordNotRead notRead) {
@@ -136,6 +138,11 @@ public final class NodeCore {
             core.tracked(began.vm()).hasSession = true;
             // An incoming guest may run before its record has been read here.
             core.clustered.found(began.vm());
+        } else if (event instanceof NodeEvent.SourceGone gone) {
+            known(gone.vm()).ifPresent(vm -> {
+                vm.withoutSource = new LocalGuest.Attempt(gone.operation(), gone.attempt());
+                core.changed(vm);
+            });
         } else if (event instanceof NodeEvent.MigrationHolds holds) {
             core.heldByMigration(core.tracked(holds.vm()));
         } else if (event instanceof NodeEvent.MigrationEnded ended) {
@@ -150,6 +157,9 @@ public final class NodeCore {
             start(started);
         } else if (event instanceof NodeEvent.LeaseChanged changed) {
             leaseChanged(changed.state());
+        } else if (event instanceof NodeEvent.GuardHolds guard) {
+            core.isHeldByGuard = guard.isSo();
+            core.allChanged();
         } else if (event instanceof NodeEvent.Revoked) {
             isRevoked = true;
             watched.read(WatchedRecord.NODE);
@@ -319,6 +329,11 @@ public final class NodeCore {
     /** Returns whether the hypervisor has been polled. Until then, {@link #guests} is meaningless. */
     public boolean hasLooked() {
         return core.lastLook != 0;
+    }
+
+    /** Returns why the hypervisor has never listed its guests; empty if it has, or has not failed to. */
+    public Optional<String> whyNotLooked() {
+        return hasLooked() || lookFailure.isEmpty() ? Optional.empty() : Optional.of(lookFailure);
     }
 
     /** Returns whether this host lists the guest as clustered, which makes it subject to the lease. */

@@ -5,6 +5,7 @@ import io.drover.model.ClusterSettings;
 import io.drover.model.GuestStatus;
 import io.drover.model.LeaseState;
 import io.drover.model.NodeRecord;
+import io.drover.model.OperationId;
 import io.drover.model.VmId;
 import java.time.Instant;
 import java.util.List;
@@ -112,4 +113,10 @@ public sealed interface NodeEvent {
 
     /** The VM no longer has a migration session. */
     record MigrationEnded(VmId vm) implements NodeEvent {}
+
+    /** Whether the guard has just found that no guest runs here. It goes on watching them while this is so. */
+    record GuardHolds(boolean isSo) implements NodeEvent {}
+
+    /** The coordinator says that the source of this attempt is gone, so no offer will come. */
+    record SourceGone(VmId vm, OperationId operation, int attempt) implements NodeEvent {}
 }

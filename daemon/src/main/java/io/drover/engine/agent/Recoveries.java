@@ -74,7 +74,9 @@ final class Recoveries {
             }
             isNew = !known.isOld();
             hasDestroyed = known.hasDestroyed();
-            waited = Duration.between(known.since(), core.now);
+            boolean isInVain = vm.isOff()
+                    && new LocalGuest.Attempt(migrating.operation(), migrating.attempt()).equals(vm.withoutSource);
+            waited = isInVain ? Recovery.OFFER_TIMEOUT : Duration.between(known.since(), core.now);
         }
         return new Recovery.Situation(
                 vm.state(), vm.seen != null && vm.seen.isSending(), isNew, waited, core.isAtomic, hasDestroyed);

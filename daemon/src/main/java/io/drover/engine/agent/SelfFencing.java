@@ -15,7 +15,8 @@ import java.util.Optional;
  *
  * <ul>
  *   <li>About to expire: the hold mark is set, then running guests are paused. A failed pause is retried.
- *   <li>Expired: any guest not yet paused is turned off, even if another call for it is in progress.
+ *   <li>Expired: any guest not yet paused is turned off, even if another call for it is in progress, unless
+ *       the guard finds that it stands still.
  *   <li>Given up: paused guests are saved. This frees their storage for a new owner, and lets them continue from saved
  *       memory if there is none. A guest not saved within {@link NodeCore#SAVING} is turned off.
  *   <li>Regained: a paused guest is resumed if no operator paused it and a fresh read of its record still places it on
@@ -26,6 +27,9 @@ import java.util.Optional;
  * </ul>
  */
 final class SelfFencing {
+    /** How often to check that the guard still finds all guests standing. */
+    private static final Duration ASK_GUARD = Duration.ofMillis(100);
+
     private final CoreState core;
     private final Actions actions;
 
@@ -75,7 +79,12 @@ final class SelfFencing {
     }
 
     private void stopExecuting(TrackedVm vm) {
-        if (core.lease.hasEnded(core.now) && (vm.call != null || vm.isPauseFailed)) {
+        boolean isOverdue = core.lease.hasEnded(core.now) && (vm.call != null || vm.isPauseFailed);
+        if (isOverdue && core.isHeldByGuard) {
+            // An agent that wakes from a stall has not seen yet that the guest is paused.
+            vm.evaluateAt = TimeOrder.earlier(vm.evaluateAt, core.in(ASK_GUARD));
+            pause(vm);
+        } else if (isOverdue) {
             turnOff(vm, "its lease has ended and it could not be paused");
         } else {
             pause(vm);

@@ -108,6 +108,9 @@ final class TrackedVm {
     @Nullable
     Try attempt;
 
+    /** An attempt whose source is proved gone. */
+    LocalGuest.@Nullable Attempt withoutSource;
+
     /**
      * The state of the current migration attempt.
      *

@@ -12,10 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
- * An order for the source to cancel a move attempt. It is included in every response to the source's reports until the
- * attempt ends. The request is stored in the operation's record, so it outlives the coordinator.
+ * An order to cancel a move attempt, for its source or, once that is gone, for its target. It is included in every
+ * response to that node's reports until the attempt ends. It follows from the records, so it outlives the coordinator.
  *
  * @param operation the operation that moves the VM
  */
@@ -45,6 +46,23 @@ public record CancelOrder(VmId vm, OperationId operation, int attempt, String re
                         operation.filter(Operation::cancelRequested).isPresent()
                                 ? "its operation is cancelled"
                                 : "cancelled by an operator or a deadline"));
+            }
+        }
+        return orders;
+    }
+
+    /**
+     * Returns the attempts whose target need not wait for an offer any longer.
+     *
+     * @param isGone whether a node is proved to run nothing
+     */
+    public static List<CancelOrder> forTarget(VmIndex vms, NodeId target, Predicate<NodeId> isGone) {
+        List<CancelOrder> orders = new ArrayList<>();
+        for (VmRecord vm : vms.on(target)) {
+            if (vm.phase() instanceof Phase.Migrating migrating
+                    && migrating.target().equals(target)
+                    && isGone.test(migrating.source())) {
+                orders.add(new CancelOrder(vm.id(), migrating.operation(), migrating.attempt(), "its source is gone"));
             }
         }
         return orders;

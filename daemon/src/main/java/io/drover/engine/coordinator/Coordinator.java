@@ -26,6 +26,7 @@ import io.drover.engine.coordinator.scheduling.operations.StopFailures;
 import io.drover.engine.coordinator.scheduling.operations.StopRequests;
 import io.drover.engine.coordinator.scheduling.targets.Starts;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.ClusterSettings;
 import java.util.List;
 
 /**
@@ -39,9 +40,10 @@ public final class Coordinator {
     /**
      * Runs one round.
      *
+     * @param initial the settings of a new cluster
      * @return the proposals to store, each separately, in the order to try them
      */
-    public static List<Proposal> decide(ClusterView view) {
+    public static List<Proposal> decide(ClusterView view, ClusterSettings initial) {
         Round round = new Round(view);
         if (SafeMode.advance(round)) {
             return round.proposals();
@@ -69,7 +71,7 @@ public final class Coordinator {
         BalancePlanner.advance(round);
         Arming.advance(round);
         LeaseChanges.advance(round);
-        Upgrades.advance(round);
+        Upgrades.advance(round, initial);
         QuorumForcing.advance(round);
         ShutdownDrain.takeBack(round);
         // Last, so that it does not move the round's other node writes earlier.

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 /**
  * The coordinator's response to a node's report. Orders are repeated for as long as they apply.
  *
- * @param cancellations outgoing moves to cancel
+ * @param cancellations moves to cancel
  * @param listings running guests that are about to be clustered; the node must record that its lease covers them and
  *     confirm this in its next report
  */

@@ -41,6 +41,11 @@ public final class GuardWatch {
     /** When the lease was first seen to have expired; empty until then. */
     private Optional<Long> endSeenAt = Optional.empty();
 
+    /** Whether {@link #present} is from an earlier listing, because there is none since the lease was last valid. */
+    private boolean isAssumed;
+
+    private boolean isListed;
+
     public GuardWatch() {}
 
     /** An action to take on a guest. */
@@ -59,6 +64,8 @@ public final class GuardWatch {
     /** Discards the observations, which are stale because the lease is valid. */
     public void forget() {
         present = List.of();
+        isAssumed = false;
+        isListed = false;
         executing.clear();
         unknownSince.clear();
         heldAt.clear();
@@ -72,10 +79,20 @@ public final class GuardWatch {
      */
     public void listed(List<VmId> guests, long askedAt) {
         present = List.copyOf(guests);
+        isAssumed = false;
+        isListed = true;
         Set<VmId> here = new HashSet<>(guests);
         executing.keySet().retainAll(here);
         unknownSince.keySet().retainAll(here);
         ending.values().removeIf(done -> done.filter(at -> askedAt - at >= 0).isPresent());
+    }
+
+    /** Goes by the guests of an earlier listing, unless there is a current one. Any of them may be running. */
+    public void assume(List<VmId> guests) {
+        if (!isListed) {
+            present = List.copyOf(guests);
+            isAssumed = true;
+        }
     }
 
     /**
@@ -94,7 +111,7 @@ public final class GuardWatch {
             switch (duty) {
                 case NONE -> {}
                 case HOLD -> {
-                    if (Boolean.TRUE.equals(executing.get(vm)) && beingHeld.add(vm)) {
+                    if (executing.getOrDefault(vm, isAssumed) && beingHeld.add(vm)) {
                         acts.add(new Act.Hold(vm));
                     }
                 }
@@ -172,6 +189,6 @@ public final class GuardWatch {
 
     /** Whether every guest is known not to be running. */
     public boolean allStand() {
-        return present.stream().allMatch(vm -> Boolean.FALSE.equals(executing.get(vm)));
+        return !isAssumed && present.stream().allMatch(vm -> Boolean.FALSE.equals(executing.get(vm)));
     }
 }

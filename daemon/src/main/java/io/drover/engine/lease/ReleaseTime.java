@@ -6,9 +6,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How long a host needs to pause or turn off all its current guests. A host that needs longer than usual starts that
- * much earlier. If a lease is too short for that, the host asks its voters for longer promises, and other nodes wait
- * that much longer for it.
+ * How long a host needs to pause or turn off all its current guests. A host that needs longer than usual asks its
+ * voters for promises that are that much longer, and other nodes wait that much longer for it. If it does not get them,
+ * it starts earlier.
  *
  * @param pausing the time to pause all guests
  * @param turningOff the time to turn off all that could not be paused; zero to use the cluster's setting
@@ -65,17 +65,24 @@ public record ReleaseTime(Duration pausing, Duration turningOff) {
 
     /**
      * Returns how long before the turn-off pausing begins. The guard steps in for the agent half of {@code pauseBefore}
-     * later.
+     * later. A host that has just become slow still rides out half a blip: it would otherwise pause its guests at the next
+     * hiccup, and the turn-off is in time either way.
      */
     Duration lead(LeaseTerms terms, Duration room) {
-        return TimeOrder.shorter(lead(terms), room.minus(early(terms, room)));
+        Duration left = room.minus(early(terms, room));
+        Duration spared =
+                TimeOrder.longer(Duration.ZERO, terms.blip().dividedBy(2).minus(twoRenewals(terms)));
+        return TimeOrder.shorter(
+                TimeOrder.shorter(lead(terms), left), TimeOrder.longer(terms.pauseBefore(), left.minus(spared)));
     }
 
-    private Duration overrun(LeaseTerms terms) {
+    /** Returns by how much turning off takes longer than other nodes wait after expiry. */
+    public Duration overrun(LeaseTerms terms) {
         return TimeOrder.longer(Duration.ZERO, turningOff.minus(terms.killTime()));
     }
 
-    private Duration lead(LeaseTerms terms) {
+    /** Returns how long before the turn-off pausing must begin. */
+    public Duration lead(LeaseTerms terms) {
         return TimeOrder.longer(
                 terms.pauseBefore(),
                 pausing.plus(Duration.ofNanos(terms.pauseBefore().toNanos() / 2)));
@@ -96,14 +103,18 @@ public record ReleaseTime(Duration pausing, Duration turningOff) {
     }
 
     /** Returns the maximum of each component. */
-    ReleaseTime orLonger(ReleaseTime other) {
+    public ReleaseTime orLonger(ReleaseTime other) {
         return new ReleaseTime(
                 TimeOrder.longer(pausing, other.pausing), TimeOrder.longer(turningOff, other.turningOff));
     }
 
-    /** Returns the promise length the host needs to self-fence in time; at least {@code duration}. */
+    /** Returns the promise length with which the host begins to pause no earlier than others; at least {@code duration}. */
     public Duration lease(LeaseTerms terms) {
-        return TimeOrder.longer(
-                terms.duration(), overrun(terms).plus(lead(terms)).plus(twoRenewals(terms)));
+        return terms.pausesAfter().plus(lead(terms)).plus(overrun(terms));
+    }
+
+    /** Returns whether a lease of the usual length leaves the host time to self-fence. */
+    public boolean fits(LeaseTerms terms) {
+        return lead(terms).plus(overrun(terms)).compareTo(room(terms.duration(), terms)) <= 0;
     }
 }

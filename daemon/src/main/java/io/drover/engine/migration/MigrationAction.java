@@ -54,6 +54,9 @@ public sealed interface MigrationAction {
     /** Target: accept the offer. */
     record SendAccept(String endpoint, Duration expiry) implements MigrationAction {}
 
+    /** Target: answer a progress report. */
+    record SendAlive() implements MigrationAction {}
+
     /** Target: refuse the offer after all. */
     record SendReject(Refusal refusal) implements MigrationAction {}
 

@@ -58,8 +58,15 @@ public sealed interface MigrationEvent {
     /** The node holds its lease again. */
     record LeaseHeld() implements ForSource, ForTarget {}
 
-    /** The target is ready. */
-    record Accepted(String endpoint, Duration expiry) implements ForSource {}
+    /**
+     * The target is ready.
+     *
+     * @param answersProgress whether it answers each progress report with {@link TargetAlive}; older versions do not
+     */
+    record Accepted(String endpoint, Duration expiry, boolean answersProgress) implements ForSource {}
+
+    /** The target's agent has handled a progress report. */
+    record TargetAlive() implements ForSource {}
 
     /** The target refuses. */
     record Rejected(Refusal refusal) implements ForSource {}

@@ -56,7 +56,7 @@ public final class Recovery {
      * @param isSending whether the guest's memory is being sent
      * @param isNew whether the attempt was absent from this agent's first read of the records after joining. That read
      *     must not predate the join; a read on the session that wrote the join never does
-     * @param waited how long this agent has known of the attempt
+     * @param waited how long this agent has known of the attempt; {@link #OFFER_TIMEOUT} once its source is gone
      * @param isAtomic whether the hypervisors resume the guest on the target by themselves
      * @param hasDestroyed whether this process destroyed the copy received in this attempt after a {@link Destroy}
      *     verdict, which shows that the copy never ran; false if the caller does not know
@@ -174,7 +174,7 @@ public final class Recovery {
             return new Wait("for the offer of " + attempt.migrating().source());
         }
         String text = situation.isNew()
-                ? "no offer from node " + attempt.migrating().source() + " in " + OFFER_TIMEOUT.toSeconds() + " s"
+                ? "no offer came from node " + attempt.migrating().source()
                 : String.format(RESTARTED, attempt.self());
         // A guest that arrived before this process started may have run and then been lost with its host.
         boolean isSure = situation.isNew() || situation.hasDestroyed();

@@ -17,7 +17,7 @@ import java.util.Optional;
  *   <li>{@link State#OFFERED}: to {@code SENDING} once accepted; to {@code TAKING_BACK} on a refusal, a cancel, a
  *       timeout or a broken stream.
  *   <li>{@link State#SENDING}: to {@code HANDED_OVER}, sending HandOver, when the guest has departed and the stream is
- *       open; to {@code TAKING_BACK} when the guest stayed, or departed after the stream broke or the target failed; to
+ *       open; to {@code TAKING_BACK} when the guest stayed, or departed after the stream broke or the target failed or fell silent; to
  *       {@code LOOKING} when the hypervisor cannot tell. A cancel, a broken stream, a failed target, lease loss and the
  *       time limit all abort the transfer, but only before the switch-over begins. Cancelling the last part of the copy
  *       could leave the guest running here and complete on the target.
@@ -34,6 +34,9 @@ import java.util.Optional;
  */
 public final class SourceMigration extends MigrationSide {
     private static final Duration PROGRESS_EVERY = Duration.ofMillis(500);
+
+    /** A target whose agent leaves a progress report unanswered for this long gets no guest. */
+    private static final Duration TARGET_SILENCE = Duration.ofSeconds(2);
 
     /** The source's state. */
     public enum State {
@@ -64,6 +67,11 @@ public final class SourceMigration extends MigrationSide {
 
     private State state = State.OFFERED;
     private boolean isTargetGone;
+    private boolean doesTargetAnswer;
+
+    /** When the first progress report since the target's last answer was sent. */
+    private Optional<Duration> unansweredSince = Optional.empty();
+
     private Optional<Duration> pausedAt = Optional.empty();
     private Optional<Duration> resumedAt = Optional.empty();
     private Duration hypervisorTime = Duration.ZERO;
@@ -117,7 +125,10 @@ public final class SourceMigration extends MigrationSide {
         } else if (event instanceof MigrationEvent.Timer) {
             timer();
         } else if (event instanceof MigrationEvent.Accepted accepted) {
+            doesTargetAnswer = accepted.answersProgress();
             accepted(accepted.endpoint());
+        } else if (event instanceof MigrationEvent.TargetAlive) {
+            unansweredSince = Optional.empty();
         } else if (event instanceof MigrationEvent.Rejected rejected) {
             rejected(rejected.refusal());
         } else if (event instanceof MigrationEvent.GuestPaused) {
@@ -205,6 +216,7 @@ public final class SourceMigration extends MigrationSide {
                 .orElse(true);
         if (state == State.SENDING && isStreamOpen && isDue) {
             progressSentAt = Optional.of(now);
+            unansweredSince = unansweredSince.or(() -> Optional.of(now));
             act(new MigrationAction.SendProgress(latest));
             if (isCommitFirst()) {
                 read();
@@ -288,12 +300,29 @@ public final class SourceMigration extends MigrationSide {
             takeBack(true, AttemptFailure.failed(text, "check whether that node is overloaded"));
             return;
         }
+        if (terms.isAtomic() && isTargetSilent()) {
+            // The hypervisor would switch over by itself, to a host whose guard is about to pause the guest.
+            end(targetSilent());
+        }
         if (state == State.SENDING && isOverdue()) {
             endSending(MigrationText.didNotConverge(terms.copyTimeout(), progress));
         }
         if (isRetryDue()) {
             retry();
         }
+    }
+
+    private boolean isTargetSilent() {
+        return doesTargetAnswer
+                && unansweredSince
+                        .filter(since -> now.minus(since).compareTo(TARGET_SILENCE) >= 0)
+                        .isPresent();
+    }
+
+    private AttemptFailure targetSilent() {
+        return AttemptFailure.failed(
+                "the agent of node " + attempt.migrating().target() + " has stopped answering",
+                "check that node and the network between the two");
     }
 
     private boolean isOverdue() {
@@ -388,7 +417,11 @@ public final class SourceMigration extends MigrationSide {
     /** Handles the hypervisor's report that the guest no longer runs here and is complete on the target. */
     private void leftHere() {
         retryAt = Optional.empty();
-        if (isStreamOpen && !isTargetGone) {
+        if (!terms.isAtomic() && isStreamOpen && !isTargetGone && isTargetSilent()) {
+            AttemptFailure why = ending.orElseGet(this::targetSilent);
+            act(new MigrationAction.SendSourceFailed(why.reason()));
+            takeBack(false, why);
+        } else if (isStreamOpen && !isTargetGone) {
             ending.ifPresent(why ->
                     tell(Severity.WARNING, "the guest had left before the copy could be ended (" + why.reason() + ")"));
             ending = Optional.empty();

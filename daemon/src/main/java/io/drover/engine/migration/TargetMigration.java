@@ -174,6 +174,7 @@ public final class TargetMigration extends MigrationSide {
         if (state == State.RECEIVING) {
             heardAt = now;
             act(new MigrationAction.RenewPromise());
+            act(new MigrationAction.SendAlive());
         }
     }
 

@@ -22,6 +22,9 @@ import java.util.concurrent.CompletionStage;
 public final class Guard {
     private static final Duration REHEARSE_EVERY = Duration.ofSeconds(10);
 
+    /** After this long without a list of the guests, the guard goes by the last one. */
+    private static final Duration LISTING_OVERDUE = Duration.ofMillis(400);
+
     private final Loop loop;
     private final GuardPage page;
     private final AsyncRestraint restraint;
@@ -42,6 +45,10 @@ public final class Guard {
     private long lists;
     private long listedAt;
     private boolean isActDue;
+    private boolean isListingBroken;
+
+    /** The guests of the last listing that succeeded, however old. */
+    private List<VmId> lastListed = List.of();
 
     /** When the current guest list was requested. */
     private long lookedAt;
@@ -116,6 +123,9 @@ public final class Guard {
         if (duty == Duty.NONE) {
             forget();
         } else {
+            if (listing != 0 && now - listedAt >= LISTING_OVERDUE.toNanos()) {
+                goByLastListing();
+            }
             // A slow list request must not delay action on guests that are already known.
             act();
         }
@@ -164,11 +174,25 @@ public final class Guard {
             listing = 0;
             guests = failure == null && matters ? Optional.of(List.copyOf(found.keySet())) : Optional.empty();
             if (failure != null) {
-                log.detail(() -> "the guests cannot be listed: " + failure.getMessage());
-            } else if (duties.at(loop.nanos()) != Duty.NONE) {
+                if (!isListingBroken) {
+                    tell(Severity.WARNING, "the guests cannot be listed: " + failure.getMessage());
+                }
+                isListingBroken = true;
+                goByLastListing();
+                return;
+            }
+            isListingBroken = false;
+            lastListed = List.copyOf(found.keySet());
+            if (duties.at(loop.nanos()) != Duty.NONE) {
                 listed(found, askedAt);
             }
         });
+    }
+
+    private void goByLastListing() {
+        if (duties.at(loop.nanos()) != Duty.NONE) {
+            watch.assume(lastListed);
+        }
     }
 
     private void listed(Map<VmId, CompletionStage<Boolean>> found, long askedAt) {
@@ -196,6 +220,7 @@ public final class Guard {
                 act();
                 if (duties.at(loop.nanos()) != Duty.NONE && watch.allStand()) {
                     duties.guestsHaveStopped();
+                    page.setStillAt(loop.nanos());
                     feeding.feed();
                 }
             });

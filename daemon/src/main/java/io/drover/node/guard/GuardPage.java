@@ -42,9 +42,10 @@ public final class GuardPage {
 
     private static final int AT_VERSION = 120;
     private static final int AT_ZERO = 128;
+    private static final int AT_STILL = 136;
 
     /** One past the last word that is in use. */
-    private static final int END = 136;
+    private static final int END = 144;
 
     /** A measurement is one word: microseconds in the low bits, the guest count above them. */
     private static final int MICROS_BITS = 40;
@@ -156,6 +157,16 @@ public final class GuardPage {
     public void setBeat(long now, String version) {
         set(AT_VERSION, mark(version));
         set(AT_BEAT, now);
+    }
+
+    /** Returns the monotonic time at which the guard last found that no guest runs, or 0 if it never did. */
+    public long stillAt() {
+        return get(AT_STILL);
+    }
+
+    /** Records that the guard has just found that no guest runs. */
+    public void setStillAt(long now) {
+        set(AT_STILL, now);
     }
 
     /** Returns whether the last guard to poll has this version. Guards before 0.2 report none and never match. */

@@ -136,7 +136,7 @@ final class ActionRunner {
                         RecordKey.CONFIG,
                         subject,
                         id,
-                        found -> new NodeEvent.SettingsRead(id, found.orElse(ClusterSettings.DEFAULTS)));
+                        found -> new NodeEvent.SettingsRead(id, found.orElse(ClusterSettings.UNSTORED)));
             case NODE -> read(RecordKey.of(self), subject, id, found -> new NodeEvent.NodeRead(id, found));
         }
     }

@@ -15,6 +15,7 @@ import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.node.lease.NodeLease;
 import io.drover.node.port.Alarm;
+import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
 import io.drover.node.port.Permit;
 import java.time.Duration;
@@ -33,8 +34,12 @@ import java.util.Optional;
  * incarnation and runs on the node's loop.
  */
 public final class GuestKeeper {
+    /** A step that fails each time must not make the node join without a pause. */
+    private static final Duration REJOIN_AFTER = Duration.ofSeconds(1);
+
     private final Loop loop;
     private final RecordStore store;
+    private final Log log;
     private final NodeLease lease;
     private final Neighbourhood others;
     private final NodeCore core;
@@ -49,9 +54,11 @@ public final class GuestKeeper {
     private LeaseState toldLease = LeaseState.NONE;
     private boolean toldMark;
     private boolean toldRevoked;
+    private boolean toldHeldByGuard;
     private Optional<Instant> wakesAt = Optional.empty();
     private boolean isFeeding;
     private boolean isClosed;
+    private boolean hasFailed;
 
     /** Callbacks to the rest of the node, run on its loop. */
     public interface Neighbourhood {
@@ -81,6 +88,7 @@ public final class GuestKeeper {
     public GuestKeeper(KeeperPorts ports, NodeLease lease, Neighbourhood others) {
         this.loop = ports.loop();
         this.store = ports.store();
+        this.log = ports.log();
         this.lease = lease;
         this.others = others;
         this.core = new NodeCore(
@@ -145,6 +153,17 @@ public final class GuestKeeper {
                 observeLease();
                 give(events.remove());
             }
+        } catch (RuntimeException e) {
+            // The core may now wait for something that was never begun. A new one reads everything again.
+            log.defect("a step of the agent broke off", e);
+            if (!hasFailed) {
+                hasFailed = true;
+                loop.after(REJOIN_AFTER, () -> {
+                    if (!isClosed) {
+                        others.rejoin("a step of its agent broke off: " + e);
+                    }
+                });
+            }
         } finally {
             isFeeding = false;
         }
@@ -163,6 +182,11 @@ public final class GuestKeeper {
     /** Checks the lease first, because what was allowed at the last event may no longer be. */
     private void observeLease() {
         LeaseState state = lease.state();
+        boolean isHeldByGuard = state != LeaseState.HELD && lease.areGuestsHeldByGuard();
+        if (isHeldByGuard != toldHeldByGuard) {
+            toldHeldByGuard = isHeldByGuard;
+            give(new NodeEvent.GuardHolds(isHeldByGuard));
+        }
         if (state != toldLease) {
             toldLease = state;
             permits.leaseIs(state);
@@ -213,6 +237,11 @@ public final class GuestKeeper {
     /** Returns whether the hypervisor has been polled. */
     public boolean hasLooked() {
         return core.hasLooked();
+    }
+
+    /** See {@link NodeCore#whyNotLooked}. */
+    public Optional<String> whyNotLooked() {
+        return core.whyNotLooked();
     }
 
     /** Returns each guest's last status from the hypervisor. */

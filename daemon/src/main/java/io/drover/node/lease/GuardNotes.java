@@ -11,11 +11,13 @@ import io.drover.node.guard.GuardPage;
 import java.time.Duration;
 
 /**
- * Publishes lease information to the guard.
+ * Publishes lease information to the guard, and reads what the guard has done.
  *
  * @param page where the guard reads it
  */
 record GuardNotes(GuardPage page) {
+    /** A guard looks again as soon as it has an answer, and a large host takes about this long to give one. */
+    private static final Duration STILL_FOR = Duration.ofSeconds(1);
     /** Publishes the terms that determine how long the guard may feed a watchdog. */
     void terms(LeaseTerms terms) {
         Duration shortest = new Drift(terms.driftPpm()).shortest(terms.duration());
@@ -40,6 +42,14 @@ record GuardNotes(GuardPage page) {
     /** Returns how long the agent has to pause guests before the guard does it instead. */
     static long grace(LeaseTerms terms) {
         return terms.pauseBefore().toNanos() / 2;
+    }
+
+    /** Returns whether the guard has just found that no guest runs, and the deadlines still make it watch them. */
+    boolean holdsGuests(long now) {
+        long stillAt = page.stillAt();
+        return stillAt != 0
+                && now - stillAt < STILL_FOR.toNanos()
+                && page.read().filter(told -> stillAt - told.holdAt() >= 0).isPresent();
     }
 
     /** Returns the lease that an earlier agent last told the guard about. */

@@ -19,6 +19,10 @@ record LeaseCount(long incarnation, LeaseMoments own, LeaseMoments inherited, bo
         return new LeaseCount(incarnation, LeaseMoments.NONE, inherited, false, 0);
     }
 
+    LeaseCount withInherited(LeaseMoments left) {
+        return new LeaseCount(incarnation, own, left, revoked, votersVersion);
+    }
+
     /** Returns an incarnation's lease state, which is {@link LeaseState#NONE} before its first promise. */
     LeaseState state(long asked, long now) {
         return incarnation == asked ? own.state(now) : LeaseState.NONE;

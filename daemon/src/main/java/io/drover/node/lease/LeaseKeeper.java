@@ -1,9 +1,11 @@
 package io.drover.node.lease;
 
 import io.drover.engine.lease.LeaseHolder;
+import io.drover.engine.lease.ReleaseTime;
 import io.drover.model.LeaseState;
 import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
+import io.drover.model.VoterPath;
 import io.drover.model.VoterSet;
 import io.drover.node.guard.GuardPage;
 import io.drover.node.port.Alarm;
@@ -13,6 +15,7 @@ import io.drover.node.port.Loop;
 import io.drover.node.port.NodeObserver;
 import io.drover.node.port.VoterCalls;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -60,6 +63,9 @@ public final class LeaseKeeper {
 
     private boolean hasJoined;
 
+    /** The time to self-fence for which the inherited deadlines are set. */
+    private ReleaseTime inheritedFor;
+
     private volatile LeaseCount count;
     private volatile boolean isSlow;
 
@@ -95,12 +101,19 @@ public final class LeaseKeeper {
         this.release = new ReleaseEstimate(
                 page,
                 kept.incarnation() == 0 ? 0 : disk.clustered().map(Set::size).orElse(0));
+        this.inheritedFor = release.measured();
         this.disk = disk;
         this.kept = kept;
         this.lastIncarnation = kept.lastIncarnation();
         this.log = log;
         this.chance = chance;
-        this.renewals = new RenewalCalls(loop, access, log, observer, this::voters);
+        this.renewals = new RenewalCalls(
+                loop,
+                access,
+                log,
+                observer,
+                this::voters,
+                new VoterPaths(kept.furtherPaths(), paths -> keep(this.kept.with(paths))));
         this.absence = new PlannedAbsence(loop, this::askAll);
         this.vote = new OwnVote(access.self(), localVoter);
         this.stateChange = new Alarm(loop, this::check);
@@ -173,12 +186,18 @@ public final class LeaseKeeper {
     /** Updates the estimate of how long self-fencing takes, so that it starts that much earlier. */
     public void onReleaseEstimate(Consumer<ReleaseEstimate> news) {
         loop.execute(() -> {
+            release.agentRuns(loop.nanos(), holder.terms().missedAfter());
             news.accept(release);
             releaseChanged();
         });
     }
 
     private void releaseChanged() {
+        ReleaseTime needed = isEarlierOver ? release.measured() : inheritedFor.orLonger(release.measured());
+        if (!isEarlierOver) {
+            count = count.withInherited(count.inherited().slower(inheritedFor, needed, holder.terms()));
+        }
+        inheritedFor = needed;
         holder.releaseTakes(release.now());
         isSlow = release.isTooLongFor(holder.terms(), loop.nanos());
         counted();
@@ -260,6 +279,16 @@ public final class LeaseKeeper {
         return renewals.clockAhead();
     }
 
+    /** Tells the voters why this node sends no reports, so that the status can say it. Empty once it does. */
+    public void troubleIs(String text) {
+        renewals.troubleIs(text);
+    }
+
+    /** Returns the ways to voters that should work, and on which renewals get no answer. */
+    public List<VoterPath> brokenPaths() {
+        return renewals.brokenPaths();
+    }
+
     /** Returns the voters whose promises count. */
     public VoterSet voters() {
         return kept.voters();
@@ -285,6 +314,11 @@ public final class LeaseKeeper {
         return page.isHeld();
     }
 
+    /** Returns whether the guard has just found that no guest runs here. */
+    public boolean areGuestsHeldByGuard() {
+        return guard.holdsGuests(loop.nanos());
+    }
+
     /** Sets or clears the hold mark, which outlives this process. */
     public void setHoldMark(boolean isSet) {
         page.setHeld(isSet);
@@ -292,6 +326,7 @@ public final class LeaseKeeper {
     }
 
     private void askAll() {
+        release.agentRuns(loop.nanos(), holder.terms().missedAfter());
         // Timers stop while the host is suspended, but the lease keeps running out.
         check();
         learn(localVoter.voters());

@@ -2,6 +2,7 @@ package io.drover.node.lease;
 
 import io.drover.engine.guard.Deadlines;
 import io.drover.engine.lease.LeaseHolder;
+import io.drover.engine.lease.ReleaseTime;
 import io.drover.model.LeaseState;
 import io.drover.model.LeaseTerms;
 import java.util.OptionalLong;
@@ -28,6 +29,13 @@ record LeaseMoments(boolean exists, long pausesAt, long endsAt, long givesUpAt) 
     static LeaseMoments of(Deadlines told, LeaseTerms terms) {
         long grace = GuardNotes.grace(terms);
         return new LeaseMoments(true, told.holdAt() - grace, told.killAt(), told.clearAt() - 2 * grace);
+    }
+
+    /** Returns the deadlines for a host that has become slower to self-fence since these were set. */
+    LeaseMoments slower(ReleaseTime before, ReleaseTime now, LeaseTerms terms) {
+        long turningOff = now.overrun(terms).minus(before.overrun(terms)).toNanos();
+        long pausing = now.lead(terms).minus(before.lead(terms)).toNanos();
+        return new LeaseMoments(exists, pausesAt - turningOff - pausing, endsAt - turningOff, givesUpAt - turningOff);
     }
 
     /** Returns whichever lease ends later. */

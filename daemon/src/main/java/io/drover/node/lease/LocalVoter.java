@@ -59,6 +59,9 @@ public final class LocalVoter {
      */
     private boolean isBlank;
 
+    /** What each node has last said about why it sends no reports. */
+    private final Map<NodeId, String> troubles = new HashMap<>();
+
     /** Requests granted and refused since startup. */
     private long granted;
 
@@ -124,6 +127,7 @@ public final class LocalVoter {
 
     /** Handles a node's request for a promise. */
     public synchronized Renewal renew(VoterCalls.Request asked) {
+        troubles.put(asked.node(), asked.trouble());
         Renewal answer = renew(asked.node(), asked.incarnation(), asked.votersVersion(), asked.least());
         if (asked.isEarlierOver()) {
             voter.earlierEnd(asked.node(), asked.incarnation());
@@ -384,6 +388,9 @@ public final class LocalVoter {
 
     /** Returns each node's last request, which serves as a heartbeat. */
     public synchronized List<RenewalSeen> renewals() {
-        return voter.renewals(nanoTime.getAsLong());
+        return voter.renewals(nanoTime.getAsLong()).stream()
+                .map(seen -> new RenewalSeen(
+                        seen.node(), seen.incarnation(), seen.age(), troubles.getOrDefault(seen.node(), "")))
+                .toList();
     }
 }

@@ -43,6 +43,11 @@ public record NodeLease(LeaseKeeper keeper, long incarnation, Disk disk) {
         return keeper.isHoldMarkSet();
     }
 
+    /** Returns whether the guard has just found that no guest runs here. */
+    public boolean areGuestsHeldByGuard() {
+        return keeper.areGuestsHeldByGuard();
+    }
+
     /** Sets or clears the hold mark. Once this returns, the change outlives the process. */
     public void setHoldMark(boolean isSet) {
         keeper.setHoldMark(isSet);

@@ -20,6 +20,10 @@ public final class ReleaseEstimate {
     private final GuardPage page;
     private int guests;
     private Duration slowestLook = Duration.ZERO;
+    private Optional<Long> lastTurn = Optional.empty();
+
+    /** For how long the agent has stood still since the last poll ended. */
+    private Duration stall = Duration.ZERO;
 
     /** The latest measurements, including the guard's, and when they were first seen here. */
     private List<GuardPage.Taken> known = List.of();
@@ -41,7 +45,20 @@ public final class ReleaseEstimate {
         guests = number;
         // A slow poll fades gradually, because more may follow.
         Duration faded = slowestLook.multipliedBy(7).dividedBy(8);
-        slowestLook = TimeOrder.longer(look, faded);
+        slowestLook = TimeOrder.longer(look.minus(stall), faded);
+        stall = Duration.ZERO;
+    }
+
+    /**
+     * Notes a turn of the lease's loop. A poll that spans a stall of the agent says nothing about the hypervisor.
+     *
+     * @param usual the longest time between two turns
+     */
+    void agentRuns(long nowNanos, Duration usual) {
+        lastTurn.map(last -> Duration.ofNanos(nowNanos - last))
+                .filter(gap -> gap.compareTo(usual) > 0)
+                .ifPresent(gap -> stall = gap);
+        lastTurn = Optional.of(nowNanos);
     }
 
     /** Records the time taken to pause a batch of guests. */
@@ -76,10 +93,11 @@ public final class ReleaseEstimate {
         }
         boolean isMeasured = nowNanos - knownSince < CLOSED_FOR.toNanos()
                 && last.stream().anyMatch(taken -> taken.guests() <= 2 * guests);
-        return isMeasured && measured().lease(terms).compareTo(terms.duration()) > 0;
+        return isMeasured && !measured().fits(terms);
     }
 
-    private ReleaseTime measured() {
+    /** Returns the estimate by the measurements and the number of guests alone. */
+    ReleaseTime measured() {
         return ReleaseTime.of(guests, measured(page.holding()), measured(page.killing()));
     }
 

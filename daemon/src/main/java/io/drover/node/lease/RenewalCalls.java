@@ -4,6 +4,7 @@ import io.drover.engine.lease.LeaseHolder;
 import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
 import io.drover.model.RenewalOutcome;
+import io.drover.model.VoterPath;
 import io.drover.model.VoterSet;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
@@ -11,8 +12,9 @@ import io.drover.node.port.NodeObserver;
 import io.drover.node.port.VoterCalls;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 
@@ -22,14 +24,23 @@ final class RenewalCalls {
     private static final double CALL_SHARE = 0.9;
 
     private final VoterClocks clocks = new VoterClocks();
+    private final VoterPaths paths;
     private volatile Duration clockAhead = Duration.ZERO;
+    private volatile String trouble = "";
     private final Loop loop;
     private final VoterAccess access;
     private final Log log;
     private final NodeObserver observer;
     private final Supplier<VoterSet> voters;
 
-    RenewalCalls(Loop loop, VoterAccess access, Log log, NodeObserver observer, Supplier<VoterSet> voters) {
+    RenewalCalls(
+            Loop loop,
+            VoterAccess access,
+            Log log,
+            NodeObserver observer,
+            Supplier<VoterSet> voters,
+            VoterPaths paths) {
+        this.paths = paths;
         this.loop = loop;
         this.access = access;
         this.log = log;
@@ -42,12 +53,24 @@ final class RenewalCalls {
         return clockAhead;
     }
 
-    /** Asks one voter for a promise. The listener gets the answer and the time of asking, in nanoseconds, unless the voter is silent. */
+    /** See {@link LeaseKeeper#troubleIs}. Thread-safe. */
+    void troubleIs(String text) {
+        trouble = text;
+    }
+
+    /** See {@link LeaseKeeper#brokenPaths}. Thread-safe. */
+    List<VoterPath> brokenPaths() {
+        return paths.broken();
+    }
+
+    /**
+     * Asks one voter for a promise, over every network that the two share. The listener gets each answer, and the time of
+     * asking in nanoseconds.
+     */
     void ask(NodeId voter, LeaseHolder asking, boolean isEarlierOver, ObjLongConsumer<VoterCalls.Renewed> listener) {
-        Duration expected = Duration.ofNanos((long) (asking.terms().renewEvery().toNanos() * CALL_SHARE));
+        VoterCalls.Request request = request(asking, isEarlierOver);
         long sentAt = loop.nanos();
-        CompletionStage<VoterCalls.Renewed> answer = access.renew(voter, request(asking, isEarlierOver), expected);
-        loop.when(answer, (renewed, failure) -> {
+        BiConsumer<VoterCalls.Renewed, Throwable> take = (renewed, failure) -> {
             if (failure != null) {
                 log.detail(() -> "voter " + voter + " did not answer: " + failure);
                 observer.voterAsked(voter, RenewalOutcome.SILENT);
@@ -56,7 +79,26 @@ final class RenewalCalls {
                 noteClock(voter, sentAt, renewed);
                 listener.accept(renewed, sentAt);
             }
-        });
+        };
+        if (access.isSelf(voter)) {
+            loop.when(access.renewHere(request), take);
+            return;
+        }
+        paths.keepOnly(asking.voters().members());
+        Duration expected = Duration.ofNanos((long) (asking.terms().renewEvery().toNanos() * CALL_SHARE));
+        for (String address : access.address(voter)
+                .map(main -> paths.due(voter, main, sentAt))
+                .orElse(List.of())) {
+            VoterPath way = new VoterPath(voter, address);
+            loop.when(access.renewAt(address, request, expected), (renewed, failure) -> {
+                if (failure != null) {
+                    paths.missed(way, sentAt);
+                }
+                if (failure != null || paths.answered(way, sentAt, renewed.from())) {
+                    take.accept(renewed, failure);
+                }
+            });
+        }
     }
 
     /** Reports a renewal once per round. Later answers in the same round barely extend the lease. */
@@ -74,7 +116,8 @@ final class RenewalCalls {
                 asking.voters().version(),
                 asking.wanted(),
                 isEarlierOver,
-                Optional.of(asking.longestWanted()));
+                Optional.of(asking.longestWanted()),
+                trouble);
     }
 
     private void noteClock(NodeId voter, long sentAt, VoterCalls.Renewed renewed) {

@@ -43,11 +43,19 @@ public final class VoterAccess {
         return voter.equals(self);
     }
 
-    /** Asks a voter for a promise; see {@link VoterCalls#renew}. */
-    CompletionStage<VoterCalls.Renewed> renew(NodeId voter, VoterCalls.Request request, Duration expected) {
-        return isSelf(voter)
-                ? CompletableFuture.completedStage(own.renew(request).toRenewed())
-                : at(voter, address -> others.renew(address, request, expected));
+    /** Returns the address of a voter's record, or empty if it is unknown. */
+    Optional<String> address(NodeId voter) {
+        return Optional.ofNullable(addresses.get(voter));
+    }
+
+    /** Asks this node's own voter for a promise. */
+    CompletionStage<VoterCalls.Renewed> renewHere(VoterCalls.Request request) {
+        return CompletableFuture.completedStage(own.renew(request).toRenewed());
+    }
+
+    /** Asks another voter for a promise; see {@link VoterCalls#renew}. */
+    CompletionStage<VoterCalls.Renewed> renewAt(String address, VoterCalls.Request request, Duration expected) {
+        return others.renew(address, request, expected);
     }
 
     /** Asks a voter to revoke an incarnation; see {@link VoterCalls#revoke}. */
@@ -67,7 +75,7 @@ public final class VoterAccess {
     }
 
     private <T> CompletionStage<T> at(NodeId voter, Function<String, CompletionStage<T>> call) {
-        return Optional.ofNullable(addresses.get(voter))
+        return address(voter)
                 .map(call)
                 .orElseGet(() -> CompletableFuture.failedFuture(
                         new IllegalStateException("it is unknown where " + voter + " is reached")));

@@ -4,9 +4,11 @@ import io.drover.engine.lease.VoterMemory;
 import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.VoterPath;
 import io.drover.model.VoterSet;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -45,39 +47,46 @@ public interface Disk {
      * @param voters the voter set last used
      * @param terms the last known lease terms
      * @param addresses the last known host:port of every node ever seen
+     * @param furtherPaths where voters have answered in further networks
      */
     record LeaseRecord(
             long incarnation,
             long lastIncarnation,
             VoterSet voters,
             LeaseTerms terms,
-            SortedMap<NodeId, String> addresses) {
+            SortedMap<NodeId, String> addresses,
+            List<VoterPath> furtherPaths) {
         /** The record of a node that has never run. */
         public static final LeaseRecord NOTHING =
-                new LeaseRecord(0, 0, VoterSet.NONE, LeaseTerms.DEFAULTS, new TreeMap<>());
+                new LeaseRecord(0, 0, VoterSet.NONE, LeaseTerms.UNSTORED, new TreeMap<>(), List.of());
 
         public LeaseRecord {
             addresses = Collections.unmodifiableSortedMap(new TreeMap<>(addresses));
+            furtherPaths = List.copyOf(furtherPaths);
         }
 
         /** Returns the record after joining as this incarnation. */
         public LeaseRecord joined(long later) {
-            return new LeaseRecord(later, later, voters, terms, addresses);
+            return new LeaseRecord(later, later, voters, terms, addresses, furtherPaths);
         }
 
         public LeaseRecord with(VoterSet next) {
-            return new LeaseRecord(incarnation, lastIncarnation, next, terms, addresses);
+            return new LeaseRecord(incarnation, lastIncarnation, next, terms, addresses, furtherPaths);
         }
 
         public LeaseRecord with(LeaseTerms next) {
-            return new LeaseRecord(incarnation, lastIncarnation, voters, next, addresses);
+            return new LeaseRecord(incarnation, lastIncarnation, voters, next, addresses, furtherPaths);
         }
 
         /** Returns a copy with these addresses updated and the others kept. */
         public LeaseRecord with(Map<NodeId, String> found) {
             SortedMap<NodeId, String> all = new TreeMap<>(addresses);
             all.putAll(found);
-            return new LeaseRecord(incarnation, lastIncarnation, voters, terms, all);
+            return new LeaseRecord(incarnation, lastIncarnation, voters, terms, all, furtherPaths);
+        }
+
+        public LeaseRecord with(List<VoterPath> next) {
+            return new LeaseRecord(incarnation, lastIncarnation, voters, terms, addresses, next);
         }
     }
 }

@@ -4,6 +4,7 @@ import io.drover.model.NodeId;
 import io.drover.model.VoterSet;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -25,6 +26,7 @@ public interface VoterCalls {
      * @param least the minimum promise length; zero for the usual one
      * @param isEarlierOver whether promises to the node's earlier incarnations have stopped counting
      * @param longest an upper bound on the promises this incarnation has ever relied on; empty if not stated
+     * @param trouble why the node sends no reports; empty if it knows of no reason
      */
     record Request(
             NodeId node,
@@ -32,7 +34,8 @@ public interface VoterCalls {
             long votersVersion,
             Duration least,
             boolean isEarlierOver,
-            Optional<Duration> longest) {}
+            Optional<Duration> longest,
+            String trouble) {}
 
     /**
      * Asks a voter to make no more promises to an incarnation.
@@ -57,6 +60,7 @@ public interface VoterCalls {
      * @param voters the voter's newest set if it rejects the one in the request; otherwise version 0
      * @param reason why the request was refused; empty if granted
      * @param clock the voter's time when it answered; empty if not stated
+     * @param from who has answered; empty if not stated
      */
     record Renewed(
             boolean granted,
@@ -64,17 +68,30 @@ public interface VoterCalls {
             boolean revoked,
             VoterSet voters,
             String reason,
-            Optional<Instant> clock) {
+            Optional<Instant> clock,
+            Optional<Sender> from) {
         /** Creates an answer without a clock time. */
         public Renewed(boolean granted, Duration promised, boolean revoked, VoterSet voters, String reason) {
-            this(granted, promised, revoked, voters, reason, Optional.empty());
+            this(granted, promised, revoked, voters, reason, Optional.empty(), Optional.empty());
         }
 
         /** Returns a copy with the voter's clock time. */
         public Renewed at(Instant shown) {
-            return new Renewed(granted, promised, revoked, voters, reason, Optional.of(shown));
+            return new Renewed(granted, promised, revoked, voters, reason, Optional.of(shown), from);
+        }
+
+        /** Returns a copy that says who has answered. */
+        public Renewed from(Sender sender) {
+            return new Renewed(granted, promised, revoked, voters, reason, clock, Optional.of(sender));
         }
     }
+
+    /**
+     * The voter that has answered a renewal.
+     *
+     * @param furtherAddresses its host:port in each further network that it shares with this node
+     */
+    record Sender(NodeId voter, List<String> furtherAddresses) {}
 
     /**
      * The answer to an announcement.

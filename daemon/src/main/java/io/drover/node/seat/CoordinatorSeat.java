@@ -83,7 +83,7 @@ public final class CoordinatorSeat implements Election.Listener {
     /**
      * Creates an empty seat.
      *
-     * @param decide the engine: {@code Coordinator::decide}
+     * @param decide the engine: {@code Coordinator.decide}
      * @param fencing gathers evidence about nodes that may be dead
      * @param clockOff how far this node's clock is ahead of most voters' time
      */

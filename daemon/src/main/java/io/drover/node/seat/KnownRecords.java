@@ -11,6 +11,7 @@ import io.drover.coordination.Versioned;
 import io.drover.engine.coordinator.CancelOrder;
 import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.VmIndex;
 import io.drover.model.ClusterSettings;
@@ -33,6 +34,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The coordinator's cached records, with the versions its writes are based on. Runs on the node's loop. */
@@ -136,7 +139,13 @@ final class KnownRecords {
 
     /** Returns the moves a node must cancel now. */
     List<CancelOrder> cancellations(NodeId node) {
-        return CancelOrder.forSource(vms, operations, node);
+        Predicate<NodeId> isGone = source -> Optional.ofNullable(nodes.get(source))
+                .filter(NodeStates::isGone)
+                .isPresent();
+        return Stream.concat(
+                        CancelOrder.forSource(vms, operations, node).stream(),
+                        CancelOrder.forTarget(vms, node, isGone).stream())
+                .toList();
     }
 
     /** Builds a view from the records and reports. */
@@ -244,7 +253,7 @@ final class KnownRecords {
     }
 
     private ClusterSettings settings() {
-        return value(RecordKey.CONFIG).orElse(ClusterSettings.DEFAULTS);
+        return value(RecordKey.CONFIG).orElse(ClusterSettings.UNSTORED);
     }
 
     private <T> Optional<T> value(RecordKey<T> key) {

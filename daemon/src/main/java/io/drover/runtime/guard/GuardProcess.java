@@ -7,7 +7,9 @@ import io.drover.disk.BootMark;
 import io.drover.disk.ClusteredFile;
 import io.drover.disk.DeadlineFile;
 import io.drover.disk.GuardLock;
+import io.drover.disk.GuardMemory;
 import io.drover.hyperv.HypervHypervisor;
+import io.drover.hyperv.WorkerProcess;
 import io.drover.hypervisor.Restraint;
 import io.drover.hypervisor.qemu.QemuRestraint;
 import io.drover.hypervisor.simulated.SimulatedHypervisor;
@@ -21,6 +23,7 @@ import io.drover.node.guard.Watchdog;
 import io.drover.runtime.host.HostTime;
 import io.drover.runtime.process.AgentClock;
 import io.drover.runtime.process.EventLoop;
+import io.drover.runtime.process.LogSetup;
 import io.drover.runtime.process.Reasons;
 import io.drover.runtime.process.Version;
 import java.io.IOException;
@@ -60,18 +63,13 @@ public final class GuardProcess {
         return dataDirectory.resolve("guard");
     }
 
-    /** Returns the file that agent and guard share. */
-    public static Path deadlines(Path dataDirectory) {
-        return folder(dataDirectory).resolve("deadlines");
-    }
-
     /**
      * Creates the agent's check on its guard.
      *
      * @throws ProblemException if the shared file cannot be read
      */
-    public static GuardCheck check(Path dataDirectory) {
-        Path file = deadlines(dataDirectory);
+    public static GuardCheck check(GuardMemory memory) {
+        Path file = memory.deadlines();
         try {
             return new GuardCheck(DeadlineFile.existing(file, BootMark.ofKernel()), Version.build(), new HostTime());
         } catch (IOException e) {
@@ -92,6 +90,7 @@ public final class GuardProcess {
         Path folder = folder(config.dataDirectory());
         GuardLock lock = GuardLock.take(folder).orElseThrow(() -> new IOException("another guard holds " + folder));
         try {
+            LogSetup.inBackground();
             new GuardProcess().guard(config);
         } finally {
             lock.close();
@@ -99,14 +98,15 @@ public final class GuardProcess {
     }
 
     private void guard(AgentConfig config) throws IOException {
-        GuardPage page = DeadlineFile.existing(deadlines(config.dataDirectory()), BootMark.ofKernel());
+        GuardMemory memory = GuardMemory.find(folder(config.dataDirectory()));
+        GuardPage page = DeadlineFile.existing(memory.deadlines(), BootMark.ofKernel());
         ExecutorService threads = Executors.newCachedThreadPool(task -> {
             Thread thread = new Thread(task, "guest");
             thread.setDaemon(true);
             return thread;
         });
         Duration timeout = config.watchdog().map(GuardProcess::timeout).orElse(Duration.ZERO);
-        try (Restraint restraint = restraint(config);
+        try (Restraint restraint = restraint(config, memory);
                 EventLoop loop = new EventLoop("drover-guard", new AgentClock(), new HostTime(), Thread.MAX_PRIORITY)) {
             Guard guard = new Guard(
                     loop,
@@ -133,6 +133,7 @@ public final class GuardProcess {
             LOG.info("ends: {}", isTold ? "told to" : "the agent has stopped, and there are no guests");
         } finally {
             threads.shutdownNow();
+            LogSetup.flush();
             ended.countDown();
         }
     }
@@ -161,15 +162,16 @@ public final class GuardProcess {
         return found.orElse(watchdog.timeout());
     }
 
-    private static Restraint restraint(AgentConfig config) throws IOException {
+    private static Restraint restraint(AgentConfig config, GuardMemory memory) throws IOException {
         InstantSource clock = new AgentClock();
-        ClusteredFile clustered = new ClusteredFile(folder(config.dataDirectory()));
+        ClusteredFile clustered = new ClusteredFile(memory.folder());
         if (config.hypervisor() instanceof HypervisorConfig.Qemu qemu) {
             return new QemuRestraint(qemu);
         } else if (config.hypervisor() instanceof HypervisorConfig.Simulated simulated) {
-            return new PortRestraint(new SimulatedHypervisor(simulated, config.node(), clock), clustered);
+            return new PortRestraint(
+                    new SimulatedHypervisor(simulated, config.node(), clock), clustered, identifier -> false);
         } else if (config.hypervisor() instanceof HypervisorConfig.Hyperv hyperv) {
-            return new PortRestraint(HypervHypervisor.of(hyperv), clustered);
+            return new PortRestraint(HypervHypervisor.of(hyperv), clustered, WorkerProcess::end);
         } else if (config.isWitness()) {
             throw new IOException("a witness has no guests to guard");
         }

@@ -2,6 +2,7 @@ package io.drover.runtime.guard;
 
 import io.drover.disk.ClusteredFile;
 import io.drover.hypervisor.Hypervisor;
+import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.Restraint;
 import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
@@ -15,7 +16,10 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * Restrains guests through the same port as the agent, for hypervisors that accept commands from several processes at
@@ -24,31 +28,44 @@ import java.util.concurrent.CompletionStage;
 public final class PortRestraint implements Restraint {
     private static final Set<GuestState> NOT_IN_MEMORY = Set.of(GuestState.OFF, GuestState.SAVED);
 
+    /** The service that turns guests off may be what hangs. */
+    private static final Duration LAST_RESORT_AFTER = Duration.ofMillis(400);
+
     /** A placeholder: a specification needs a memory size, which is unused here. */
     private static final long ANY_MEMORY = 1L << 20;
 
     private final Hypervisor hypervisor;
     private final ClusteredFile clustered;
+    private final Predicate<String> lastResort;
 
-    /** Takes a hypervisor instance that belongs to the guard. */
-    public PortRestraint(Hypervisor hypervisor, ClusteredFile clustered) {
+    /** The identifiers of the guests in the last listing; empty where a name is ambiguous. */
+    private volatile Map<VmId, String> known = Map.of();
+
+    /**
+     * Takes a hypervisor instance that belongs to the guard.
+     *
+     * @param lastResort ends the guest with an identifier without the hypervisor's help, and says whether it did
+     */
+    public PortRestraint(Hypervisor hypervisor, ClusteredFile clustered, Predicate<String> lastResort) {
+        this.lastResort = lastResort;
         this.hypervisor = hypervisor;
         this.clustered = clustered;
     }
 
     @Override
     public Map<VmId, CompletionStage<Boolean>> guests() {
-        Optional<SortedSet<VmId>> known = clustered.read();
+        Optional<SortedSet<VmId>> names = clustered.read();
         Map<VmId, Boolean> executing = new TreeMap<>();
         Map<VmId, String> identifiers = new TreeMap<>();
         for (GuestStatus guest : hypervisor.guests()) {
-            boolean isClustered = known.map(names -> names.contains(guest.vm())).orElse(true);
+            boolean isClustered = names.map(all -> all.contains(guest.vm())).orElse(true);
             if (isClustered && !NOT_IN_MEMORY.contains(guest.state())) {
                 // Guests may share a name. Without knowing which is the cluster's, pause them all.
                 executing.merge(guest.vm(), guest.state() == GuestState.RUNNING, Boolean::logicalOr);
                 identifiers.merge(guest.vm(), guest.hypervisorId(), (one, other) -> "");
             }
         }
+        known = identifiers;
         // A guest with a known identifier can be paused without searching all guests.
         identifiers.forEach(
                 (vm, identifier) -> hypervisor.learn(VmSpec.of(vm, ANY_MEMORY).knownAs(identifier, "")));
@@ -64,7 +81,25 @@ public final class PortRestraint implements Restraint {
 
     @Override
     public void kill(VmId vm) {
-        hypervisor.stop(vm, Duration.ZERO);
+        CompletableFuture<Void> stop =
+                CompletableFuture.runAsync(() -> hypervisor.stop(vm, Duration.ZERO), PortRestraint::inBackground);
+        boolean isDone = stop.handle((done, failure) -> failure == null)
+                .completeOnTimeout(false, LAST_RESORT_AFTER.toNanos(), TimeUnit.NANOSECONDS)
+                .join();
+        String identifier = known.getOrDefault(vm, "");
+        if (!isDone && (identifier.isEmpty() || !lastResort.test(identifier))) {
+            try {
+                stop.join();
+            } catch (CompletionException e) {
+                throw e.getCause() instanceof HypervisorException cause ? cause : e;
+            }
+        }
+    }
+
+    private static void inBackground(Runnable call) {
+        Thread thread = new Thread(call, "turn-off");
+        thread.setDaemon(true);
+        thread.start();
     }
 
     @Override

@@ -13,10 +13,12 @@ import io.drover.proto.v1.RevokeRequest;
 import io.drover.proto.v1.RevokeResponse;
 import io.drover.transport.Channels;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The gRPC client for voters. Thread-safe. Results arrive on gRPC threads, which must not be blocked. */
@@ -26,10 +28,18 @@ public final class LeaseClient implements VoterCalls, AutoCloseable {
 
     private final Channels main;
     private final Channels spare;
+    private final String cluster;
+    private final Predicate<String> isShared;
     private final Map<String, VoterLink> links = new ConcurrentHashMap<>();
 
-    /** Creates a client with channels of its own, so that no other traffic delays a renewal. */
-    public LeaseClient(Supplier<Channels> channels) {
+    /**
+     * Creates a client with channels of its own, so that no other traffic delays a renewal.
+     *
+     * @param isShared whether a voter's further address, as host:port, is in a network of this host
+     */
+    public LeaseClient(Supplier<Channels> channels, String cluster, Predicate<String> isShared) {
+        this.cluster = cluster;
+        this.isShared = isShared;
         this.main = channels.get();
         this.spare = channels.get();
     }
@@ -41,7 +51,9 @@ public final class LeaseClient implements VoterCalls, AutoCloseable {
                 .setIncarnation(asked.incarnation())
                 .setVoterSetVersion(asked.votersVersion())
                 .setDuration(Times.toProto(asked.least()))
-                .setEarlierOver(asked.isEarlierOver());
+                .setEarlierOver(asked.isEarlierOver())
+                .setCluster(cluster)
+                .setTrouble(asked.trouble());
         asked.longest().map(Times::toProto).ifPresent(request::setLongest);
         return link(address)
                 .<RenewResponse>call(
@@ -54,7 +66,16 @@ public final class LeaseClient implements VoterCalls, AutoCloseable {
                         response.getRevoked(),
                         response.hasVoters() ? PolicyCodec.fromProto(response.getVoters()) : VoterSet.NONE,
                         response.getReason(),
-                        response.hasClock() ? Optional.of(Times.fromProto(response.getClock())) : Optional.empty()));
+                        response.hasClock() ? Optional.of(Times.fromProto(response.getClock())) : Optional.empty(),
+                        sender(response)));
+    }
+
+    private Optional<Sender> sender(RenewResponse response) {
+        List<String> shared =
+                response.getFurtherAddressesList().stream().filter(isShared).toList();
+        return response.getVoter().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Sender(new NodeId(response.getVoter()), shared));
     }
 
     @Override

@@ -33,20 +33,31 @@ public final class LeaseServer extends LeaseServiceGrpc.LeaseServiceImplBase {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseServer.class);
 
     private final LocalVoter localVoter;
+    private final String cluster;
+    private final Supplier<VoterCalls.Sender> self;
     private final InstantSource clock;
 
     /**
      * Serves one voter.
      *
+     * @param self the voter's name, and where else it is reached
      * @param clock the host's clock
      */
-    public LeaseServer(LocalVoter localVoter, InstantSource clock) {
+    public LeaseServer(LocalVoter localVoter, String cluster, Supplier<VoterCalls.Sender> self, InstantSource clock) {
+        this.cluster = cluster;
+        this.self = self;
         this.localVoter = localVoter;
         this.clock = clock;
     }
 
     @Override
     public void renew(RenewRequest request, StreamObserver<RenewResponse> out) {
+        if (!request.getCluster().isEmpty() && !request.getCluster().equals(cluster)) {
+            out.onError(Status.FAILED_PRECONDITION
+                    .withDescription("this is a voter of another cluster")
+                    .asRuntimeException());
+            return;
+        }
         answer(
                 out,
                 () -> CompletableFuture.completedStage(toProto(localVoter.renew(new VoterCalls.Request(
@@ -55,15 +66,16 @@ public final class LeaseServer extends LeaseServiceGrpc.LeaseServiceImplBase {
                         request.getVoterSetVersion(),
                         Times.fromProto(request.getDuration()),
                         request.getEarlierOver(),
-                        request.hasLongest()
-                                ? Optional.of(Times.fromProto(request.getLongest()))
-                                : Optional.empty())))));
+                        request.hasLongest() ? Optional.of(Times.fromProto(request.getLongest())) : Optional.empty(),
+                        request.getTrouble())))));
     }
 
     private RenewResponse toProto(Renewal renewal) {
         RenewResponse.Builder response = RenewResponse.newBuilder()
                 .setVoterSetVersion(renewal.votersVersion())
-                .setClock(Times.toProto(clock.instant()));
+                .setClock(Times.toProto(clock.instant()))
+                .setVoter(self.get().voter().value())
+                .addAllFurtherAddresses(self.get().furtherAddresses());
         LeaseVoter.Answer answer = renewal.answer();
         if (answer instanceof LeaseVoter.Answer.Granted) {
             response.setGranted(true).setDuration(Times.toProto(renewal.promised()));

@@ -60,9 +60,9 @@ class LocalStartupTest {
         start(Map.of(), AMPLE);
         assertThat(agent.changes)
                 .containsExactly(
-                        "{failover.quarantineAfter=0, failover.suspectAfter=10s, lease.duration=15s}",
+                        "{failover.quarantineAfter=0, failover.suspectAfter=10s}",
                         "add vm1",
-                        "{failover.quarantineAfter=, failover.suspectAfter=, lease.duration=}");
+                        "{failover.quarantineAfter=, failover.suspectAfter=}");
     }
 
     @Test

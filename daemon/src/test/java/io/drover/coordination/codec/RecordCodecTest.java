@@ -65,7 +65,7 @@ class RecordCodecTest {
                 new Sample<>(VM, Samples.bareVm(new Phase.Stopped(Optional.empty()))),
                 new Sample<>(NODE, NodeRecord.unseen(Samples.HV1, false)),
                 new Sample<>(RecordKey.assignmentsOf(Samples.HV1), Assignments.none(Samples.HV1)),
-                new Sample<>(RecordKey.CONFIG, ClusterSettings.DEFAULTS),
+                new Sample<>(RecordKey.CONFIG, ClusterSettings.UNSTORED),
                 new Sample<>(RecordKey.of(Samples.OPERATION), Samples.bareOperation()));
     }
 
@@ -117,7 +117,7 @@ class RecordCodecTest {
     @Test
     void absentSettingsAreTheDefaults() {
         assertThat(SettingsCodec.fromProto(ClusterSettingsRecord.getDefaultInstance()))
-                .isEqualTo(ClusterSettings.DEFAULTS);
+                .isEqualTo(ClusterSettings.UNSTORED);
     }
 
     /** They were taken when lengths had no upper limits yet, and could not be opened any more otherwise. */
@@ -131,7 +131,7 @@ class RecordCodecTest {
         assertThat(year.duration()).isEqualTo(Duration.ofHours(1));
         assertThat(year.renewEvery()).isEqualTo(Duration.ofMinutes(1));
         assertThat(year.pauseBefore()).isEqualTo(Duration.ofMinutes(58));
-        assertThat(year.killTime()).isEqualTo(LeaseTerms.DEFAULTS.killTime());
+        assertThat(year.killTime()).isEqualTo(LeaseTerms.UNSTORED.killTime());
     }
 
     @Test

@@ -180,7 +180,7 @@ final class Samples {
     }
 
     static ClusterSettings settings() {
-        return ClusterSettingsBuilder.builder(ClusterSettings.DEFAULTS)
+        return ClusterSettingsBuilder.builder(ClusterSettings.UNSTORED)
                 .migrationsPerNode(3)
                 .migrationsPerCluster(9)
                 .attemptsPerStep(4)

@@ -39,7 +39,7 @@ class ZooKeeperRecordStoreTest extends RecordStoreFixture {
     @Test
     void everyWriteSaysWhoWroteItAndWhy() {
         OperationId operation = new OperationId("3-1");
-        Change change = new Change.Create<>(RecordKey.CONFIG, ClusterSettings.DEFAULTS);
+        Change change = new Change.Create<>(RecordKey.CONFIG, ClusterSettings.UNSTORED);
 
         CommitOutcome outcome =
                 get(records.commit(new Transaction(Optional.empty(), Optional.of(operation), List.of(change))));

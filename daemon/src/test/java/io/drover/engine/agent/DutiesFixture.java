@@ -64,6 +64,6 @@ abstract class DutiesFixture {
     }
 
     static Optional<Duty> next(VmRecord record, LocalGuest guest) {
-        return DUTIES.next(record, guest, ClusterSettings.DEFAULTS, NOW);
+        return DUTIES.next(record, guest, ClusterSettings.UNSTORED, NOW);
     }
 }

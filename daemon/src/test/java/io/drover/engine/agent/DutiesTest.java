@@ -139,7 +139,7 @@ class DutiesTest extends DutiesFixture {
                 (Duty.Store) next(record, guest(GuestState.RUNNING)).orElseThrow();
 
         assertThat(next(adoption.next(), guest(GuestState.RUNNING)))
-                .contains(new Duty.Stop(ClusterSettings.DEFAULTS.shutdownTimeout()));
+                .contains(new Duty.Stop(ClusterSettings.UNSTORED.shutdownTimeout()));
     }
 
     @Test
@@ -261,7 +261,7 @@ class DutiesTest extends DutiesFixture {
 
         assertThat(next(stopped, running)).as("a person may have started it").isEmpty();
         assertThat(name(next(stopped, late))).isEqualTo("TurnOffCopy");
-        assertThat(DUTIES.next(stopped, late, ClusterSettings.DEFAULTS, NOW.plusSeconds(60)))
+        assertThat(DUTIES.next(stopped, late, ClusterSettings.UNSTORED, NOW.plusSeconds(60)))
                 .as("much later that is no explanation")
                 .isEmpty();
     }

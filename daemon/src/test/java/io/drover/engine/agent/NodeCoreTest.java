@@ -290,7 +290,7 @@ class NodeCoreTest extends NodeCoreFixture {
     @Test
     void theClustersSettingsAreTakenWhenTheyChange() {
         world.started();
-        world.settings = ClusterSettings.DEFAULTS.withRules(
+        world.settings = ClusterSettings.UNSTORED.withRules(
                 List.of(new AffinityRule("apart", AffinityRule.Kind.SEPARATE, List.of(VM, NodeWorld.vm(2)), true)));
 
         world.give(new NodeEvent.Hinted(WatchedRecord.SETTINGS));

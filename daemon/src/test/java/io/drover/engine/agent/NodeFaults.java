@@ -27,7 +27,7 @@ import java.util.TreeMap;
  */
 final class NodeFaults extends NodeWorld {
     private static final int VMS = 4;
-    private static final Duration LEASE = LeaseTerms.DEFAULTS.duration();
+    private static final Duration LEASE = LeaseTerms.UNSTORED.duration();
 
     private final SplittableRandom random;
     private final Map<VmId, Integer> excuses = new TreeMap<>();

@@ -76,7 +76,7 @@ class NodeWorld {
     final Set<VmId> outdated = new HashSet<>();
 
     NodeRecord node = NodeRecord.unseen(SELF, true).joined();
-    ClusterSettings settings = ClusterSettings.DEFAULTS;
+    ClusterSettings settings = ClusterSettings.UNSTORED;
     LeaseState lease = LeaseState.NONE;
     boolean isMarked;
 

@@ -100,7 +100,7 @@ class PromptReactionsTest {
         sees(GuestState.OFF);
         assertThat(world.guest(VM)).contains(GuestState.OFF);
 
-        world.settings = ClusterSettings.DEFAULTS;
+        world.settings = ClusterSettings.UNSTORED;
         world.give(new NodeEvent.Hinted(WatchedRecord.SETTINGS));
         world.settle();
 

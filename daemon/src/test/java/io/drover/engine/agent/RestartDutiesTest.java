@@ -65,8 +65,8 @@ class RestartDutiesTest extends DutiesFixture {
 
     @Test
     void theWindowInWhichFailuresCountIsTheClusters() {
-        FailoverPolicy policy = ClusterSettings.DEFAULTS.failover();
-        ClusterSettings minute = ClusterSettings.DEFAULTS.withFailover(FailoverPolicyBuilder.builder(policy)
+        FailoverPolicy policy = ClusterSettings.UNSTORED.failover();
+        ClusterSettings minute = ClusterSettings.UNSTORED.withFailover(FailoverPolicyBuilder.builder(policy)
                 .restartWindow(Duration.ofMinutes(1))
                 .build());
         VmRecord record = record(phase("placed"));
@@ -79,8 +79,8 @@ class RestartDutiesTest extends DutiesFixture {
 
     @Test
     void nothingIsStartedAgainUnaskedInADisarmedCluster() {
-        ClusterSettings disarmed = ClusterSettings.DEFAULTS.withFailover(
-                ClusterSettings.DEFAULTS.failover().disarmed(Optional.empty(), "network work"));
+        ClusterSettings disarmed = ClusterSettings.UNSTORED.withFailover(
+                ClusterSettings.UNSTORED.failover().disarmed(Optional.empty(), "network work"));
         VmRecord record = record(phase("placed"));
 
         assertThat(DUTIES.next(record, guest(GuestState.OFF), disarmed, NOW)).isEmpty();
@@ -137,7 +137,7 @@ class RestartDutiesTest extends DutiesFixture {
         VmRecord record = record(phase("placed"));
 
         assertThat(next(record, guest)).isEmpty();
-        assertThat(DUTIES.next(record, guest, ClusterSettings.DEFAULTS, NOW.plusSeconds(2)))
+        assertThat(DUTIES.next(record, guest, ClusterSettings.UNSTORED, NOW.plusSeconds(2)))
                 .contains(new Duty.Start());
     }
 

@@ -285,7 +285,7 @@ public final class ClusterModel {
     /** One decision of the coordinator, and what is stored of it. */
     public List<Proposal> round() {
         ClusterView view = view();
-        List<Proposal> proposals = Coordinator.decide(view);
+        List<Proposal> proposals = Coordinator.decide(view, ClusterSettings.DEFAULTS);
         meanwhile.run();
         proposals.forEach(proposal -> commit(view, proposal));
         invariants.hold();

@@ -10,6 +10,7 @@ import io.drover.model.NodeId;
 import io.drover.model.NodeReport;
 import io.drover.model.ProbeStatus;
 import io.drover.model.VmId;
+import io.drover.model.VoterPath;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +22,8 @@ import java.util.TreeSet;
 
 /** A host with an agent that follows its records by {@link Duties}, and with a script instead of a hypervisor. */
 public final class FakeHost {
+    private List<VoterPath> brokenPaths = List.of();
+    private List<String> loginServers = List.of();
 
     private final ClusterModel cluster;
     private final NodeId id;
@@ -134,6 +137,16 @@ public final class FakeHost {
     /** In or out of contact with the store and the coordinator; its guests go on. */
     public FakeHost inContact(boolean inContact) {
         this.inContact = inContact;
+        return this;
+    }
+
+    public FakeHost reachesNot(VoterPath... paths) {
+        brokenPaths = List.of(paths);
+        return this;
+    }
+
+    public FakeHost logsInAt(String... servers) {
+        loginServers = List.of(servers);
         return this;
     }
 
@@ -333,7 +346,9 @@ public final class FakeHost {
                 lease.voters(),
                 lease.leaseVotersVersion(),
                 keepsSavedGuests,
-                transport);
+                transport,
+                brokenPaths,
+                loginServers);
     }
 
     /** Runs the agent for one round. */

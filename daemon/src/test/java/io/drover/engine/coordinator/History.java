@@ -100,7 +100,7 @@ final class History {
             hosts.add("hv" + i);
             cluster.host("hv" + i, 16L << random.nextInt(3));
         }
-        cluster.settings(ClusterSettingsBuilder.builder(ClusterSettings.DEFAULTS)
+        cluster.settings(ClusterSettingsBuilder.builder(ClusterSettings.UNSTORED)
                 .migrationsPerNode(1 + random.nextInt(3))
                 .migrationsPerCluster(1 + random.nextInt(4))
                 .attemptsPerStep(1 + random.nextInt(3))

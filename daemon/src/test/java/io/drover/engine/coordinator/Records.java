@@ -22,7 +22,7 @@ final class Records {
     private final TreeMap<VmId, VmRecord> vms = new TreeMap<>();
     private final TreeMap<OperationId, Operation> operations = new TreeMap<>();
 
-    private ClusterSettings settings = ClusterSettings.DEFAULTS;
+    private ClusterSettings settings = ClusterSettings.UNSTORED;
 
     ClusterSettings settings() {
         return settings;

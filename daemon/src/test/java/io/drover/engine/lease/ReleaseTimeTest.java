@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** When a host begins to let go, by what it needs for that. */
 class ReleaseTimeTest {
-    private static final LeaseTerms TERMS = LeaseTerms.DEFAULTS;
+    private static final LeaseTerms TERMS = LeaseTerms.UNSTORED;
     private static final NodeId VOTER = new NodeId("a");
     private static final Optional<Measured> UNKNOWN = Optional.empty();
 
@@ -83,12 +83,14 @@ class ReleaseTimeTest {
         assertThat(ReleaseTime.of(1, UNKNOWN, UNKNOWN).lease(TERMS)).isEqualTo(TERMS.duration());
         Optional<Measured> paused = Optional.of(new Measured(1, Duration.ofSeconds(4)));
         LeaseHolder holder = holder(ReleaseTime.of(1, paused, UNKNOWN));
-        assertThat(holder.wanted()).isEqualTo(Duration.ofMillis(6000 + 500 + 1000));
+        assertThat(holder.wanted()).isEqualTo(Duration.ofSeconds(9));
 
         holder.granted(VOTER, 0, holder.wanted());
 
-        assertThat(millis(holder.pausesAt())).isEqualTo(1000);
-        assertThat(millis(holder.endsAt())).isEqualTo(7500);
+        assertThat(millis(holder.pausesAt()))
+                .as("no earlier than on a quick host")
+                .isEqualTo(2500);
+        assertThat(millis(holder.endsAt())).isEqualTo(9000);
     }
 
     /** It promised before more was asked for, and is gone since. */
@@ -153,5 +155,18 @@ class ReleaseTimeTest {
         assertThat(ReleaseTime.of(1, UNKNOWN, UNKNOWN).busy(look).pausing())
                 .isEqualTo(Duration.ofMillis(500 + 3 * 100));
         assertThat(ReleaseTime.NONE.busy(look)).as("there are none").isEqualTo(ReleaseTime.NONE);
+    }
+
+    @Test
+    void oneSlowPollLeavesHalfABlipUntilTheVotersPromiseMore() {
+        ReleaseTime busy = ReleaseTime.of(1, UNKNOWN, UNKNOWN).busy(Duration.ofSeconds(5));
+        LeaseHolder holder = new LeaseHolder(1, LeaseTerms.DEFAULTS, VoterSet.NONE.with(VOTER));
+        holder.releaseTakes(busy);
+
+        holder.granted(VOTER, 0, LeaseTerms.DEFAULTS.duration());
+        assertThat(Duration.ofNanos(holder.pausesAt())).isEqualTo(Duration.ofSeconds(5));
+
+        holder.granted(VOTER, 0, holder.wanted());
+        assertThat(Duration.ofNanos(holder.pausesAt())).isGreaterThan(Duration.ofSeconds(11));
     }
 }

@@ -42,7 +42,7 @@ class TwoClocksTest {
         SplittableRandom random = new SplittableRandom(1);
         for (int i = 0; i < TRIES; i++) {
             int ppm = random.nextInt(100_001);
-            LeaseTerms plain = LeaseTerms.DEFAULTS;
+            LeaseTerms plain = LeaseTerms.UNSTORED;
             LeaseTerms terms = new LeaseTerms(
                     plain.duration(),
                     plain.renewEvery(),

@@ -35,11 +35,11 @@ class VoterMemoryTest {
 
     @Test
     void onlyALaterIncarnationEndsALongPromiseEarly() {
-        Duration lease = LeaseTerms.DEFAULTS.duration();
+        Duration lease = LeaseTerms.UNSTORED.duration();
         Duration minute = Duration.ofMinutes(1);
         LeaseVoter voter = new LeaseVoter(
                 new NodeId("voter"),
-                LeaseTerms.DEFAULTS,
+                LeaseTerms.UNSTORED,
                 VoterMemory.EMPTY.promising(NODE, new LongPromise(2, minute)),
                 lease,
                 0);

@@ -20,7 +20,7 @@ class AtomicMigrationTest {
     @Test
     void anAtomicSourceNeverTakesADepartedGuestBack() {
         Source source = new Source(true)
-                .on(new MigrationEvent.Accepted("b:1", Duration.ofSeconds(30)))
+                .on(new MigrationEvent.Accepted("b:1", Duration.ofSeconds(30), false))
                 .on(new MigrationEvent.StreamBroken("gone"))
                 .on(new MigrationEvent.GuestDeparted(Duration.ZERO, 0));
         assertThat(source.last).containsExactly(new MigrationAction.ReadRecord());
@@ -30,7 +30,7 @@ class AtomicMigrationTest {
     @Test
     void anAtomicSourceThatFindsTheGuestRunningCommits() {
         Source source = new Source(true)
-                .on(new MigrationEvent.Accepted("b:1", Duration.ofSeconds(30)))
+                .on(new MigrationEvent.Accepted("b:1", Duration.ofSeconds(30), false))
                 .on(new MigrationEvent.Unclear("no answer"))
                 .on(new MigrationEvent.GuestSeen(Optional.empty(), false));
         assertThat(source.machine.state()).isEqualTo(SourceMigration.State.HANDED_OVER);
@@ -140,7 +140,7 @@ class AtomicMigrationTest {
 
     private static Source handedOver() {
         return new Source(true)
-                .on(new MigrationEvent.Accepted("b:1", Duration.ofSeconds(30)))
+                .on(new MigrationEvent.Accepted("b:1", Duration.ofSeconds(30), false))
                 .on(new MigrationEvent.GuestDeparted(Duration.ZERO, 0));
     }
 
@@ -158,7 +158,7 @@ class AtomicMigrationTest {
     @Test
     void aDepartureThatIsReportedWhileTheSourceLooksCounts() {
         Source source = new Source(true)
-                .on(new MigrationEvent.Accepted("b:1", Duration.ofSeconds(30)))
+                .on(new MigrationEvent.Accepted("b:1", Duration.ofSeconds(30), false))
                 .on(new MigrationEvent.Unclear("no answer"))
                 .on(new MigrationEvent.GuestDeparted(Duration.ZERO, 0));
         assertThat(source.machine.state()).isEqualTo(SourceMigration.State.HANDED_OVER);

@@ -55,7 +55,7 @@ class TargetMigrationTest {
     @Test
     void progressKeepsThePromiseAlive() {
         Target target = Target.receiving().after(29_000).on(new MigrationEvent.ProgressReported(PROGRESS));
-        assertThat(target.last).containsExactly(new MigrationAction.RenewPromise());
+        assertThat(target.last).containsExactly(new MigrationAction.RenewPromise(), new MigrationAction.SendAlive());
         assertThat(target.after(29_000).on(new MigrationEvent.Timer()).last).isEmpty();
         assertThat(target.after(1_000).on(new MigrationEvent.Timer()).last).containsExactly(act(GuestAct.DISCARD));
     }

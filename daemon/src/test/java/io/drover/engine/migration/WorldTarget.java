@@ -39,9 +39,11 @@ final class WorldTarget extends WorldSide {
     void takeAction(MigrationAction action) {
         WorldStream stream = world.stream;
         if (action instanceof MigrationAction.SendAccept accept) {
-            stream.toSource(side -> side.post(new MigrationEvent.Accepted(accept.endpoint(), accept.expiry())));
+            stream.toSource(side -> side.post(new MigrationEvent.Accepted(accept.endpoint(), accept.expiry(), true)));
         } else if (action instanceof MigrationAction.SendReject reject) {
             stream.toSource(side -> side.post(new MigrationEvent.Rejected(reject.refusal())));
+        } else if (action instanceof MigrationAction.SendAlive) {
+            stream.toSource(side -> side.post(new MigrationEvent.TargetAlive()));
         } else if (action instanceof MigrationAction.SendResumed) {
             stream.toSource(side -> side.post(new MigrationEvent.ResumedAtTarget()));
         } else if (action instanceof MigrationAction.SendCommitted committed) {

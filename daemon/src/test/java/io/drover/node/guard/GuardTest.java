@@ -305,4 +305,19 @@ class GuardTest extends GuardFixture {
                         "vm one is turned off: the lease ended long ago; another node may have it by now",
                         "the lease is valid again");
     }
+
+    @Test
+    void withoutAListTheGuardGoesByTheLastOne() {
+        guard();
+        file.write(deadlines);
+        until(5);
+        guests.areUnknown = true;
+        guests.changeTakes = Duration.ofMinutes(1);
+
+        until(11.5);
+
+        assertThat(guests.deeds).containsExactly("hold one", "hold two", "kill one", "kill two");
+        assertThat(file.stillAt()).as("it has not seen them stand").isZero();
+        assertThat(log.texts()).containsOnlyOnce("the guests cannot be listed: no folder");
+    }
 }

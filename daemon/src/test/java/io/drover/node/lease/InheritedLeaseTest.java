@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** What is left of the lease of the process or incarnation before: until then its guests may go on. */
 class InheritedLeaseTest {
-    private static final LeaseTerms TERMS = LeaseTerms.DEFAULTS;
+    private static final LeaseTerms TERMS = LeaseTerms.UNSTORED;
     private static final long NOW = Duration.ofSeconds(100).toNanos();
 
     private static LeaseMoments endingIn(Duration time) {

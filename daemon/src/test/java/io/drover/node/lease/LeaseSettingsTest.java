@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LeaseSettingsTest {
     private static final NodeId SELF = new NodeId("a");
     private static final BootMark BOOT = new BootMark(5L << 40);
-    private static final LeaseTerms TERMS = LeaseTerms.DEFAULTS;
+    private static final LeaseTerms TERMS = LeaseTerms.UNSTORED;
     private static final LeaseTerms QUICKER = new LeaseTerms(
             Duration.ofSeconds(2),
             TERMS.renewEvery().dividedBy(5),

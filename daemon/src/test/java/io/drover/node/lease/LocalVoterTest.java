@@ -35,7 +35,7 @@ class LocalVoterTest {
     private static final NodeId A = new NodeId("a");
     private static final NodeId B = new NodeId("b");
     private static final VoterSet FIRST = VoterSet.NONE.with(A);
-    private static final Duration LEASE = LeaseTerms.DEFAULTS.duration();
+    private static final Duration LEASE = LeaseTerms.UNSTORED.duration();
     private static final LeaseTerms LONGER = UsualTerms.lasting(LEASE.multipliedBy(3));
 
     private static final Instant AT = Instant.parse("2030-01-01T00:00:00Z");
@@ -132,7 +132,7 @@ class LocalVoterTest {
         LocalVoter first = member();
         get(first.termsAre(LONGER));
         assertThat(first.renew(B, 1, 1, Duration.ZERO).promised()).isEqualTo(LONGER.duration());
-        get(first.termsAre(LeaseTerms.DEFAULTS));
+        get(first.termsAre(LeaseTerms.UNSTORED));
         assertThat(first.renew(B, 1, 1, Duration.ZERO).promised()).isEqualTo(LEASE);
         assertThat(get(first.revoke(B, 1, 1))).isEqualTo(LONGER.duration());
 
@@ -191,7 +191,7 @@ class LocalVoterTest {
     private LocalVoter unopened() throws IOException {
         NodeDisk disk = new NodeDisk(folder, folder, new BootMark(5L << 40));
         disks.add(disk);
-        return new LocalVoter(A, LeaseTerms.DEFAULTS, disk.voter(), disk, clock::get);
+        return new LocalVoter(A, LeaseTerms.UNSTORED, disk.voter(), disk, clock::get);
     }
 
     private static <T> T get(CompletionStage<T> stage) throws Exception {
@@ -212,7 +212,7 @@ class LocalVoterTest {
     private final TestDisk slow = new TestDisk();
 
     private LocalVoter onSlowDisk() {
-        return new LocalVoter(A, LeaseTerms.DEFAULTS, slow.voter(), slow, clock::get);
+        return new LocalVoter(A, LeaseTerms.UNSTORED, slow.voter(), slow, clock::get);
     }
 
     private LocalVoter memberOnSlowDisk() {
@@ -300,8 +300,8 @@ class LocalVoterTest {
     void voterThatLostItsDiskBelievesANodeThatSaysWhatItCountsOn() throws Exception {
         LocalVoter localVoter = open();
         localVoter.longestLeaseIs(LEASE);
-        localVoter.renew(new VoterCalls.Request(A, 1, 1, Duration.ZERO, false, Optional.of(LEASE)));
-        localVoter.renew(new VoterCalls.Request(B, 1, 1, Duration.ZERO, true, Optional.of(LEASE)));
+        localVoter.renew(new VoterCalls.Request(A, 1, 1, Duration.ZERO, false, Optional.of(LEASE), ""));
+        localVoter.renew(new VoterCalls.Request(B, 1, 1, Duration.ZERO, true, Optional.of(LEASE), ""));
 
         assertThat(get(localVoter.revoke(A, 1, 1)))
                 .as("it may still count on what an earlier incarnation was promised")

@@ -19,7 +19,7 @@ class PlannedAbsenceTest {
         PlannedAbsence absence = new PlannedAbsence(loop, asked::incrementAndGet);
         CompletableFuture<Void> promised = new CompletableFuture<>();
 
-        absence.begin(new LeaseHolder(1, LeaseTerms.DEFAULTS, VoterSet.NONE), promised);
+        absence.begin(new LeaseHolder(1, LeaseTerms.UNSTORED, VoterSet.NONE), promised);
         absence.renewed(PlannedAbsence.ABSENCE_LEFT);
         loop.pass(Duration.ofMillis(120));
         assertThat(promised).isNotDone();

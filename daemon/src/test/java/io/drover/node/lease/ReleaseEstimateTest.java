@@ -72,21 +72,21 @@ class ReleaseEstimateTest {
     @Test
     void onlyWhatWasMeasuredClosesAHost() {
         estimate.guestsAre(1_000, SLOW);
-        assertThat(estimate.isTooLongFor(LeaseTerms.DEFAULTS, 0))
+        assertThat(estimate.isTooLongFor(LeaseTerms.UNSTORED, 0))
                 .as("nothing was measured")
                 .isFalse();
 
         estimate.turningOffTook(new GuardPage.Taken(QUICK, 1_000));
         estimate.pausingTook(new GuardPage.Taken(QUICK, 1_000));
-        assertThat(estimate.isTooLongFor(LeaseTerms.DEFAULTS, 0))
+        assertThat(estimate.isTooLongFor(LeaseTerms.UNSTORED, 0))
                 .as("it is busy, and quick otherwise")
                 .isFalse();
 
         estimate.pausingTook(new GuardPage.Taken(SLOW, 1_000));
-        assertThat(estimate.isTooLongFor(LeaseTerms.DEFAULTS, 0)).isTrue();
+        assertThat(estimate.isTooLongFor(LeaseTerms.UNSTORED, 0)).isTrue();
 
         estimate.guestsAre(400, QUICK);
-        assertThat(estimate.isTooLongFor(LeaseTerms.DEFAULTS, 0))
+        assertThat(estimate.isTooLongFor(LeaseTerms.UNSTORED, 0))
                 .as("less than half of them are left")
                 .isFalse();
     }
@@ -96,12 +96,12 @@ class ReleaseEstimateTest {
         estimate.guestsAre(1, QUICK);
         estimate.pausingTook(new GuardPage.Taken(SLOW, 1));
         long start = 7;
-        assertThat(estimate.isTooLongFor(LeaseTerms.DEFAULTS, start)).isTrue();
+        assertThat(estimate.isTooLongFor(LeaseTerms.UNSTORED, start)).isTrue();
         long end = start + Duration.ofMinutes(5).toNanos();
-        assertThat(estimate.isTooLongFor(LeaseTerms.DEFAULTS, end - 1)).isTrue();
-        assertThat(estimate.isTooLongFor(LeaseTerms.DEFAULTS, end)).isFalse();
+        assertThat(estimate.isTooLongFor(LeaseTerms.UNSTORED, end - 1)).isTrue();
+        assertThat(estimate.isTooLongFor(LeaseTerms.UNSTORED, end)).isFalse();
 
         estimate.turningOffTook(new GuardPage.Taken(SLOW, 1));
-        assertThat(estimate.isTooLongFor(LeaseTerms.DEFAULTS, end)).isTrue();
+        assertThat(estimate.isTooLongFor(LeaseTerms.UNSTORED, end)).isTrue();
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class RememberedPromisesTest {
     private static final NodeId A = new NodeId("a");
     private static final NodeId B = new NodeId("b");
-    private static final Duration LEASE = LeaseTerms.DEFAULTS.duration();
+    private static final Duration LEASE = LeaseTerms.UNSTORED.duration();
     private static final Duration LONG = Duration.ofSeconds(30);
 
     private final AtomicLong clock = new AtomicLong(Duration.ofDays(3).toNanos());
@@ -79,7 +79,7 @@ class RememberedPromisesTest {
     }
 
     private LocalVoter open() {
-        LocalVoter localVoter = new LocalVoter(A, LeaseTerms.DEFAULTS, disk.voter(), disk, clock::get);
+        LocalVoter localVoter = new LocalVoter(A, LeaseTerms.UNSTORED, disk.voter(), disk, clock::get);
         assertThat(localVoter.open()).isCompleted();
         return localVoter;
     }

@@ -36,7 +36,7 @@ class TimedGuestsTest {
     private static final NodeId SELF = new NodeId("a");
     private static final VmId ONE = new VmId("vm1");
     private static final VmId TWO = new VmId("vm2");
-    private static final LeaseTerms TERMS = LeaseTerms.DEFAULTS;
+    private static final LeaseTerms TERMS = LeaseTerms.UNSTORED;
 
     private final TestLoop loop = new TestLoop();
     private final TestDisk disk = new TestDisk();

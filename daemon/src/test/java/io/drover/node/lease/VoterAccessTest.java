@@ -19,7 +19,7 @@ class VoterAccessTest {
     private static final Duration DEADLINE = Duration.ofSeconds(1);
 
     private final TestDisk disk = new TestDisk();
-    private final LocalVoter localVoter = new LocalVoter(SELF, LeaseTerms.DEFAULTS, disk.voter(), disk, () -> 0);
+    private final LocalVoter localVoter = new LocalVoter(SELF, LeaseTerms.UNSTORED, disk.voter(), disk, () -> 0);
     private final VoterAccess access = new VoterAccess(SELF, localVoter, new Alone(), Map.of());
 
     @Test

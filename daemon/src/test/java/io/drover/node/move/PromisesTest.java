@@ -172,7 +172,7 @@ class PromisesTest {
 
         @Override
         public ClusterSettings settings() {
-            return ClusterSettings.DEFAULTS;
+            return ClusterSettings.UNSTORED;
         }
 
         @Override

@@ -66,7 +66,7 @@ class CoordinatorSeatTest {
 
     private CoordinatorSeat seat() {
         TestDisk disk = new TestDisk();
-        LocalVoter localVoter = new LocalVoter(SELF, LeaseTerms.DEFAULTS, disk.voter(), disk, loop::nanos);
+        LocalVoter localVoter = new LocalVoter(SELF, LeaseTerms.UNSTORED, disk.voter(), disk, loop::nanos);
         VoterAccess voters = new VoterAccess(SELF, localVoter, new Alone(), Map.of());
         return new CoordinatorSeat(
                 loop,
@@ -85,7 +85,7 @@ class CoordinatorSeatTest {
     void begin() {
         records.put(RecordKey.of(SELF), NodeRecord.unseen(SELF, true).joined());
         records.put(new RecordKey<>(RecordKind.LIVE, SELF.value()), new LiveNode(SELF, 1, "", "", "test"));
-        records.put(RecordKey.CONFIG, ClusterSettings.DEFAULTS);
+        records.put(RecordKey.CONFIG, ClusterSettings.UNSTORED);
         records.put(RecordKey.VOTERS, VoterSet.NONE);
         records.put(KEY, VmRecord.added(VmSpec.of(VM, 1L << 20), DesiredState.RUNNING));
     }
@@ -190,7 +190,7 @@ class CoordinatorSeatTest {
         assertThat(seat.isSeated()).isTrue();
 
         records.setUnmanaged(path::equals);
-        records.put(RecordKey.CONFIG, ClusterSettings.DEFAULTS);
+        records.put(RecordKey.CONFIG, ClusterSettings.UNSTORED);
         records.put(RecordKey.VOTERS, VoterSet.NONE);
 
         assertThat(seat.view()).isEmpty();

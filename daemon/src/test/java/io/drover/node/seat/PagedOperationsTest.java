@@ -43,12 +43,12 @@ class PagedOperationsTest {
 
     @BeforeEach
     void commitUpgrade() {
-        read(RecordKey.CONFIG, ClusterSettings.DEFAULTS.withFeatureLevel(FeatureLevel.STEP_PAGES));
+        read(RecordKey.CONFIG, ClusterSettings.UNSTORED.withFeatureLevel(FeatureLevel.STEP_PAGES));
     }
 
     @Test
     void noPageIsWrittenAtTheFirstLevel() {
-        read(RecordKey.CONFIG, ClusterSettings.DEFAULTS);
+        read(RecordKey.CONFIG, ClusterSettings.UNSTORED);
         assertThat(changes(new Proposal.Put.Op(DRAIN), true)).containsExactly("Create operations/1-1");
     }
 

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.drover.disk.BootMark;
 import io.drover.disk.DeadlineFile;
+import io.drover.disk.GuardMemory;
 import io.drover.engine.guard.Deadlines;
 import io.drover.node.guard.GuardPage;
 import java.io.IOException;
@@ -46,7 +47,8 @@ class GuardProcessTest {
                 watchdog: {device: watchdog, timeout: 2s}
                 """);
         Files.createDirectories(folder.resolve("guests"));
-        Path deadlines = GuardProcess.deadlines(folder.resolve("data"));
+        Path deadlines =
+                GuardMemory.prepare(GuardProcess.folder(folder.resolve("data"))).deadlines();
         BootMark boot =
                 DeadlineFile.presentRun(deadlines, BootMark.ofKernel(), InstantSource.system(), System.nanoTime());
         file = DeadlineFile.open(deadlines, boot);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.config.HypervisorConfig;
 import io.drover.disk.ClusteredFile;
+import io.drover.hyperv.WorkerProcess;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.simulated.SimulatedHypervisor;
 import io.drover.model.GuestControl;
@@ -13,13 +14,22 @@ import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** On a simulated host, whose agent has a connection of its own. */
@@ -39,7 +49,7 @@ class PortRestraintTest {
     void begin() {
         agents = open();
         clustered = new ClusteredFile(folder);
-        restraint = new PortRestraint(open(), clustered);
+        restraint = new PortRestraint(open(), clustered, identifier -> false);
         for (VmId vm : List.of(HELD, RUNS, SAVED)) {
             agents.start(VmSpec.of(vm, 1L << 20));
         }
@@ -91,5 +101,45 @@ class PortRestraintTest {
 
         assertThat(restraint.guests()).containsOnlyKeys(HELD);
         assertThat(state(RUNS)).isNotEqualTo(Optional.of(GuestState.PAUSED));
+    }
+
+    @Test
+    void aWorkerProcessIsEndedByItsGuid() throws Exception {
+        Path program = Files.copy(Path.of("/bin/sh"), folder.resolve("vmwp.exe"), StandardCopyOption.COPY_ATTRIBUTES);
+        String guid = UUID.randomUUID().toString();
+        Process worker =
+                new ProcessBuilder(program.toString(), "-c", "read line", guid.toUpperCase(Locale.ROOT)).start();
+        try {
+            assertThat(WorkerProcess.end(UUID.randomUUID().toString())).isFalse();
+            assertThat(worker.isAlive()).isTrue();
+
+            assertThat(WorkerProcess.end(guid)).isTrue();
+            assertThat(worker.waitFor(30, TimeUnit.SECONDS)).isTrue();
+        } finally {
+            worker.destroyForcibly();
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void aHypervisorThatHangsIsBypassed() {
+        CompletableFuture<Object> never = new CompletableFuture<>();
+        Hypervisor hanging = (Hypervisor) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {Hypervisor.class},
+                (self, method, arguments) -> switch (method.getName()) {
+                    case "guests" ->
+                        List.of(new GuestStatus(RUNS, GuestState.RUNNING, 1, false, "", "guid", "", false));
+                    case "stop" -> never.join();
+                    default -> null;
+                });
+        List<String> ended = new ArrayList<>();
+        PortRestraint guards = new PortRestraint(hanging, clustered, ended::add);
+        assertThat(guards.guests()).containsOnlyKeys(RUNS);
+
+        guards.kill(RUNS);
+
+        assertThat(ended).containsExactly("guid");
+        never.complete(null);
     }
 }

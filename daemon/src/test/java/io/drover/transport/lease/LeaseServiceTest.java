@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -41,11 +42,11 @@ class LeaseServiceTest {
     private static final VoterSet FIRST = VoterSet.NONE.with(A);
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     private static final VoterCalls.Request REQUEST =
-            new VoterCalls.Request(B, 1, 1, Duration.ZERO, false, Optional.empty());
+            new VoterCalls.Request(B, 1, 1, Duration.ZERO, false, Optional.empty(), "");
 
     private static final Instant NOON = Instant.parse("2026-01-01T12:00:00.5Z");
 
-    private final LeaseClient client = new LeaseClient(Channels::new);
+    private final LeaseClient client = new LeaseClient(Channels::new, "prod", address -> true);
 
     @TempDir
     private Path folder;
@@ -57,7 +58,7 @@ class LeaseServiceTest {
     @BeforeEach
     void begin() throws Exception {
         disk = new NodeDisk(folder, folder, new BootMark(5L << 40));
-        localVoter = new LocalVoter(A, LeaseTerms.DEFAULTS, disk.voter(), disk, System::nanoTime);
+        localVoter = new LocalVoter(A, LeaseTerms.UNSTORED, disk.voter(), disk, System::nanoTime);
         get(localVoter.open());
         localVoter.isNew();
         while (!localVoter.isIdle()) {
@@ -74,7 +75,11 @@ class LeaseServiceTest {
         return Channels.accept(
                         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)))
                 .executor(executor)
-                .addService(new LeaseServer(localVoter, InstantSource.fixed(NOON)))
+                .addService(new LeaseServer(
+                        localVoter,
+                        "prod",
+                        () -> new VoterCalls.Sender(new NodeId("voter"), List.of("10.1.0.2:7443")),
+                        InstantSource.fixed(NOON)))
                 .build()
                 .start();
     }
@@ -97,7 +102,7 @@ class LeaseServiceTest {
     private VoterCalls.Renewed renew(long incarnation, long version) throws Exception {
         return get(client.renew(
                 address(),
-                new VoterCalls.Request(B, incarnation, version, Duration.ZERO, false, Optional.empty()),
+                new VoterCalls.Request(B, incarnation, version, Duration.ZERO, false, Optional.empty(), ""),
                 DEADLINE));
     }
 
@@ -117,12 +122,12 @@ class LeaseServiceTest {
                 .isEqualTo(new VoterCalls.Announced(1, ""));
 
         assertThat(renew(1, 1).granted()).isTrue();
-        assertThat(renew(1, 1).promised()).isEqualTo(LeaseTerms.DEFAULTS.duration());
+        assertThat(renew(1, 1).promised()).isEqualTo(LeaseTerms.UNSTORED.duration());
         assertThat(renew(1, 0).voters()).isEqualTo(FIRST);
         assertThat(renew(1, 0).clock()).hasValue(NOON);
         assertThat(get(client.revoke(address(), B, 1, 1, DEADLINE)))
                 .isPositive()
-                .isLessThanOrEqualTo(LeaseTerms.DEFAULTS.duration());
+                .isLessThanOrEqualTo(LeaseTerms.UNSTORED.duration());
         assertThat(renew(1, 1).revoked()).isTrue();
         assertThat(renew(2, 1).granted()).isTrue();
     }
@@ -186,6 +191,16 @@ class LeaseServiceTest {
             assertThat(get(client.renew(address(), REQUEST, expected)).granted())
                     .isTrue();
             assertThat(stuck).isNotDone();
+        }
+    }
+
+    @Test
+    void aVoterSaysWhoItIsAndAnswersOnlyItsOwnCluster() throws Exception {
+        assertThat(renew(1, 0).from()).contains(new VoterCalls.Sender(new NodeId("voter"), List.of("10.1.0.2:7443")));
+
+        try (LeaseClient stranger = new LeaseClient(Channels::new, "test", address -> true)) {
+            assertThatThrownBy(() -> get(stranger.renew(address(), REQUEST, DEADLINE)))
+                    .hasMessageContaining("another cluster");
         }
     }
 }

@@ -4,9 +4,11 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.SignsOfLife;
 import io.drover.engine.lease.LongPromise;
 import io.drover.model.LeaseTerms;
 import io.drover.model.NodeRecord;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -27,9 +29,21 @@ final class EarlierLeases {
         return unmarked(view).isEmpty() && (!view.hasUnreadableNode() || haveExpired(view));
     }
 
-    /** Marks the nodes that may hold a lease from earlier voters. */
+    /** Returns whether no node may hold a lease from earlier voters. */
+    static boolean areOver(ClusterView view) {
+        return !view.hasUnreadableNode() && view.nodes().values().stream().noneMatch(node -> mayHoldOne(node, view));
+    }
+
+    /**
+     * Marks the nodes that may hold a lease from earlier voters. The change waits for a node that has just joined: it is
+     * about to report its lease, and a mark would delay its failover by a minute if it died now.
+     */
     static void mark(Round round) {
-        unmarked(round.view()).forEach(node -> store(round, node, true));
+        ClusterView view = round.view();
+        Instant lately = view.now().minus(view.settings().lease().duration());
+        unmarked(view).stream()
+                .filter(node -> !SignsOfLife.knownSince(node, view).isAfter(lately))
+                .forEach(node -> store(round, node, true));
     }
 
     /** Clears the marks that are no longer needed. */

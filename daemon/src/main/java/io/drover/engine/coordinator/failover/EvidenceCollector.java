@@ -3,11 +3,13 @@ package io.drover.engine.coordinator.failover;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.FencingEvidence;
 import io.drover.engine.coordinator.view.Findings;
+import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.SignsOfLife;
 import io.drover.engine.coordinator.view.StartSlots;
 import io.drover.engine.lease.Drift;
 import io.drover.model.FencingState;
+import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.Phase;
@@ -20,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -49,6 +52,7 @@ public final class EvidenceCollector {
     private final TreeMap<NodeId, Instant> offSentAt = new TreeMap<>();
     private final TreeMap<NodeId, Known> known = new TreeMap<>();
     private final TreeMap<NodeId, Instant> sessionlessSince = new TreeMap<>();
+    private final TreeMap<NodeId, Instant> leaselessSince = new TreeMap<>();
     private Map<VmId, Starting> starting = Map.of();
     private final Map<VmId, Instant> readyAt = new HashMap<>();
     private final TreeMap<NodeId, Long> votersOnDisk = new TreeMap<>();
@@ -104,6 +108,7 @@ public final class EvidenceCollector {
         takeovers.keySet().retainAll(view.nodes().keySet());
         sessionlessSince.keySet().retainAll(view.nodes().keySet());
         view.nodes().values().forEach(node -> seen(node, view.now()));
+        noteLeases(view);
         noteStarts(view);
         if (SignsOfLife.isCutOff(self, view)) {
             wasCutOff(view.now());
@@ -137,6 +142,7 @@ public final class EvidenceCollector {
             // The node may have restarted on a different disk, so ask again what it has stored.
             votersOnDisk.remove(node.id());
             revocations.remove(node.id());
+            leaselessSince.remove(node.id());
         }
         if (node.live().isPresent()) {
             sessionlessSince.remove(node.id());
@@ -162,6 +168,22 @@ public final class EvidenceCollector {
             votersOnDisk.remove(node.id());
             revocations.remove(node.id());
         }
+    }
+
+    /** While no node has a lease, the fault is the voters', and no VM could start elsewhere. */
+    private void noteLeases(ClusterView view) {
+        List<NodeView> heard = view.nodes().values().stream()
+                .filter(node -> !node.record().witness() && NodeStates.isHeard(node, view.now()))
+                .toList();
+        boolean isAnyHeld = heard.stream()
+                .flatMap(node -> node.report().stream())
+                .anyMatch(report -> report.lease() == LeaseState.HELD);
+        List<NodeId> without = heard.stream()
+                .filter(node -> isAnyHeld && NodeStates.isWithoutLease(node))
+                .map(NodeView::id)
+                .toList();
+        leaselessSince.keySet().retainAll(without);
+        without.forEach(node -> leaselessSince.putIfAbsent(node, view.now()));
     }
 
     private void noteStarts(ClusterView view) {
@@ -193,6 +215,7 @@ public final class EvidenceCollector {
                 powers,
                 knownSince,
                 sessionlessSince,
+                leaselessSince,
                 startingSince,
                 readyAt.keySet(),
                 votersKnownSince,

@@ -35,7 +35,8 @@ public final class Fencing {
             Optional<NodeRecord> record = round.node(evidence.node()).filter(node -> isOf(evidence, node));
             record.ifPresent(node -> proof(evidence, view).ifPresent(proof -> prove(round, node, proof)));
         }
-        List<Suspicion> suspected = Suspicion.all(view);
+        List<Suspicion> suspected =
+                Suspicion.all(view).stream().filter(Suspicion::isDue).toList();
         if (suspected.isEmpty() || Suspicion.hindrance(view).isPresent()) {
             return;
         }

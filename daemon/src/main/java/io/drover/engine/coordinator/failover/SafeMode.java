@@ -35,8 +35,10 @@ public final class SafeMode {
         String why = "safe mode: the records are older than what " + report.node()
                 + " remembers, so they were lost or restored from an old backup. VMs without a record run on: put back what is"
                 + " missing (drover restore, or drover vm add), then arm the cluster";
+        // Settings that were lost begin anew from the defaults, which a restore then replaces.
+        boolean areLost = view.vms().isEmpty() && settings.equals(ClusterSettings.UNSTORED);
         round.put(
-                settings.withFailover(policy.disarmed(Optional.empty(), why)),
+                (areLost ? ClusterSettings.DEFAULTS : settings).withFailover(policy.disarmed(Optional.empty(), why)),
                 Reason.of(Severity.ERROR, Topic.OPERATION, Reason.CLUSTER, "is disarmed: " + why));
         return true;
     }

@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.engine.lease.Drift;
 import io.drover.model.FencingState;
 import io.drover.model.LeaseTerms;
@@ -25,7 +26,7 @@ import java.util.stream.Collectors;
 
 /**
  * Changes the voter set one member at a time. Each change must be known before it counts, and the next waits a full
- * lease period as measured by this coordinator. {@link EarlierLeases} covers longer leases, and {@link
+ * lease period as measured by this coordinator, unless it adds a voter and all nodes have reported a lease from this set. {@link EarlierLeases} covers longer leases, and {@link
  * VoterChoice} chooses the members.
  *
  * <p>A set is <em>known</em> once every majority of the previous set includes a voter with the new set on disk. The
@@ -122,12 +123,23 @@ public final class Voters {
         return revoked;
     }
 
-    /** Returns the desired change if it is due, without checking that it preserves revocations. */
+    /**
+     * Returns the desired change if it is due, without checking that it preserves revocations. A set that is too small
+     * survives fewer failures, so it grows as soon as no node relies on the previous one.
+     */
     private static Optional<Change> wanted(ClusterView view) {
-        boolean isBusy =
-                view.nodes().values().stream().anyMatch(node -> node.record().fencing() == FencingState.FENCING);
-        // A change would restart the count for a node that is being fenced.
-        return isBusy || !hasRested(view) ? Optional.empty() : VoterChoice.next(view);
+        return VoterChoice.next(view)
+                .filter(change -> hasRested(view)
+                        || (change.next().members().size()
+                                        > view.voters().members().size()
+                                && EarlierLeases.areOver(view)))
+                .filter(change -> !isFencing(view));
+    }
+
+    /** A change would restart the count for a node that is being fenced, or mark one that is about to be. */
+    private static boolean isFencing(ClusterView view) {
+        return view.nodes().values().stream().anyMatch(node -> node.record().fencing() == FencingState.FENCING)
+                || (!Suspicion.all(view).isEmpty() && Suspicion.hindrance(view).isEmpty());
     }
 
     /** Returns whether all promises of the usual length that were counted under the previous set have expired. */

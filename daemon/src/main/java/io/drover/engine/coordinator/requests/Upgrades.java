@@ -20,13 +20,17 @@ public final class Upgrades {
 
     private Upgrades() {}
 
-    /** Starts a new cluster at the newest level. One without VMs and settings has nothing to go back to. */
-    public static void advance(Round round) {
+    /**
+     * Starts a new cluster at the newest level. One without VMs and settings has nothing to go back to.
+     *
+     * @param initial its settings, unless it has formed already
+     */
+    public static void advance(Round round, ClusterSettings initial) {
         ClusterView view = round.view();
         if (view.vms().isEmpty()
                 && view.unreadable().isEmpty()
-                && view.settings().equals(ClusterSettings.DEFAULTS)) {
-            raise(round, Operation.SELF);
+                && view.settings().equals(ClusterSettings.UNSTORED)) {
+            raise(round, view.voters().members().size() <= 1 ? initial : view.settings(), Operation.SELF);
         }
     }
 
@@ -42,7 +46,7 @@ public final class Upgrades {
             if (refusal.isPresent()) {
                 return refusal.get();
             }
-            raise(round, request.context().actor());
+            raise(round, view.settings(), request.context().actor());
         }
         return request.context().dryRun()
                 ? new Verdict.Planned(Plan.EMPTY)
@@ -70,9 +74,9 @@ public final class Upgrades {
                 .map(why -> Verdicts.refused(REFUSED, name + " " + why, "drover node show " + node.id()));
     }
 
-    private static void raise(Round round, String actor) {
+    private static void raise(Round round, ClusterSettings settings, String actor) {
         round.put(
-                round.view().settings().withFeatureLevel(FeatureLevel.NEWEST),
+                settings.withFeatureLevel(FeatureLevel.NEWEST),
                 Reason.of(Severity.INFO, Topic.OPERATION, Reason.CLUSTER, "has feature level " + FeatureLevel.NEWEST)
                         .by(actor));
     }

@@ -22,6 +22,7 @@ import java.util.TreeSet;
  * @param powers the last report from each node's fencing device
  * @param knownSince when this coordinator learned of each node's current incarnation
  * @param sessionlessSince for each node that has no session now, when that was first seen
+ * @param leaselessSince for each node that reports having no lease while another has one, when that was first seen
  * @param startingSince for each VM that is starting or due to start, when that was first seen
  * @param warmingUp the VMs that were seen to start, and have not run for their {@code readyAfter} yet
  * @param votersKnownSince when the current voter set was first seen to be known; empty while it is not
@@ -39,6 +40,7 @@ public record Findings(
         SortedMap<NodeId, FencingEvidence.Power> powers,
         SortedMap<NodeId, Instant> knownSince,
         SortedMap<NodeId, Instant> sessionlessSince,
+        SortedMap<NodeId, Instant> leaselessSince,
         SortedMap<VmId, Instant> startingSince,
         Set<VmId> warmingUp,
         Optional<Instant> votersKnownSince,
@@ -55,6 +57,7 @@ public record Findings(
             new TreeMap<>(),
             new TreeMap<>(),
             new TreeMap<>(),
+            new TreeMap<>(),
             Set.of(),
             Optional.empty(),
             Optional.empty(),
@@ -67,6 +70,7 @@ public record Findings(
         powers = sorted(powers);
         knownSince = sorted(knownSince);
         sessionlessSince = sorted(sessionlessSince);
+        leaselessSince = sorted(leaselessSince);
         startingSince = sorted(startingSince);
         warmingUp = Set.copyOf(warmingUp);
         votersOnDisk = sorted(votersOnDisk);

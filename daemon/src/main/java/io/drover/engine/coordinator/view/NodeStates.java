@@ -76,7 +76,7 @@ public final class NodeStates {
     }
 
     /** The node is reporting, so it either gets a lease shortly or keeps reporting that it has none. */
-    private static boolean isWithoutLease(NodeView node) {
+    public static boolean isWithoutLease(NodeView node) {
         return node.report()
                 .filter(report -> report.lease() == LeaseState.NONE || report.lease() == LeaseState.GIVEN_UP)
                 .isPresent();
@@ -91,6 +91,13 @@ public final class NodeStates {
     /** Returns how long a node has had no session with the coordination service, or zero if it has one. */
     public static Duration sessionless(NodeView node, ClusterView view) {
         return Optional.ofNullable(view.findings().sessionlessSince().get(node.id()))
+                .map(since -> Duration.between(since, view.now()))
+                .orElse(Duration.ZERO);
+    }
+
+    /** Returns how long a node has reported having no lease while another has one, or zero. */
+    public static Duration leaseless(NodeView node, ClusterView view) {
+        return Optional.ofNullable(view.findings().leaselessSince().get(node.id()))
                 .map(since -> Duration.between(since, view.now()))
                 .orElse(Duration.ZERO);
     }
@@ -197,7 +204,8 @@ public final class NodeStates {
         Optional<Duration> renewed = SignsOfLife.lastRenewal(node, view).map(at -> Duration.between(at, view.now()));
         return renewed.filter(age -> age.compareTo(SILENCE) < 0)
                 .map(age -> "is out of contact and cannot be asked to move its VMs, but renewed its lease "
-                        + Suspicion.seconds(age) + " ago")
+                        + Suspicion.seconds(age) + " ago"
+                        + SignsOfLife.trouble(node, view).map(why -> ": " + why).orElse(""))
                 .orElse("is out of contact");
     }
 

@@ -43,6 +43,19 @@ public final class SignsOfLife {
         return Optional.ofNullable(last);
     }
 
+    /** Returns why a node sends no reports, if it has lately told a voter. */
+    static Optional<String> trouble(NodeView node, ClusterView view) {
+        return reportsOfVoters(view).stream()
+                .flatMap(heard -> heard.renewals().getOrDefault(node.id(), List.of()).stream()
+                        .filter(seen -> heard.at()
+                                .minus(seen.age())
+                                .plus(NodeStates.SILENCE)
+                                .isAfter(view.now())))
+                .map(RenewalSeen::trouble)
+                .filter(text -> !text.isEmpty())
+                .findFirst();
+    }
+
     private static List<NodeView.Heard> reportsOfVoters(ClusterView view) {
         List<NodeView.Heard> reports = new ArrayList<>();
         for (NodeId voter : view.voters().members()) {
@@ -68,7 +81,7 @@ public final class SignsOfLife {
     }
 
     /** Returns the time from which this coordinator would have seen a sign of the current incarnation. */
-    static Instant knownSince(NodeView node, ClusterView view) {
+    public static Instant knownSince(NodeView node, ClusterView view) {
         return TimeOrder.later(view.since(), view.findings().knownSince().getOrDefault(node.id(), view.since()));
     }
 
@@ -97,7 +110,11 @@ public final class SignsOfLife {
      * so it goes by its own node's lease.
      */
     public static boolean isCutOff(NodeId self, ClusterView view) {
-        Instant lately = view.now().minus(view.settings().failover().suspectAfter());
+        // A stall far shorter than a blip leaves the other nodes time to be heard again, and must not delay a failover.
+        Instant lately = view.now()
+                .minus(TimeOrder.longer(
+                        view.settings().failover().suspectAfter(),
+                        view.settings().lease().pausesAfter().dividedBy(2)));
         return horizon(view)
                 .map(at -> !at.isAfter(lately))
                 .orElseGet(() -> view.node(self)

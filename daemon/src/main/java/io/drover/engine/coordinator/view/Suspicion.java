@@ -16,13 +16,16 @@ import java.util.stream.Collectors;
  * A node that may be dead. Suspicion is a reason to seek proof, never proof itself.
  *
  * @param why which signs of life are missing and for how long, worded to follow the node's name
+ * @param isDue whether to fence it now. Until it begins to pause its VMs, that would only disturb a node that returns:
+ *     the proof has to wait for the end of its lease anyway
  */
-public record Suspicion(NodeId node, String why) {
+public record Suspicion(NodeId node, String why, boolean isDue) {
     /**
      * Returns why a node is suspected, or empty if it is not. A node is suspected if it has shown no sign of life for
      * {@code suspectAfter}, or has missed a renewal while its fencing device reports no power. An incarnation that has
      * not yet reported or renewed gets one lease to do so. A new coordinator can therefore suspect nodes as soon as a
-     * majority of the voters has reported each node's last renewal.
+     * majority of the voters has reported each node's last renewal. A node with VMs is also suspected if it reports,
+     * but has been without a lease for as long as one lasts.
      *
      * <p>The coordinator never suspects its own node. A node whose agent stopped cleanly and is expected back is
      * suspected only if it has no power.
@@ -43,19 +46,30 @@ public record Suspicion(NodeId node, String why) {
                 .isPresent();
         if (hasReported) {
             // The common case: there is no need to scan the renewals.
-            return Optional.empty();
+            return withoutLease(node, view);
         }
         Duration silence = SignsOfLife.silence(node, view);
         if (isOff && silence.compareTo(least) >= 0) {
-            return Optional.of(
-                    new Suspicion(node.id(), "its fencing device says that it has no power, and " + text(node, view)));
+            return Optional.of(new Suspicion(
+                    node.id(), "its fencing device says that it has no power, and " + text(node, view), true));
         }
         Duration wait = SignsOfLife.last(node, view).isPresent()
                 ? limit
                 : TimeOrder.longer(limit, view.settings().lease().duration());
+        boolean isPausing = silence.compareTo(view.settings().lease().pausesAfter()) >= 0;
         return silence.compareTo(wait) >= 0
-                ? Optional.of(new Suspicion(node.id(), text(node, view)))
+                ? Optional.of(new Suspicion(node.id(), text(node, view), isPausing))
                 : Optional.empty();
+    }
+
+    /** A node that is heard and gets no lease, although others do, runs none of its VMs. */
+    private static Optional<Suspicion> withoutLease(NodeView node, ClusterView view) {
+        Duration wait =
+                TimeOrder.longer(NodeStates.SILENCE, view.settings().lease().duration());
+        return Optional.of(NodeStates.leaseless(node, view))
+                .filter(time ->
+                        time.compareTo(wait) >= 0 && !view.vms().on(node.id()).isEmpty())
+                .map(time -> new Suspicion(node.id(), "it reports, but has had no lease for " + seconds(time), true));
     }
 
     /** Returns all suspected nodes, sorted by name. */
@@ -78,7 +92,7 @@ public record Suspicion(NodeId node, String why) {
                     + view.voters().members().size() + " voters (needed: "
                     + view.voters().majority() + "), so it may be the one that is cut off");
         }
-        return storm(view).or(() -> recovery(view));
+        return recovery(view);
     }
 
     /** Hosts return from a total outage one after another, and silence during it says nothing about the last ones. */
@@ -89,25 +103,6 @@ public record Suspicion(NodeId node, String why) {
                 .filter(at -> view.now().isBefore(at.plus(grace)))
                 .map(at -> "the coordinator was just cut off itself, and gives the others " + seconds(grace)
                         + " to return");
-    }
-
-    /** When many nodes vanish at once, the fault is more likely the coordinator's than theirs. */
-    private static Optional<String> storm(ClusterView view) {
-        List<NodeView> living = view.nodes().values().stream()
-                .filter(Suspicion::isMember)
-                .filter(node -> node.record().fencing() == FencingState.CLEAR
-                        || node.record().fencing() == FencingState.FENCING)
-                .toList();
-        long lost = living.stream()
-                .filter(node -> node.record().fencing() == FencingState.FENCING
-                        || of(node, view).isPresent())
-                .count();
-        // One of two nodes may be fenced: the caller has already checked which has the votes.
-        int most = Math.max(1, (living.size() - 1) / 2);
-        return lost > most
-                ? Optional.of(lost + " of " + living.size() + " nodes are out of contact at once, more than the " + most
-                        + " that are fenced together")
-                : Optional.empty();
     }
 
     private static boolean isMember(NodeView node) {

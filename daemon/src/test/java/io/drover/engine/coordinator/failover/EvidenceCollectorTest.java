@@ -58,7 +58,7 @@ class EvidenceCollectorTest {
                 1,
                 ClusterModel.START.minusSeconds(60),
                 second(second),
-                ClusterSettings.DEFAULTS,
+                ClusterSettings.UNSTORED,
                 nodes,
                 new TreeMap<>(),
                 new TreeMap<>(),
@@ -83,7 +83,7 @@ class EvidenceCollectorTest {
     void theAnswersOfAMajorityBecomeAProofOnceTheirPromisesHaveEnded() {
         assertThat(takeover(fencing(10)).promiseEnds()).isEmpty();
         answers(10, 10.5);
-        LeaseTerms lease = LeaseTerms.DEFAULTS;
+        LeaseTerms lease = LeaseTerms.UNSTORED;
         Drift drift = new Drift(lease.driftPpm());
         Instant end = second(10.5).plus(drift.longest(PROMISED));
         assertThat(takeover(fencing(11)).promiseEnds()).containsEntry(ONE, end).containsEntry(TWO, end);

@@ -97,7 +97,7 @@ class FailoverTest extends FailoverFixture {
         // Nobody but the device can prove it for the first minute.
         LeaseTerms slowToDie = UsualTerms.killing(Duration.ofMinutes(1));
         ClusterModel cluster = ClusterModel.of(3)
-                .settings(ClusterSettings.DEFAULTS.withLease(slowToDie))
+                .settings(ClusterSettings.UNSTORED.withLease(slowToDie))
                 .device("hv3")
                 .running("vm1", "hv3", 4)
                 .ticks(3);
@@ -151,7 +151,7 @@ class FailoverTest extends FailoverFixture {
         ClusterModel cluster = ClusterModel.of(3).running("vm1", "hv3", 4).ticks(1);
         cluster.host("hv3").powerOff();
         prove(cluster, "hv3");
-        Proposal proposal = Coordinator.decide(cluster.view()).stream()
+        Proposal proposal = Coordinator.decide(cluster.view(), ClusterSettings.DEFAULTS).stream()
                 .filter(each -> each.puts().get(0) instanceof Proposal.Put.Vm)
                 .findFirst()
                 .orElseThrow();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Coordinator;
 import io.drover.engine.coordinator.round.Proposal;
+import io.drover.model.ClusterSettings;
 import io.drover.model.FencingState;
 import io.drover.model.MigrationResult;
 import io.drover.model.NodeId;
@@ -36,7 +37,7 @@ class MoveFailoverTest {
 
     /** The nodes that must be on record as they are now. */
     private List<NodeId> standsOn() {
-        return Coordinator.decide(cluster.view()).stream()
+        return Coordinator.decide(cluster.view(), ClusterSettings.DEFAULTS).stream()
                 .filter(proposal -> proposal.puts().stream().anyMatch(Proposal.Put.Vm.class::isInstance))
                 .flatMap(proposal -> proposal.puts().stream())
                 .filter(Proposal.Put.Unchanged.class::isInstance)

@@ -17,7 +17,7 @@ class ShorterLeasesTest {
     private static final LeaseTerms LONG = UsualTerms.lasting(Duration.ofSeconds(20));
 
     private final ClusterModel cluster =
-            ClusterModel.of(3).settings(ClusterSettings.DEFAULTS.withLease(LONG).withLease(LeaseTerms.DEFAULTS));
+            ClusterModel.of(3).settings(ClusterSettings.UNSTORED.withLease(LONG).withLease(LeaseTerms.UNSTORED));
 
     private Duration longest() {
         return cluster.view().settings().longestLease().duration();
@@ -29,7 +29,7 @@ class ShorterLeasesTest {
         assertThat(longest()).isEqualTo(LONG.duration());
 
         cluster.ticks(4);
-        assertThat(longest()).isEqualTo(LeaseTerms.DEFAULTS.duration());
+        assertThat(longest()).isEqualTo(LeaseTerms.UNSTORED.duration());
     }
 
     /** Two of three: nobody can prove that they are gone. */
@@ -52,22 +52,22 @@ class ShorterLeasesTest {
 
         cluster.ticks(25);
 
-        assertThat(longest()).isEqualTo(LeaseTerms.DEFAULTS.duration());
+        assertThat(longest()).isEqualTo(LeaseTerms.UNSTORED.duration());
     }
 
     @Test
     void killTimeThatWasLongerIsWaitedForUntilThen() {
         LeaseTerms slow = UsualTerms.killing(Duration.ofSeconds(9));
-        ClusterSettings next = ClusterSettings.DEFAULTS.withLease(slow).withLease(LeaseTerms.DEFAULTS);
+        ClusterSettings next = ClusterSettings.UNSTORED.withLease(slow).withLease(LeaseTerms.UNSTORED);
 
         assertThat(next.longestLease().killTime()).isEqualTo(slow.killTime());
-        assertThat(next.leaseKnown().longestLease()).isEqualTo(LeaseTerms.DEFAULTS);
+        assertThat(next.leaseKnown().longestLease()).isEqualTo(LeaseTerms.UNSTORED);
     }
 
     @Test
     void theShorterOnesComeToCountInADisarmedClusterToo() {
         cluster.settings(cluster.settings().withFailover(FailoverPolicy.DEFAULTS.disarmed(Optional.empty(), "")));
         cluster.ticks(25);
-        assertThat(longest()).isEqualTo(LeaseTerms.DEFAULTS.duration());
+        assertThat(longest()).isEqualTo(LeaseTerms.UNSTORED.duration());
     }
 }

@@ -178,7 +178,7 @@ final class TakeoverRace {
                 epoch,
                 since,
                 now(),
-                ClusterSettings.DEFAULTS.withLease(coordinators).leaseKnown(),
+                ClusterSettings.UNSTORED.withLease(coordinators).leaseKnown(),
                 views,
                 new TreeMap<>(),
                 new TreeMap<>(),
@@ -187,7 +187,7 @@ final class TakeoverRace {
     }
 
     private void round() {
-        for (Proposal proposal : Coordinator.decide(view())) {
+        for (Proposal proposal : Coordinator.decide(view(), ClusterSettings.DEFAULTS)) {
             proposal.puts().forEach(this::store);
         }
         FencingDuties.of(view()).forEach(this::fulfil);

@@ -22,7 +22,7 @@ class TakeoverRaceTest {
     private static final LeaseTerms TERMS = terms(20_000, Duration.ofSeconds(1));
 
     private static LeaseTerms terms(int driftPpm, Duration killTime) {
-        LeaseTerms plain = LeaseTerms.DEFAULTS;
+        LeaseTerms plain = LeaseTerms.UNSTORED;
         return new LeaseTerms(
                 plain.duration(),
                 plain.renewEvery(),

@@ -69,7 +69,7 @@ class VotersKnownTest {
                 1,
                 ClusterModel.START.minusSeconds(60),
                 ClusterModel.START,
-                ClusterSettings.DEFAULTS,
+                ClusterSettings.UNSTORED,
                 nodes,
                 new TreeMap<>(),
                 new TreeMap<>(),

@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.model.FencingState;
 import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
@@ -163,28 +164,34 @@ class VotersTest {
     }
 
     @Test
-    void twoChangesAreOneLeaseApartByEachCoordinatorsOwnCount() {
+    void aRemovalWaitsOneLeaseByEachCoordinatorsOwnCountAndAnAdditionOnlyForReports() {
         ClusterModel cluster = ClusterModel.of(3).ticks(1);
         cluster.host("hv4", 16);
         cluster.host("hv5", 16).ticks(1);
         cluster.ask(Requests.addVoter("hv4"));
         cluster.ask(Requests.addVoter("hv5"));
         cluster.until(() -> cluster.voters().version() == 4 && cluster.voters().known(), TIMEOUT);
-        cluster.ticks(3);
+        assertThat(cluster.ticks(3).voters().version()).isEqualTo(5);
+        cluster.until(() -> cluster.voters().known(), TIMEOUT);
+
+        cluster.ask(Requests.removeVoter("hv5", false));
         cluster.newCoordinator().ticks(4);
-        assertThat(cluster.voters().version()).isEqualTo(4);
-        cluster.until(() -> isSettled(cluster, "hv1", "hv2", "hv3", "hv4", "hv5"), TIMEOUT);
+
+        assertThat(cluster.voters().version()).isEqualTo(5);
+        cluster.until(() -> isSettled(cluster, "hv1", "hv2", "hv3", "hv4"), TIMEOUT);
     }
 
     @Test
-    void noChangeBeginsWhileANodeIsBeingFenced() {
+    void noChangeBeginsWhileANodeIsSuspectedOrBeingFenced() {
         ClusterModel cluster = ClusterModel.of(3).ticks(6);
         cluster.host("hv4", 16).ticks(1);
         cluster.host("hv3").powerOff();
         cluster.ticks(2);
-        assertThat(cluster.node("hv3").fencing()).isEqualTo(FencingState.FENCING);
+        assertThat(Suspicion.all(cluster.view())).hasSize(1);
+
         cluster.ask(Requests.addVoter("hv4"));
-        while (cluster.node("hv3").fencing() == FencingState.FENCING) {
+
+        while (cluster.node("hv3").fencing() != FencingState.FENCED) {
             assertThat(cluster.voters().version()).isEqualTo(3);
             cluster.tick();
         }

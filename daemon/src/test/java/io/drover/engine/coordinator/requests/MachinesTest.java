@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** How the machine of a QEMU guest gets on record, and stays true. */
 class MachinesTest {
-    private static final ClusterSettings CURRENT = ClusterSettings.DEFAULTS.withFeatureLevel(FeatureLevel.MACHINES);
+    private static final ClusterSettings CURRENT = ClusterSettings.UNSTORED.withFeatureLevel(FeatureLevel.MACHINES);
     private static final DiskSpec DISK = new DiskSpec("/vms/db.img", "raw");
     private static final String ADDRESS = "52:54:00:00:00:01";
 
@@ -144,7 +144,7 @@ class MachinesTest {
 
         assertThat(followed(vm("a").build(), switched, CURRENT)).contains(after);
         assertThat(followed(after, stale, CURRENT)).isEmpty();
-        assertThat(followed(vm("a").build(), switched, ClusterSettings.DEFAULTS))
+        assertThat(followed(vm("a").build(), switched, ClusterSettings.UNSTORED))
                 .as("before the upgrade")
                 .isEmpty();
     }

@@ -28,7 +28,7 @@ class ReferencesTest {
 
     private static ClusterModel atLevel(int level) {
         return ClusterModel.of(3)
-                .settings(ClusterSettings.DEFAULTS.withFeatureLevel(level))
+                .settings(ClusterSettings.UNSTORED.withFeatureLevel(level))
                 .running("vm1", "hv2", 4)
                 .ticks(2);
     }

@@ -67,12 +67,12 @@ class ResizingTest {
         assertThat(Duties.identify(
                         pending,
                         new GuestStatus(vm.id(), GuestState.RUNNING, memory / 2, false, ""),
-                        ClusterSettings.DEFAULTS))
+                        ClusterSettings.UNSTORED))
                 .isEmpty();
         assertThat(Duties.identify(
                         pending,
                         new GuestStatus(vm.id(), GuestState.RUNNING, memory, false, ""),
-                        ClusterSettings.DEFAULTS))
+                        ClusterSettings.UNSTORED))
                 .contains(new Duty.Store(pending.withSpec(vm.spec()), "has its definition recorded"));
     }
 

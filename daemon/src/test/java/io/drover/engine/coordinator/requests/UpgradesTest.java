@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class UpgradesTest {
     private static final Request COMMIT = new Request.CommitUpgrade(new Request.Context("ann", "", false, ""));
 
-    private final ClusterModel cluster = ClusterModel.of(4).settings(ClusterSettings.DEFAULTS);
+    private final ClusterModel cluster = ClusterModel.of(4).settings(ClusterSettings.UNSTORED);
 
     private int level() {
         return cluster.view().settings().featureLevel();

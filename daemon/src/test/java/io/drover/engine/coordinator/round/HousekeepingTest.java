@@ -78,7 +78,7 @@ class HousekeepingTest {
     @Test
     void finishedOperationsAreForgottenWhenTheyAreOld() {
         ClusterModel cluster = ClusterModel.of(2);
-        Duration kept = ClusterSettings.DEFAULTS.operationsKept();
+        Duration kept = ClusterSettings.UNSTORED.operationsKept();
         cluster.put(finished("0-1", cluster.now().minus(kept).minusSeconds(5)));
         cluster.put(finished("0-2", cluster.now().minus(kept).plusSeconds(5)));
         cluster.tick();
@@ -129,7 +129,7 @@ class HousekeepingTest {
         ClusterModel cluster = ClusterModel.of(2)
                 .running("vm1", "hv1", 4)
                 .moves((vm, source, target, attempt) -> MoveScript.End.HANGS)
-                .settings(ClusterSettingsBuilder.builder(ClusterSettings.DEFAULTS)
+                .settings(ClusterSettingsBuilder.builder(ClusterSettings.UNSTORED)
                         .operationsKept(Duration.ofSeconds(10))
                         .downtimeLimit(Duration.ofMillis(100))
                         .build());

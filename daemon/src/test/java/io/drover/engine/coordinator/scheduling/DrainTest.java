@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /** How a drain goes on, and what it waits for. */
 class DrainTest {
     private static ClusterSettings slots(int perNode, int perCluster) {
-        return ClusterSettingsBuilder.builder(ClusterSettings.DEFAULTS)
+        return ClusterSettingsBuilder.builder(ClusterSettings.UNSTORED)
                 .migrationsPerNode(perNode)
                 .migrationsPerCluster(perCluster)
                 .build();

@@ -59,7 +59,7 @@ class FailedMovesTest {
     @Test
     void triesAreSpacedByABackOffThatDoubles() {
         ClusterModel cluster = cluster(2, (vm, source, target, attempt) -> MoveScript.End.BUSY)
-                .settings(ClusterSettingsBuilder.builder(ClusterSettings.DEFAULTS)
+                .settings(ClusterSettingsBuilder.builder(ClusterSettings.UNSTORED)
                         .attemptsPerStep(4)
                         .retryDelay(Duration.ofSeconds(4))
                         .build());
@@ -167,7 +167,7 @@ class FailedMovesTest {
         assertThat(ended.message()).isEqualTo("2 of 3 moved; left: vm1 (the stream broke off)");
         OperationStep left = cluster.step(ended.id(), "vm1");
         assertThat(left.state()).isEqualTo(StepState.FAILED);
-        assertThat(left.attempts()).isEqualTo(ClusterSettings.DEFAULTS.attemptsPerStep());
+        assertThat(left.attempts()).isEqualTo(ClusterSettings.UNSTORED.attemptsPerStep());
         assertThat(left.remedy()).isEqualTo("look at the target");
         assertThat(cluster.nodeOf("vm1")).isEqualTo("hv1");
         assertThat(cluster.host("hv1").guest("vm1")).contains(GuestState.RUNNING);
@@ -181,7 +181,7 @@ class FailedMovesTest {
 
         Operation ended = cluster.end(cluster.begin(Requests.drainWithin("hv1", Duration.ofSeconds(60))));
 
-        assertThat(ended.steps().get(0).attempts()).isGreaterThan(ClusterSettings.DEFAULTS.attemptsPerStep());
+        assertThat(ended.steps().get(0).attempts()).isGreaterThan(ClusterSettings.UNSTORED.attemptsPerStep());
         assertThat(ended.message()).isEqualTo("0 of 1 moved; left: vm1 (the deadline passed; hv2 is busy)");
     }
 

@@ -117,7 +117,7 @@ class PowerTest {
     void stopWaitsAsLongAsAGuestMayTakeToShutDown() {
         ClusterModel cluster = ClusterModel.of(2).running("vm1", "hv1", 4).deaf("vm1");
         OperationId stop = cluster.begin(Requests.stop("vm1"));
-        cluster.ticks((int) ClusterSettings.DEFAULTS.shutdownTimeout().toSeconds());
+        cluster.ticks((int) ClusterSettings.UNSTORED.shutdownTimeout().toSeconds());
         assertThat(cluster.operation(stop).state()).isEqualTo(OperationState.RUNNING);
 
         Operation ended = cluster.end(stop);

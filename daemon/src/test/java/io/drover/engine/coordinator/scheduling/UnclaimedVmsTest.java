@@ -29,7 +29,7 @@ class UnclaimedVmsTest {
     }
 
     private boolean isGivenAway() {
-        return Coordinator.decide(cluster.view()).stream()
+        return Coordinator.decide(cluster.view(), ClusterSettings.DEFAULTS).stream()
                 .flatMap(proposal -> proposal.puts().stream())
                 .anyMatch(Proposal.Put.Vm.class::isInstance);
     }

@@ -43,7 +43,7 @@ class ExplanationTest extends AffinityRulesFixture {
 
     private static ClusterModel failedOver(int level) {
         ClusterModel cluster = ClusterModel.of(3)
-                .settings(ClusterSettings.DEFAULTS.withFeatureLevel(level))
+                .settings(ClusterSettings.UNSTORED.withFeatureLevel(level))
                 .running(Specs.limits(Specs.of("vm1", 4), 0, 0), "hv1");
         cluster.end(cluster.begin(Requests.migrateTo("vm1", "hv2")));
         cluster.host("hv2").powerOff();

@@ -13,6 +13,7 @@ import io.drover.model.Fault;
 import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
 import io.drover.model.VmRecord;
+import io.drover.model.VoterPath;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -55,11 +56,11 @@ class FaultKindsTest extends AffinityRulesFixture {
     }
 
     @Test
-    void fencingWaitsWhenManyNodesVanish() {
-        cluster.host("hv4", 64).ticks(10);
-        cluster.host("hv3").powerOff();
-        cluster.host("hv4").powerOff();
-        cluster.ticks(30);
+    void fencingWaitsAfterTheCoordinatorWasCutOff() {
+        cluster.host("hv2").cut(true);
+        cluster.host("hv3").cut(true);
+        cluster.ticks(10).host("hv2").cut(false);
+        cluster.ticks(2);
 
         assertThat(faults()).contains("fencing_on_hold/");
     }
@@ -115,5 +116,39 @@ class FaultKindsTest extends AffinityRulesFixture {
         assertThat(Fault.of("a\r\nb\u001b" + "c".repeat(900)).text())
                 .startsWith("a  b c")
                 .hasSize(500);
+    }
+
+    @Test
+    void aBrokenWayIsAProblemWhileBothEndsAreHeard() {
+        cluster.host("hv1").reachesNot(new VoterPath(new NodeId("hv2"), "10.0.1.2:7443"));
+        cluster.ticks(1);
+        assertThat(faults()).containsExactly("path_broken/hv1 to hv2 at 10.0.1.2:7443");
+
+        cluster.host("hv2").powerOff();
+        cluster.ticks(10);
+
+        assertThat(faults()).noneMatch(fault -> fault.startsWith("path_broken"));
+    }
+
+    @Test
+    void aColdStartNeedsOneDomainControllerOutsideTheCluster() {
+        cluster.running("DC01", "hv1", 2).running("corp-dc02", "hv2", 2).running("dc030", "hv2", 2);
+        cluster.host("hv1").logsInAt("dc01.corp.example", "dc02.corp.example", "dc03.corp.example");
+        cluster.ticks(2);
+        assertThat(faults()).isEmpty();
+
+        cluster.host("hv1").logsInAt("dc01.corp.example", "dc02.corp.example");
+        cluster.ticks(1);
+
+        assertThat(faults()).containsExactly("no_cold_start/");
+    }
+
+    @Test
+    void aShortLeaseIsAdvisedAgainstButNoProblem() {
+        assertThat(StatusResponses.of(cluster.view(), key -> Optional.empty()).getAdviceList())
+                .singleElement()
+                .asString()
+                .contains("more than 1s250ms", "lease.blip=10s");
+        assertThat(faults()).isEmpty();
     }
 }

@@ -38,7 +38,7 @@ class NodeStatesTest {
                 3,
                 NOW.minus(ledFor),
                 NOW,
-                ClusterSettings.DEFAULTS,
+                ClusterSettings.UNSTORED,
                 nodes,
                 new TreeMap<>(),
                 new TreeMap<>(),

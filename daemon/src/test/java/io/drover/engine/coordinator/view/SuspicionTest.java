@@ -30,13 +30,15 @@ class SuspicionTest {
     void aNodeThatNeitherReportsNorRenewsIsFencedWithTheFigures() {
         ClusterModel cluster = ClusterModel.of(3).ticks(3);
         cluster.host("hv3").powerOff();
+        cluster.ticks(2);
+        assertThat(state(cluster, "hv3")).isEqualTo(NodeState.ISOLATED);
+        assertThat(fencing(cluster, "hv3")).as("before it pauses its VMs").isEqualTo(FencingState.CLEAR);
         cluster.ticks(1);
-        assertThat(fencing(cluster, "hv3")).isEqualTo(FencingState.CLEAR);
-        cluster.ticks(1);
+
         assertThat(fencing(cluster, "hv3")).isEqualTo(FencingState.FENCING);
         assertThat(cluster.told())
-                .contains("hv3 is suspected and being fenced: no report for 2.0 s and no renewal seen by hv1, hv2"
-                        + " for 2.0 s");
+                .contains("hv3 is suspected and being fenced: no report for 3.0 s and no renewal seen by hv1, hv2"
+                        + " for 3.0 s");
         assertThat(state(cluster, "hv3")).isEqualTo(NodeState.ISOLATED);
     }
 
@@ -64,19 +66,14 @@ class SuspicionTest {
     }
 
     @Test
-    void aStormIsNotBelievedAndOneLossAtATimeIs() {
+    void aMajorityOfVotersFencesHoweverManyNodesVanish() {
         ClusterModel cluster = ClusterModel.of(9).ticks(3);
-        for (String host : List.of("hv5", "hv6", "hv7", "hv8", "hv9")) {
-            cluster.host(host).cut(true);
-        }
-        cluster.ticks(30);
-        assertThat(cluster.nodes().values()).allMatch(node -> node.fencing() == FencingState.CLEAR);
-        assertThat(Suspicion.hindrance(cluster.view()).orElseThrow())
-                .contains("5 of 9 nodes are out of contact at once, more than the 4");
+        List<String> lost = List.of("hv5", "hv6", "hv7", "hv8", "hv9");
 
-        cluster.host("hv5").cut(false);
-        cluster.ticks(4);
-        assertThat(fencing(cluster, "hv6")).isNotEqualTo(FencingState.CLEAR);
+        lost.forEach(host -> cluster.host(host).cut(true));
+        cluster.ticks(7);
+
+        assertThat(lost).allMatch(host -> fencing(cluster, host) == FencingState.FENCED);
     }
 
     @Test
@@ -106,7 +103,7 @@ class SuspicionTest {
 
     @Test
     void aNodeThatIsOffByTheWordOfItsDeviceIsSuspectedSooner() {
-        ClusterSettings plain = ClusterSettings.DEFAULTS;
+        ClusterSettings plain = ClusterSettings.UNSTORED;
         ClusterModel cluster = ClusterModel.of(3).device("hv3");
         cluster.settings(plain.withFailover(FailoverPolicyBuilder.builder(plain.failover())
                 .suspectAfter(Duration.ofSeconds(30))

@@ -158,7 +158,7 @@ class VmIndexTest {
                     1,
                     Instant.EPOCH,
                     now,
-                    ClusterSettings.DEFAULTS,
+                    ClusterSettings.UNSTORED,
                     nodes,
                     index,
                     new TreeMap<>(),

@@ -84,7 +84,7 @@ class WhereaboutsTest {
                 1,
                 Instant.EPOCH,
                 now,
-                ClusterSettings.DEFAULTS,
+                ClusterSettings.UNSTORED,
                 new TreeMap<>(Map.of(HOST, node)),
                 vms,
                 new TreeMap<>(),

@@ -1,0 +1,42 @@
+package io.drover.sim.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.model.LeaseTerms;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A new cluster whose hosts share two networks. */
+@Tag("laboratory")
+class SecondNetworkLabTest {
+    private static final List<String> VMS = List.of("vm1", "vm2");
+
+    private Lab lab;
+
+    @AfterEach
+    void end() {
+        Lab.end(lab);
+    }
+
+    @Test
+    void guestsRunOnWhileTheFirstNetworkIsDownForLongerThanALease() {
+        lab = Lab.startWithTwoNetworks(256, 256, 256);
+        lab.addGuest("vm1", "node1", 48, 16);
+        lab.addGuest("vm2", "node2", 48, 16);
+        Guests.assertCounting(lab, VMS);
+        assertThat(lab.status().getAdviceList())
+                .as("a new cluster rides out blips")
+                .isEmpty();
+
+        lab.setCut(true);
+        Waits.pass(LeaseTerms.DEFAULTS.duration().plusSeconds(3));
+
+        Guests.assertCounting(lab, VMS);
+        lab.setCut(false);
+        lab.awaitAllUp();
+        assertThat(lab.status().getNodesList()).allMatch(node -> node.getIncarnation() == 1);
+        assertThat(lab.drover("events").all()).doesNotContain("is paused");
+    }
+}

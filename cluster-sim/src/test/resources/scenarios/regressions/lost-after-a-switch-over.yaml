@@ -1,0 +1,13 @@
+# The guest runs on a target whose agent hangs, and ends with that host's lease. It must start as a later generation.
+name: lost-after-a-switch-over
+nodes: {count: 3}
+atomicSwitchOver: true
+vms:
+  - {name: vm1, memory: 1GiB, owner: node3}
+timeline:
+  - {at: 10s, process: {node: node2, action: freeze}}
+  - {at: 30s, migrate: {vm: vm1, to: node1}}
+  - {at: 30.4s, process: {node: node1, action: freeze}}
+  - {at: 65s, process: {node: node1, action: thaw}}
+repairAt: 90s
+until: 180s

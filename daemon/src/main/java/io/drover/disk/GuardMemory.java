@@ -1,0 +1,128 @@
+package io.drover.disk;
+
+import io.drover.platform.files.SharedFiles;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The folder of what agent and guard share: the deadlines and the list of clustered guests. Neither outlasts a reboot,
+ * and the guard needs both just when a disk has failed. So they lie in a file system in memory where the host has one,
+ * and {@code deadlines} in the guard's own folder then only names that place.
+ *
+ * @param hasMoved whether they have just left the guard's own folder, so that a running guard watches an outdated page
+ */
+public record GuardMemory(Path folder, boolean hasMoved) {
+    private static final Logger LOG = LoggerFactory.getLogger(GuardMemory.class);
+    private static final Path IN_MEMORY = Path.of("/dev/shm");
+    private static final String DEADLINES = "deadlines";
+    private static final String MOVED_TO = "the guard's page is in ";
+
+    /** A guard that has polled within this time is alive. */
+    private static final Duration BEATING = Duration.ofSeconds(5);
+
+    /** Returns the file of the {@link GuardPage}. */
+    public Path deadlines() {
+        return folder.resolve(DEADLINES);
+    }
+
+    /** Returns the place that the agent has chosen, for its guard. */
+    public static GuardMemory find(Path guardFolder) throws IOException {
+        Path file = guardFolder.resolve(DEADLINES);
+        String text = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+        return new GuardMemory(
+                text.startsWith(MOVED_TO)
+                        ? Path.of(text.substring(MOVED_TO.length()).strip())
+                        : guardFolder,
+                false);
+    }
+
+    /** Chooses the place, for the agent, and moves there what version 0.2 or earlier has left in the guard's folder. */
+    public static GuardMemory prepare(Path guardFolder) throws IOException {
+        return prepare(guardFolder, IN_MEMORY);
+    }
+
+    static GuardMemory prepare(Path guardFolder, Path inMemory) throws IOException {
+        Files.createDirectories(guardFolder);
+        Path before = find(guardFolder).folder();
+        // The name follows from the path, so that a guard goes on with the next agent after the data folder was
+        // emptied.
+        Path next = inMemory.resolve("drover-"
+                + UUID.nameUUIDFromBytes(
+                        guardFolder.toAbsolutePath().normalize().toString().getBytes(StandardCharsets.UTF_8)));
+        Path pointer = guardFolder.resolve(DEADLINES);
+        boolean isOnDisk = before.equals(guardFolder) && Files.exists(pointer);
+        // After a crash, the deadlines of a running guard pass too soon to replace it.
+        boolean isBusy = isOnDisk
+                && GuardLock.isHeld(guardFolder)
+                && !DeadlineFile.map(pointer).isStopped();
+        if (isBusy || !Files.isDirectory(inMemory) || !claim(next, guardFolder)) {
+            if (!before.equals(guardFolder)) {
+                Files.delete(pointer);
+            }
+            return new GuardMemory(guardFolder, false);
+        }
+        GuardMemory memory = new GuardMemory(next, isOnDisk && GuardLock.isHeld(guardFolder));
+        if (!before.equals(next)) {
+            if (isOnDisk || !memory.isWatched()) {
+                memory.takeFrom(guardFolder);
+            }
+            SharedFiles.keep(pointer, (MOVED_TO + next + "\n").getBytes(StandardCharsets.ISO_8859_1));
+        }
+        return memory;
+    }
+
+    /** Creates the folder. Anybody may create one of that name first, and would then decide when guests are turned off. */
+    private static boolean claim(Path folder, Path guardFolder) {
+        try {
+            Set<PosixFilePermission> own = PosixFilePermissions.fromString("rwx------");
+            if (!Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
+                Files.createDirectory(folder, PosixFilePermissions.asFileAttribute(own));
+            }
+            PosixFileAttributes found =
+                    Files.readAttributes(folder, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+            if (!found.isDirectory()
+                    || !found.permissions().equals(own)
+                    || !Files.isWritable(folder)
+                    || !isTrusted(found.owner(), guardFolder)) {
+                throw new IOException(folder + " belongs to somebody else");
+            }
+            return true;
+        } catch (IOException | UnsupportedOperationException e) {
+            LOG.warn("the guard depends on the disk of the data folder: {}", e.toString());
+            return false;
+        }
+    }
+
+    private static boolean isTrusted(UserPrincipal owner, Path guardFolder) throws IOException {
+        return owner.equals(Files.getOwner(guardFolder)) || owner.getName().equals(System.getProperty("user.name"));
+    }
+
+    private boolean isWatched() throws IOException {
+        long beat = Files.exists(deadlines()) ? DeadlineFile.map(deadlines()).beat() : 0;
+        return beat != 0 && System.nanoTime() - beat < BEATING.toNanos();
+    }
+
+    /** Replaces the contents, which an earlier cluster in the same data folder may have left. */
+    private void takeFrom(Path guardFolder) throws IOException {
+        for (String name : List.of(DEADLINES, "clustered", "clustered.next")) {
+            Files.deleteIfExists(folder.resolve(name));
+            if (Files.exists(guardFolder.resolve(name))) {
+                Files.copy(guardFolder.resolve(name), folder.resolve(name));
+                Files.delete(guardFolder.resolve(name));
+            }
+        }
+    }
+}
