@@ -1,6 +1,5 @@
 package io.drover.tls;
 
-import io.drover.model.TimeOrder;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
@@ -14,6 +13,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Date;
 import java.util.List;
 import javax.naming.ldap.Rdn;
@@ -72,7 +72,8 @@ public record CertificateAuthority(CertifiedKey root) {
     public CertifiedKey issue(CertificateSubject subject, Collection<String> hosts, Instant now, Duration lifetime) {
         X509Certificate issuer = root.certificate();
         // A host whose clock is ahead must not issue a certificate that the others take for one of the future.
-        Instant from = TimeOrder.earlier(now, issuer.getNotBefore().toInstant().plus(BACKDATING));
+        Instant from =
+                Collections.min(List.of(now, issuer.getNotBefore().toInstant().plus(BACKDATING)));
         try {
             KeyPair pair = newKeyPair();
             KeyPurposeId[] purposes = hosts.isEmpty()

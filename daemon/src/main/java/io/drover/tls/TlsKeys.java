@@ -1,6 +1,5 @@
 package io.drover.tls;
 
-import io.drover.model.TimeOrder;
 import io.grpc.ChannelCredentials;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.util.AdvancedTlsX509KeyManager;
@@ -17,6 +16,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.Date;
 import java.util.List;
 import java.util.Objects;
@@ -241,9 +241,9 @@ public final class TlsKeys {
     }
 
     private Instant nearestValid(X509Certificate certificate) {
-        return TimeOrder.later(
-                certificate.getNotBefore().toInstant(),
-                TimeOrder.earlier(clock.instant(), certificate.getNotAfter().toInstant()));
+        Instant unexpired = Collections.min(
+                List.of(clock.instant(), certificate.getNotAfter().toInstant()));
+        return Collections.max(List.of(certificate.getNotBefore().toInstant(), unexpired));
     }
 
     /** Returns the credentials of gRPC channels to agents. They follow later reloads. */

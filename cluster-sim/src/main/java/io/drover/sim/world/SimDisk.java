@@ -6,7 +6,6 @@ import io.drover.node.port.Disk;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.kernel.Kernel;
 import io.drover.sim.kernel.Program;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,7 +100,7 @@ public final class SimDisk implements Disk {
     @Override
     public CompletionStage<Void> keep(VoterRecord record) {
         if (state == State.FAILED) {
-            return CompletableFuture.failedStage(new IOException("Input/output error"));
+            return CompletableFuture.failedStage(new IllegalStateException("the data folder has failed"));
         }
         Program writer = machine.agent();
         CompletableFuture<Void> done = new CompletableFuture<>();
