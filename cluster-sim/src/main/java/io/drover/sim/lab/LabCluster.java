@@ -174,8 +174,9 @@ public final class LabCluster implements AutoCloseable {
     public GetStatusResponse awaitStatus(String what, Predicate<GetStatusResponse> wanted) {
         GetStatusResponse[] last = {GetStatusResponse.getDefaultInstance()};
         boolean isSo = Waits.within(LIMIT, () -> {
-            last[0] = tryStatus().orElse(last[0]);
-            return wanted.test(last[0]);
+            Optional<GetStatusResponse> status = tryStatus();
+            last[0] = status.orElse(last[0]);
+            return status.filter(wanted).isPresent();
         });
         if (!isSo) {
             throw new IllegalStateException("not within " + LIMIT.toSeconds() + " s: " + what + "\n"
