@@ -118,8 +118,11 @@ public final class GuardProcess {
                     new Reasons(reason -> {}));
             Runtime.getRuntime().addShutdownHook(new Thread(this::end, "drover-stop"));
             guard.start(LOOK_EVERY);
-            CodeInMemory.ofGuard(restraint);
-            LOG.info("guards the guests of {}", config.node());
+            // Loading takes seconds on a busy host, and a stop that waited for it would leave the watchdog armed.
+            threads.execute(() -> {
+                CodeInMemory.ofGuard(restraint);
+                LOG.info("guards the guests of {}", config.node());
+            });
             while (!isTold && guard.isNeeded()) {
                 page.setZeroAt(DeadlineFile.zeroAt(InstantSource.system(), System.nanoTime()));
                 LockSupport.parkNanos(ASK_EVERY.toNanos());

@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.ClusterSettings;
 import io.drover.model.FailoverPolicy;
+import io.drover.model.LeaseTerms;
 import io.drover.model.NodeReport;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
@@ -35,10 +36,11 @@ public final class SafeMode {
         String why = "safe mode: the records are older than what " + report.node()
                 + " remembers, so they were lost or restored from an old backup. VMs without a record run on: put back what is"
                 + " missing (drover restore, or drover vm add), then arm the cluster";
-        // Settings that were lost begin anew from the defaults, which a restore then replaces.
-        boolean areLost = view.vms().isEmpty() && settings.equals(ClusterSettings.UNSTORED);
+        // A restore replaces only values that are the default, so a lease whose length was lost begins from that.
+        boolean isLengthLost = view.vms().isEmpty() && settings.lease().equals(LeaseTerms.UNSTORED);
         round.put(
-                (areLost ? ClusterSettings.DEFAULTS : settings).withFailover(policy.disarmed(Optional.empty(), why)),
+                (isLengthLost ? settings.withLease(LeaseTerms.DEFAULTS) : settings)
+                        .withFailover(policy.disarmed(Optional.empty(), why)),
                 Reason.of(Severity.ERROR, Topic.OPERATION, Reason.CLUSTER, "is disarmed: " + why));
         return true;
     }
