@@ -145,6 +145,22 @@ groups:
           summary: 'The clock of node {{ $labels.subject }} is off'
           description: 'Set it, and start the agent there again.'
 
+      - alert: DroverPathBroken
+        expr: max by (job, subject) (drover_problem{kind="path_broken"})
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The way from {{ $labels.subject }} is broken'
+          description: 'Leases are renewed over the other networks. Repair this one before they fail too.'
+
+      - alert: DroverNoColdStart
+        expr: max by (job, subject) (drover_problem{kind="no_cold_start"})
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'No VM would start after a power failure'
+          description: '"drover status" says why.'
+
       - alert: DroverNodeTooOld
         expr: max by (job, subject) (drover_problem{kind="node_too_old"})
         for: 5m
