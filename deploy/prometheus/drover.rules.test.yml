@@ -75,6 +75,8 @@ tests:
       - {series: 'drover_problem{job="drover", instance="a", kind="clock_skew", subject="hv1"}', values: 1x5 stale}
       - {series: 'drover_problem{job="drover", instance="a", kind="path_broken", subject="hv1 to hv2 at 10.0.1.2"}', values: 1x5 stale}
       - {series: 'drover_problem{job="drover", instance="a", kind="no_cold_start"}', values: 1x5 stale}
+      - {series: 'drover_problem{job="drover", instance="a", kind="vm_unprotected", subject="vm1"}', values: 1x5 stale}
+      - {series: 'drover_problem{job="drover", instance="a", kind="windows_cluster", subject="hv1"}', values: 1x5 stale}
       - {series: 'drover_problem{job="drover", instance="a", kind="node_too_old", subject="hv1"}', values: 1x5 stale}
       - {series: 'drover_problem{job="drover", instance="a", kind="unreadable_record", subject="vms/vm1"}', values: 1x5 stale}
       - {series: 'drover_problem{job="drover", instance="a", kind="other", subject="something new"}', values: 1x5 stale}
@@ -94,6 +96,8 @@ tests:
           - {labels: '{alertname="DroverClockSkew"}', value: 1}
           - {labels: '{alertname="DroverPathBroken"}', value: 1}
           - {labels: '{alertname="DroverNoColdStart"}', value: 1}
+          - {labels: '{alertname="DroverVmUnprotected"}', value: 1}
+          - {labels: '{alertname="DroverWindowsCluster"}', value: 1}
           - {labels: '{alertname="DroverNodeTooOld"}', value: 1}
           - {labels: '{alertname="DroverUnreadableRecord"}', value: 1}
           - {labels: '{alertname="DroverOtherProblem"}', value: 1}

@@ -161,6 +161,22 @@ groups:
           summary: 'No VM would start after a power failure'
           description: '"drover status" says why.'
 
+      - alert: DroverVmUnprotected
+        expr: max by (job, subject) (drover_problem{kind="vm_unprotected"})
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'VM {{ $labels.subject }} could not fail over'
+          description: '"drover vm show" says what binds it to its host.'
+
+      - alert: DroverWindowsCluster
+        expr: max by (job, subject) (drover_problem{kind="windows_cluster"})
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The Windows cluster of node {{ $labels.subject }} needs attention'
+          description: '"drover status" shows its nodes, roles and volumes.'
+
       - alert: DroverNodeTooOld
         expr: max by (job, subject) (drover_problem{kind="node_too_old"})
         for: 5m

@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
+import io.drover.proto.v1.DiscoveredVm;
 import io.drover.proto.v1.ExplainVmResponse;
 import io.drover.proto.v1.GetCapacityResponse;
 import io.drover.proto.v1.GetConfigResponse;
@@ -50,6 +51,14 @@ public interface ClusterAccess {
 
     /** Returns how many hosts may fail, and the worst failures. */
     CompletionStage<GetCapacityResponse> capacity();
+
+    /** Returns the nodes that may have VMs: the one that is named, or all if the name is empty. */
+    CompletionStage<List<NodeId>> hosts(String name);
+
+    /** See {@link Discoveries#judged}. */
+    CompletionStage<List<DiscoveredVm>> judge(List<DiscoveredVm> found);
+
+    CompletionStage<Integer> featureLevel();
 
     /** Returns all retained operations, newest first. */
     CompletionStage<List<OperationRecord>> operations();

@@ -6,8 +6,6 @@ import io.drover.api.ClusterAccess.Submitted;
 import io.drover.model.Problem;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
-import io.drover.proto.v1.AddVmRequest;
-import io.drover.proto.v1.AddVmResponse;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.GetOperationResponse;
 import io.drover.proto.v1.GetQuorumResponse;
@@ -54,7 +52,11 @@ public final class ClusterServiceServer implements BindableService {
     public ClusterServiceServer(ClusterAccess cluster, EventFeed events) {
         this.cluster = cluster;
         coordinate(ClusterServiceGrpc.getMigrateVmMethod(), new VmMoves(cluster)::migrate);
-        coordinate(ClusterServiceGrpc.getAddVmMethod(), this::addVm);
+        VmDiscovery discovery = new VmDiscovery(cluster);
+        coordinate(
+                ClusterServiceGrpc.getDiscoverVmsMethod(),
+                request -> discovery.discover(request.getNode()).thenApply(VmDiscovery.Found::response));
+        coordinate(ClusterServiceGrpc.getAddVmMethod(), new VmAdoption(cluster, discovery)::add);
         coordinate(ClusterServiceGrpc.getSetVmMethod(), this::setVm);
         RequestCodec.methods().stream()
                 .filter(method -> !unary.containsKey(method))
@@ -175,16 +177,6 @@ public final class ClusterServiceServer implements BindableService {
                 Optional.empty(),
                 Observers.of(stream::latest, stream::fail, stream::end),
                 here);
-    }
-
-    private CompletionStage<AddVmResponse> addVm(AddVmRequest request) {
-        return cluster.submit(RequestCodec.read(ClusterServiceGrpc.getAddVmMethod(), request))
-                .thenCompose(done -> cluster.vm(request.getSpec().getName()))
-                .thenApply(vm -> {
-                    AddVmResponse.Builder response = AddVmResponse.newBuilder();
-                    vm.ifPresent(response::setVm);
-                    return response.build();
-                });
     }
 
     private CompletionStage<SetVmResponse> setVm(SetVmRequest request) {

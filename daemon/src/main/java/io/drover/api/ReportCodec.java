@@ -2,11 +2,13 @@ package io.drover.api;
 
 import io.drover.coordination.codec.Enums;
 import io.drover.coordination.codec.PolicyCodec;
+import io.drover.coordination.codec.TraitsCodec;
 import io.drover.coordination.codec.VmCodec;
 import io.drover.engine.coordinator.CancelOrder;
 import io.drover.engine.coordinator.NodeOrders;
 import io.drover.model.FeatureLevel;
 import io.drover.model.GuestReport;
+import io.drover.model.HostAbilities;
 import io.drover.model.LeaseState;
 import io.drover.model.MoveProgress;
 import io.drover.model.NodeId;
@@ -22,6 +24,8 @@ import io.drover.proto.v1.Cancellation;
 import io.drover.proto.v1.ReportRequest;
 import io.drover.proto.v1.ReportResponse;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Converts agent reports to and from messages. */
@@ -29,7 +33,10 @@ public final class ReportCodec {
     private ReportCodec() {}
 
     static ReportResponse.Builder toProto(NodeOrders orders) {
-        return ReportResponse.newBuilder()
+        ReportResponse.Builder message = ReportResponse.newBuilder();
+        orders.windows().map(WindowsCodec::toProto).ifPresent(message::setWindowsOrder);
+        return message.addAllSampleDisks(orders.sampleDisks())
+                .addAllOrphans(orders.orphans().stream().map(VmId::value).toList())
                 .addAllCancellations(orders.cancellations().stream()
                         .map(ReportCodec::toProto)
                         .toList())
@@ -41,7 +48,10 @@ public final class ReportCodec {
                 response.getCancellationsList().stream()
                         .map(ReportCodec::fromProto)
                         .toList(),
-                new TreeSet<>(response.getListingsList().stream().map(VmId::new).toList()));
+                new TreeSet<>(response.getListingsList().stream().map(VmId::new).toList()),
+                response.getSampleDisksList(),
+                response.getOrphansList().stream().map(VmId::new).toList(),
+                WindowsCodec.fromProto(response.getWindowsOrder()));
     }
 
     private static Cancellation toProto(CancelOrder order) {
@@ -87,6 +97,11 @@ public final class ReportCodec {
         if (!report.clockAhead().isZero()) {
             message.setClockAhead(Times.toProto(report.clockAhead()));
         }
+        if (!report.abilities().equals(HostAbilities.UNKNOWN)) {
+            message.setAbilities(TraitsCodec.toProto(report.abilities()));
+        }
+        report.windows().map(WindowsCodec::toProto).ifPresent(message::setWindows);
+        report.strays().forEach((vm, generation) -> message.putStrays(vm.value(), generation));
         report.mayStart().forEach(vm -> message.addMayStart(vm.value()));
         report.terms().map(PolicyCodec::toProto).ifPresent(message::setLeaseTerms);
         report.brokenPaths()
@@ -123,7 +138,8 @@ public final class ReportCodec {
                 .setMemory(guest.memory())
                 .setMessage(guest.message())
                 .setListed(guest.isListed())
-                .setExpected(guest.isExpected());
+                .setExpected(guest.isExpected())
+                .setWaitsFor(guest.waitsFor());
         guest.move().ifPresent(move -> message.setMove(VmCodec.toProto(move)));
         return message.build();
     }
@@ -143,6 +159,8 @@ public final class ReportCodec {
      * @throws IllegalArgumentException if a name or a state is invalid
      */
     public static NodeReport fromProto(ReportRequest message) {
+        SortedMap<VmId, Long> strays = new TreeMap<>();
+        message.getStraysMap().forEach((vm, generation) -> strays.put(new VmId(vm), generation));
         return new NodeReport(
                 new NodeId(message.getNode()),
                 message.getIncarnation(),
@@ -178,7 +196,10 @@ public final class ReportCodec {
                 message.getBrokenPathsList().stream()
                         .map(path -> new VoterPath(new NodeId(path.getVoter()), path.getAddress()))
                         .toList(),
-                message.getLoginServersList());
+                message.getLoginServersList(),
+                TraitsCodec.fromProto(message.getAbilities()),
+                strays,
+                message.hasWindows() ? Optional.of(WindowsCodec.fromProto(message.getWindows())) : Optional.empty());
     }
 
     private static GuestReport fromProto(io.drover.proto.v1.GuestReport message) {
@@ -191,7 +212,8 @@ public final class ReportCodec {
                 message.getMessage(),
                 move,
                 !message.hasListed() || message.getListed(),
-                !message.hasExpected() || message.getExpected());
+                !message.hasExpected() || message.getExpected(),
+                message.getWaitsFor());
     }
 
     private static ProbeStatus fromProto(io.drover.proto.v1.ProbeStatus message) {

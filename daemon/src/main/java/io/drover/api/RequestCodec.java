@@ -143,7 +143,8 @@ public final class RequestCodec {
                 NodeId.typed(message.getNode()),
                 optionalNode(message.getTarget()),
                 deadline,
-                message.getForce());
+                message.getForce(),
+                message.getLeaveOthers());
     }
 
     private static Request resume(ResumeNodeRequest message) {

@@ -13,8 +13,10 @@ import io.drover.engine.coordinator.status.VmStates;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.OtherVms;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.Suspicion;
+import io.drover.model.Care;
 import io.drover.model.DrainStatus;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.FencingState;
@@ -32,10 +34,13 @@ import io.drover.model.Operation;
 import io.drover.model.OperationState;
 import io.drover.model.Phase;
 import io.drover.model.StorageMove;
+import io.drover.model.Tie;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
 import io.drover.model.VmState;
 import io.drover.model.text.DurationText;
+import io.drover.model.text.Words;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.CandidateNode;
 import io.drover.proto.v1.ClusterHealth;
@@ -97,6 +102,7 @@ public final class StatusResponses {
             answer.addVms(status);
             vmProblem(vm, status).ifPresent(problems::add);
         });
+        WindowsResponses.addTo(answer, view, problems);
         operations(view).forEach(operation -> answer.addOperations(OperationCodec.toProto(operation)));
         answer.addAllProblems(problems);
         leaseAdvice(view.settings().lease()).ifPresent(answer::addAdvice);
@@ -252,6 +258,7 @@ public final class StatusResponses {
         view.vms().on(node.id()).stream()
                 .filter(vm -> vm.phase().node().equals(Optional.of(node.id())))
                 .forEach(vm -> status.addVms(vm.id().value()));
+        OtherVms.outside(view, node.id()).forEach(vm -> status.addOtherVms(vm.value()));
         long moving = view.vms().on(node.id()).stream()
                 .filter(vm -> vm.phase() instanceof Phase.Migrating)
                 .count();
@@ -379,6 +386,13 @@ public final class StatusResponses {
             return Optional.of("VM " + vm.id() + " is " + state.name().toLowerCase(java.util.Locale.ROOT) + ": "
                     + status.getMessage());
         }
+        VmSpec spec = vm.spec();
+        if (spec.care() == Care.PROTECTED
+                && !spec.isProtected()
+                && vm.desired() == io.drover.model.DesiredState.RUNNING) {
+            return Optional.of("VM " + vm.id() + " is not protected: " + status.getObstacle()
+                    + "; to accept that: drover vm set " + vm.id().argument() + " care=" + Words.of(spec.degree()));
+        }
         return Optional.empty();
     }
 
@@ -400,6 +414,8 @@ public final class StatusResponses {
                 .setMemory(vm.spec().memory())
                 .setCpus(vm.spec().cpus())
                 .setPriority(Enums.PRIORITY.toProto(vm.spec().priority()))
+                .setCare(Enums.CARE.toProto(vm.spec().degree()))
+                .setObstacle(vm.spec().traits().pin().map(Tie::text).orElse(""))
                 .setRestarts(vm.failures().size())
                 .setSpec(VmCodec.toProto(vm.spec()))
                 .setDrainedFrom(vm.drainedFrom().map(NodeId::value).orElse(""));

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -24,6 +25,7 @@ final class HypervReader {
             "migrationHost",
             "folders",
             "switches",
+            "fileServers",
             "liveMigration");
 
     private static final int HTTPS_PORT = WinRmAddress.HTTPS_PORT;
@@ -49,6 +51,7 @@ final class HypervReader {
                 section.optional("migrationHost", ValueKind.TEXT),
                 section.list("folders", ValueKind.TEXT),
                 switches(),
+                fileServers(authentication),
                 section.section("liveMigration").map(LiveMigrationReader::read));
     }
 
@@ -86,6 +89,22 @@ final class HypervReader {
         return keytab.isEmpty()
                 ? new HypervisorConfig.Hyperv.Login.OwnTickets()
                 : new HypervisorConfig.Hyperv.Login.Keytab(section.required("user", ValueKind.TEXT), keytab.get());
+    }
+
+    private Map<String, URI> fileServers(String authentication) {
+        Map<String, URI> servers = new LinkedHashMap<>();
+        section.section("fileServers").ifPresent(names -> {
+            for (String name : names.keys()) {
+                try {
+                    servers.put(
+                            name.toLowerCase(Locale.ROOT),
+                            WinRmAddress.parse(names.required(name, ValueKind.TEXT), authentication.equals("basic")));
+                } catch (IllegalArgumentException e) {
+                    names.reject(name, String.valueOf(e.getMessage()), WinRmAddress.EXPECTED);
+                }
+            }
+        });
+        return servers;
     }
 
     private Map<String, String> switches() {

@@ -38,6 +38,8 @@ public sealed interface HypervisorConfig {
      * @param migrationHost the name that other hosts use for this one; empty for its own full name
      * @param folders where to search for VMs that are not registered here, as the host sees the paths
      * @param switches maps the virtual switch names that a VM used elsewhere to local names
+     * @param fileServers the WinRM endpoints of the file servers on which a dead host's files may be closed, by their
+     *     names in paths, in lower case
      * @param liveMigration the host's desired migration settings; empty if unspecified
      */
     record Hyperv(
@@ -47,16 +49,19 @@ public sealed interface HypervisorConfig {
             Optional<String> migrationHost,
             List<String> folders,
             Map<String, String> switches,
+            Map<String, URI> fileServers,
             Optional<WantedSettings> liveMigration)
             implements HypervisorConfig {
         public Hyperv {
             folders = List.copyOf(folders);
             switches = Map.copyOf(switches);
+            fileServers = Map.copyOf(fileServers);
         }
 
         /** Returns a configuration that reaches another host in the same way. */
         public Hyperv at(URI other) {
-            return new Hyperv(other, login, trustedCertificates, Optional.empty(), folders, switches, liveMigration);
+            return new Hyperv(
+                    other, login, trustedCertificates, Optional.empty(), folders, switches, fileServers, liveMigration);
         }
 
         /** The credentials used to call the host. */

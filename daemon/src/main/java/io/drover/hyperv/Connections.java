@@ -71,9 +71,26 @@ final class Connections {
                 .toList());
     }
 
-    /** Returns the name of each connection's switch, or its last known name if the switch is gone. */
-    private Set<String> switchesOf(List<CimInstance> connections) {
+    /** Returns the names of the switches of every VM that has any, by its GUID. */
+    Map<String, Set<String>> byVm() {
         Map<String, CimReference> known = switchesHere();
+        Map<String, Set<String>> names = new HashMap<>();
+        AllSettings.byVm(calls, CONNECTION, "EnabledState,HostResource,LastKnownSwitchName", "")
+                .forEach((guid, rows) -> {
+                    Set<String> own = switchesOf(
+                            rows.stream().filter(Connections::isConnected).toList(), known);
+                    own.remove("");
+                    names.put(guid, own);
+                });
+        return names;
+    }
+
+    private Set<String> switchesOf(List<CimInstance> connections) {
+        return switchesOf(connections, switchesHere());
+    }
+
+    /** Returns the name of each connection's switch, or its last known name if the switch is gone. */
+    private static Set<String> switchesOf(List<CimInstance> connections, Map<String, CimReference> known) {
         Set<String> names = new TreeSet<>();
         for (CimInstance each : connections) {
             names.add(known.entrySet().stream()

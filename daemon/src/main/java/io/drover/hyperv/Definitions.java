@@ -52,6 +52,16 @@ final class Definitions {
         known.remove(guid);
     }
 
+    /** Forgets the paths that a survey has found to be different. It may be the older of the two. */
+    synchronized void doubt(Map<String, String> surveyed) {
+        surveyed.forEach((guid, path) -> known.computeIfPresent(guid, (unused, old) -> old.equals(path) ? old : null));
+    }
+
+    /** Reads the path of one VM now; empty if the host does not give it. */
+    Optional<String> now(String guid) {
+        return calls.get("the settings of a VM", HostCalls.settingsOf(guid)).flatMap(Definitions::file);
+    }
+
     private Map<String, String> read() {
         Map<String, String> read = new HashMap<>();
         for (CimInstance row : calls.list("the definitions of VMs", SETTINGS)) {

@@ -1,7 +1,9 @@
 package io.drover.hyperv;
 
 import io.drover.hyperv.wsman.CimInvocation;
+import io.drover.hyperv.wsman.CimNamespace;
 import io.drover.hyperv.wsman.CimResult;
+import io.drover.hyperv.wsman.InstanceText;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import java.time.Duration;
@@ -30,6 +32,29 @@ final class DiskReach {
         this.calls = calls;
     }
 
+    /**
+     * Returns the parent of a differencing disk, or an empty string for another disk.
+     *
+     * @throws HypervisorException if the host cannot read the disk now
+     */
+    String parentOf(String path) {
+        String what = "cannot look at the disk " + path;
+        CimResult result = settingsOf(what, path);
+        return result.text("SettingData")
+                .map(text -> InstanceText.parse(text).instance(CimNamespace.VIRTUALIZATION))
+                .orElseThrow(() -> ErrorCodes.exception(what, result))
+                .text("ParentPath")
+                .orElse("");
+    }
+
+    private CimResult settingsOf(String what, String path) {
+        return calls.call(
+                what,
+                CimInvocation.of(HostCalls.images(), "GetVirtualHardDiskSettingData")
+                        .text("Path", path)
+                        .build());
+    }
+
     /** Returns whether a virtual disk is reachable; true for other file types and when unknown. */
     boolean reaches(String path) {
         String ending = path.substring(path.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
@@ -38,11 +63,7 @@ final class DiskReach {
         }
         String what = "cannot look at the disk " + path;
         try {
-            CimResult result = calls.call(
-                    what,
-                    CimInvocation.of(HostCalls.images(), "GetVirtualHardDiskSettingData")
-                            .text("Path", path)
-                            .build());
+            CimResult result = settingsOf(what, path);
             if (result.returnValue() == FILE_NOT_FOUND) {
                 return false;
             }

@@ -43,6 +43,7 @@ final class ErrorCodes {
             entry(0x800705AAL, HypervProblem.NO_RESOURCES),
             entry(0x800705B4L, HypervProblem.TIMEOUT),
             entry(0xC03A0014L, HypervProblem.ATTACHMENT),
+            entry(0xC000A002L, HypervProblem.KEY_MISSING),
             entry(0xC0370027L, HypervProblem.SAVED_STATE),
             entry(0x80048054L, HypervProblem.STORAGE),
             entry(0x80070002L, HypervProblem.STORAGE),

@@ -69,6 +69,11 @@ final class HostCalls {
         return system("Msvm_ComputerSystem", name);
     }
 
+    /** Returns a reference to the settings of a real or planned VM. */
+    static CimReference settingsOf(String guid) {
+        return CimReference.of(type("Msvm_VirtualSystemSettingData"), "InstanceID", "Microsoft:" + guid);
+    }
+
     static CimReference planned(String guid) {
         return system("Msvm_PlannedComputerSystem", guid);
     }
@@ -83,6 +88,22 @@ final class HostCalls {
         } catch (CimException e) {
             throw ErrorCodes.exception("cannot read " + what, e);
         }
+    }
+
+    /** Like {@link #list}, for a class or namespace that some hosts lack. Those have no such objects. */
+    List<CimInstance> listIfKnown(String what, CimQuery query) {
+        try {
+            return listOrThrow(query);
+        } catch (CimException e) {
+            if (isUnknownClass(e)) {
+                return List.of();
+            }
+            throw ErrorCodes.exception("cannot read " + what, e);
+        }
+    }
+
+    static boolean isUnknownClass(CimException failure) {
+        return failure.kind() == CimException.Kind.INVALID_NAMESPACE || failure.kind() == CimException.Kind.NOT_FOUND;
     }
 
     /** Like {@link #list}, for callers that interpret failures themselves. */

@@ -6,6 +6,7 @@ import io.drover.hyperv.wsman.CimSession;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostFinding;
 import io.drover.hypervisor.HostLoad;
+import io.drover.hypervisor.HostManagement;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
@@ -20,6 +21,7 @@ import io.drover.model.VmSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -50,13 +52,14 @@ public final class HypervHypervisor implements Hypervisor {
     private final DiskReach diskReach;
     private final HypervMigration migration;
     private final Map<VmId, String> guids = new ConcurrentHashMap<>();
-    private final Set<String> learned = ConcurrentHashMap.newKeySet();
+    private final HypervManagement management;
     private final Definitions definitions;
     private final ExpectedRegistrations expected = new ExpectedRegistrations(System::nanoTime);
     /** Identifiers of VMs that have run here since this process started and that it has not stopped. */
     private final Set<String> ran = ConcurrentHashMap.newKeySet();
 
     private final Set<VmId> forgotten = ConcurrentHashMap.newKeySet();
+    private volatile boolean readsDefinitions = true;
     private volatile double busyProcessors;
     private volatile List<SystemFacts> last = List.of();
 
@@ -66,12 +69,23 @@ public final class HypervHypervisor implements Hypervisor {
      * @throws HypervisorException if the configuration's files cannot be read
      */
     public static HypervHypervisor of(HypervisorConfig.Hyperv config) {
+        Map<String, Supplier<CimSession>> servers = new HashMap<>();
+        config.fileServers()
+                .forEach((name, address) -> servers.put(name, () -> HypervConnection.open(config.at(address))));
         return new HypervHypervisor(
                 HypervConnection.open(config),
                 config.folders(),
                 config.switches(),
                 config.migrationHost(),
-                config.liveMigration());
+                config.liveMigration(),
+                new FileServers(servers));
+    }
+
+    /** Creates an adapter whose polls leave out the definitions of VMs, because a guard has no time to read them. */
+    public static HypervHypervisor ofGuard(HypervisorConfig.Hyperv config) {
+        HypervHypervisor host = of(config);
+        host.readsDefinitions = false;
+        return host;
     }
 
     /**
@@ -89,6 +103,16 @@ public final class HypervHypervisor implements Hypervisor {
             Map<String, String> switches,
             Optional<String> migrationHost,
             Optional<WantedSettings> wanted) {
+        this(session, folders, switches, migrationHost, wanted, new FileServers(Map.of()));
+    }
+
+    private HypervHypervisor(
+            CimSession session,
+            List<String> folders,
+            Map<String, String> switches,
+            Optional<String> migrationHost,
+            Optional<WantedSettings> wanted,
+            FileServers fileServers) {
         this.calls = new HostCalls(session);
         this.inventory = new Inventory(calls);
         this.power = new VmPower(calls, inventory);
@@ -102,6 +126,7 @@ public final class HypervHypervisor implements Hypervisor {
         this.migration =
                 new HypervMigration(this, calls, registration, connections, definitions, capacity, migrationHost);
         this.execution = new VmExecution(power, migration);
+        this.management = new HypervManagement(calls, inventory, connections, definitions, fileServers, () -> last);
     }
 
     @Override
@@ -115,7 +140,8 @@ public final class HypervHypervisor implements Hypervisor {
 
     @Override
     public HostLoad load() {
-        return capacity.load(busyProcessors);
+        HostLoad load = capacity.load(busyProcessors);
+        return new HostLoad(load.memoryFree(), load.cpuLoad(), management.switches());
     }
 
     @Override
@@ -124,7 +150,7 @@ public final class HypervHypervisor implements Hypervisor {
         last = List.copyOf(systems);
         double busy = 0;
         List<GuestStatus> guests = new ArrayList<>();
-        Map<String, String> known = definitions.of(settled(systems));
+        Map<String, String> known = readsDefinitions ? definitions.of(settled(systems)) : Map.of();
         for (SystemFacts each : systems) {
             busy += each.load() / PERCENT * each.cpus();
             each.clusterName().filter(vm -> isTold(vm, each)).ifPresent(vm -> {
@@ -152,7 +178,7 @@ public final class HypervHypervisor implements Hypervisor {
     @Override
     public List<HostFinding> inspect(HostAspect aspect, Set<VmId> clustered) {
         Predicate<SystemFacts> isClustered = system -> system.clusterName()
-                .filter(vm -> clustered.contains(vm) && !isNamesake(vm, system))
+                .filter(vm -> clustered.contains(vm) && !isNamesake(vm, system) && !system.isReplica())
                 .isPresent();
         return switch (aspect) {
             case SETTINGS -> inspection.settings(isClustered);
@@ -177,12 +203,13 @@ public final class HypervHypervisor implements Hypervisor {
         return !forgotten.contains(vm);
     }
 
-    /** Returns the clustered VMs that run here and are not being moved. */
+    /** Returns the VMs whose files are not being moved. */
     private List<SystemFacts> settled(List<SystemFacts> systems) {
         return systems.stream()
-                .filter(each -> learned.contains(each.name()) && each.hasMemory())
                 .filter(each -> !each.isMigrating() && !HypervMigration.isMovingFiles(each))
-                .filter(each -> !migration.isUnderWay(new VmId(each.name())))
+                .filter(each -> each.clusterName()
+                        .filter(vm -> !migration.isUnderWay(vm))
+                        .isPresent())
                 .toList();
     }
 
@@ -195,12 +222,20 @@ public final class HypervHypervisor implements Hypervisor {
                 system.trouble(),
                 system.guid(),
                 known.getOrDefault(system.guid(), ""),
-                isShutDown(system));
+                isShutDown(system),
+                Optional.empty(),
+                migration.isUnderWay(vm) ? "" : system.busyWith(),
+                system.isReplica());
     }
 
-    /** Hyper-V restarts a VM whose worker fails, so a VM that is off was turned off deliberately. */
+    /**
+     * Hyper-V restarts a VM whose worker fails, so a VM that is off was turned off deliberately. That does not hold for
+     * one that was ill: Hyper-V turns a VM off by itself when its storage stays away.
+     */
     private boolean isShutDown(SystemFacts system) {
-        if (system.state() == GuestState.RUNNING) {
+        if (!system.illness().isEmpty()) {
+            ran.remove(system.guid());
+        } else if (system.state() == GuestState.RUNNING) {
             ran.add(system.guid());
         }
         return system.state() == GuestState.OFF && ran.contains(system.guid());
@@ -234,7 +269,7 @@ public final class HypervHypervisor implements Hypervisor {
 
     @Override
     public void learn(VmSpec vm) {
-        learned.add(vm.id().value());
+
         if (vm.hypervisorId().isEmpty()) {
             guids.remove(vm.id());
         } else {
@@ -268,9 +303,17 @@ public final class HypervHypervisor implements Hypervisor {
     public void start(VmSpec vm) {
         Optional<SystemFacts> now = find(vm);
         GuestState state = now.map(SystemFacts::state).orElse(GuestState.OFF);
+        now.ifPresent(found -> refuseCopy("start", vm, found));
         if (state == GuestState.RUNNING) {
-            power.neverByItself(vm.id(), now.orElseThrow());
+            keepFromStartingByItself(vm, now.orElseThrow());
             return;
+        }
+        if (now.filter(SystemFacts::isStorageLost).isPresent()
+                && !vm.disks().stream().allMatch(this::reaches)) {
+            throw new HypervisorException(
+                    Kind.STORAGE_AWAY,
+                    "cannot start VM '" + vm.id() + "': " + HypervProblem.STORAGE.cause(),
+                    HypervProblem.STORAGE.remedy());
         }
         if (state == GuestState.SAVED && expected.isExpected(vm.id())) {
             // The VM arrived between the poll and the start. It has not failed and is restored after the next poll.
@@ -288,7 +331,10 @@ public final class HypervHypervisor implements Hypervisor {
                     () -> registration.register(vm));
         }
         SystemFacts here = find(vm).orElseThrow(() -> noSuchGuest("start", vm.id()));
-        power.neverByItself(vm.id(), here);
+        keepFromStartingByItself(vm, here);
+        if (now.isPresent() && !here.isStorageLost()) {
+            new MacAddresses(calls).keep(vm.id(), here.guid());
+        }
         if (vm.isResizePending()) {
             new VmSizes(calls).apply(vm, here.guid());
             inventory.forgetMemory(here.guid());
@@ -296,6 +342,29 @@ public final class HypervHypervisor implements Hypervisor {
         power.change(vm.id(), here.guid(), VmPower.START, GuestState.RUNNING);
         forgotten.remove(vm.id());
         expected.arrived(vm.id());
+    }
+
+    /** A VM that no other host would start may keep its automatic start. */
+    private void keepFromStartingByItself(VmSpec vm, SystemFacts here) {
+        if (vm.isProtected()) {
+            power.neverByItself(vm.id(), here);
+        }
+    }
+
+    /** Throws if a registration with the VM's identifier is a replica, or has files of its own. */
+    void refuseCopy(String act, VmSpec vm, SystemFacts here) {
+        Optional<String> other = vm.definition().isEmpty() || here.hasMemory()
+                ? Optional.empty()
+                : definitions.now(here.guid()).filter(path -> !path.equalsIgnoreCase(vm.definition()));
+        if (here.isReplica() || other.isPresent()) {
+            throw refused(
+                    act,
+                    vm.id(),
+                    "this host has "
+                            + other.map(path -> "another copy of it, at " + path)
+                                    .orElse("a replica of it"),
+                    "run it on another host");
+        }
     }
 
     /** Announces a registration from another host; see {@link LiveMigration#expect}. */
@@ -367,6 +436,11 @@ public final class HypervHypervisor implements Hypervisor {
     void know(VmSpec vm) {
         learn(vm);
         forgotten.remove(vm.id());
+    }
+
+    @Override
+    public Optional<HostManagement> management() {
+        return Optional.of(management);
     }
 
     @Override

@@ -75,6 +75,11 @@ public enum HypervProblem {
             Kind.STORAGE_LOCKED,
             "files of the virtual machine are open elsewhere",
             "find the host that has it running; a lock is never forced"),
+    /** 0xC000A002: the key protector of a TPM cannot be unwrapped. */
+    KEY_MISSING(
+            Kind.REFUSED,
+            "the host lacks the key of the virtual machine's TPM",
+            "copy both certificates of its guardian to this host, with their private keys; never make a new key protector"),
     /** Event 10698: an older host. */
     INCOMPATIBLE_VERSION(
             Kind.REFUSED,
@@ -89,7 +94,7 @@ public enum HypervProblem {
     ALREADY_THERE(
             Kind.REFUSED,
             "the host has a registration of this virtual machine already",
-            "look at it with: Get-VM -Id; never remove it while the VM runs elsewhere, because that deletes files"),
+            "look at it with: Get-VM -Id; it may be a replica or a restored copy, and removing it can delete files of the VM itself"),
     /** ReturnValue 32775, 5: not allowed in the current state. */
     INVALID_STATE(
             Kind.REFUSED,

@@ -32,18 +32,18 @@ import java.util.stream.Collectors;
 final class Inventory {
     private static final Pattern GUID = Pattern.compile("[0-9A-Fa-f]{8}(?:-[0-9A-Fa-f]{4}){3}-[0-9A-Fa-f]{12}");
 
-    /** Name, ElementName, processors, state, load, memory, heartbeat, health, operational status, memory available. */
-    private static final List<Integer> ASKED = List.of(0, 1, 4, 100, 101, 103, 104, 109, 110, 112);
+    /** Name, ElementName, processors, state, load, memory, heartbeat, health, operational status, memory available, replication mode. */
+    private static final List<Integer> ASKED = List.of(0, 1, 4, 100, 101, 103, 104, 109, 110, 112, 114);
 
     private static final CimQuery SUMMARIES = CimQuery.of(
                     CimNamespace.VIRTUALIZATION,
                     "SELECT Name,ElementName,NumberOfProcessors,EnabledState,OtherEnabledState,ProcessorLoad,MemoryUsage,"
-                            + "MemoryAvailable,Heartbeat,HealthState,OperationalStatus FROM Msvm_SummaryInformation")
+                            + "MemoryAvailable,Heartbeat,HealthState,OperationalStatus,ReplicationMode FROM Msvm_SummaryInformation")
             .withBatch(200); // About 450 bytes each, so even long names stay below the smallest limit, 150 KB.
 
     private static final CimQuery COMPUTERS = CimQuery.of(
                     CimNamespace.VIRTUALIZATION,
-                    "SELECT Name,ElementName,EnabledState,OtherEnabledState,HealthState,OperationalStatus"
+                    "SELECT Name,ElementName,EnabledState,OtherEnabledState,HealthState,OperationalStatus,ReplicationMode"
                             + " FROM Msvm_ComputerSystem")
             .withBatch(200);
 
@@ -61,6 +61,9 @@ final class Inventory {
 
     private static final String WHAT = "cannot list the VMs of the host";
     private static final int MEBI = 20;
+
+    /** ReplicationMode is 0 or 1 for a VM itself. The higher ones are a replica, a test replica and an extended one. */
+    private static final int LEAST_REPLICA = 2;
 
     private final HostCalls calls;
     private final Map<String, Long> memoryByGuid = new ConcurrentHashMap<>();
@@ -299,7 +302,8 @@ final class Inventory {
                 row.uint16("HealthState").orElse(0),
                 row.uint16("Heartbeat").orElse(0),
                 row.uint16("ProcessorLoad").orElse(0),
-                row.uint16("NumberOfProcessors").orElse(1)));
+                row.uint16("NumberOfProcessors").orElse(1),
+                row.uint16("ReplicationMode").orElse(0) >= LEAST_REPLICA));
     }
 
     /** The host does not say whether a VM that it is saving or turning off was paused, so that is remembered here. */

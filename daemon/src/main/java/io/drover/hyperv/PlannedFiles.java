@@ -3,10 +3,10 @@ package io.drover.hyperv;
 import io.drover.hyperv.wsman.CimInstance;
 import io.drover.hyperv.wsman.CimInvocation;
 import io.drover.hypervisor.HypervisorException;
+import io.drover.model.Shares;
 import io.drover.model.VmSpec;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,11 +19,6 @@ final class PlannedFiles {
 
     PlannedFiles(HostCalls calls) {
         this.calls = calls;
-    }
-
-    /** Returns whether other hosts reach the same file: on an SMB share or a cluster shared volume. */
-    static boolean isShared(String path) {
-        return path.startsWith("\\\\") || path.toLowerCase(Locale.ROOT).startsWith(":\\clusterstorage\\", 1);
     }
 
     /** Imports the checkpoints in a folder. A failure is left to validation, because the VM may have none. */
@@ -45,7 +40,7 @@ final class PlannedFiles {
     boolean ejectLocalImages(VmSpec vm) {
         List<CimInstance> images = calls.settings("Msvm_StorageAllocationSettingData", vm.hypervisorId()).stream()
                 .filter(each -> each.text("ResourceSubType").orElse("").endsWith("Virtual CD/DVD Disk"))
-                .filter(each -> !isShared(MoveSettings.file(each)))
+                .filter(each -> !Shares.isShared(MoveSettings.file(each)))
                 .toList();
         for (CimInstance image : images) {
             calls.run(

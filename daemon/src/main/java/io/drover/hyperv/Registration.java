@@ -4,10 +4,10 @@ import io.drover.hyperv.ErrorCodes.HostError;
 import io.drover.hyperv.wsman.CimInstance;
 import io.drover.hyperv.wsman.CimInvocation;
 import io.drover.hyperv.wsman.CimQuery;
-import io.drover.hyperv.wsman.CimReference;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.model.DiskSpec;
+import io.drover.model.Shares;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import java.time.Duration;
@@ -103,7 +103,7 @@ final class Registration {
         String folder = parent(parent(place));
         String checkpoints = systemSettings(vm.hypervisorId())
                 .flatMap(settings -> settings.text("SnapshotDataRoot"))
-                .filter(PlannedFiles::isShared)
+                .filter(Shares::isShared)
                 .orElse(folder);
         if (!checkpoints.equalsIgnoreCase(folder)) {
             files.importCheckpoints(vm, checkpoints);
@@ -189,7 +189,10 @@ final class Registration {
                         STEP);
                 return place;
             } catch (HypervisorException e) {
-                if (e.kind() != Kind.STORAGE_UNREACHABLE) {
+                if (e.remedy().equals(HypervProblem.UNKNOWN.remedy())) {
+                    // What Hyper-V makes of a persistent handle that a dead host has left is not known.
+                    throw new HypervisorException(Kind.IMPORT_FAILED, String.valueOf(e.getMessage()), e.remedy(), e);
+                } else if (e.kind() != Kind.STORAGE_UNREACHABLE) {
                     throw e;
                 }
                 last = e;
@@ -201,6 +204,7 @@ final class Registration {
     /** Repairs the network connections, and ejects DVD images if files are missing. A VM should not stay down for those. */
     private void validate(VmSpec vm) {
         connections.mend(vm.id(), vm.hypervisorId());
+        new MacAddresses(calls).keep(vm.id(), vm.hypervisorId());
         try {
             if (check(vm).stream().noneMatch(each -> each.messageId().equals(MISSING_FILE))
                     || !files.ejectLocalImages(vm)) {
@@ -228,9 +232,7 @@ final class Registration {
 
     /** Returns the VM's own current settings, or empty if it is not here. */
     Optional<CimInstance> systemSettings(String guid) {
-        return calls.get(
-                "the settings of a VM",
-                CimReference.of(HostCalls.type("Msvm_VirtualSystemSettingData"), "InstanceID", "Microsoft:" + guid));
+        return calls.get("the settings of a VM", HostCalls.settingsOf(guid));
     }
 
     /** Returns a VM's virtual hard disks, excluding those that only its snapshots have. */

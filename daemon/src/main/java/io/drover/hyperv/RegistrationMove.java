@@ -63,6 +63,7 @@ final class RegistrationMove {
         if (here.isEmpty()) {
             return;
         }
+        source.host().refuseCopy("hand over", vm, here.get());
         Reception there = tell();
         if (hasIt(there) || here.get().isStorageLost()) {
             LOG.debug("vm {}: the registration here is stale, and stays", vm.id());

@@ -11,12 +11,22 @@ import io.drover.hyperv.wsman.CimReference;
 import io.drover.hyperv.wsman.CimSession;
 import io.drover.hyperv.wsman.WsmanExchange;
 import io.drover.hypervisor.HypervisorException;
+import io.drover.model.HostedVm;
+import io.drover.model.Survey;
+import io.drover.model.WindowsCluster;
+import io.drover.model.WindowsRole;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Sends a host every query this adapter uses, in exactly the same form, so that a recording shows whether real hosts
@@ -116,6 +126,9 @@ public final class SmokeTest implements AutoCloseable {
         ask("C", "a VM by its identifier", this::oneVm);
         ask("C", "an identifier that no VM has", this::noVm);
         ask("C", "a class that does not exist", this::noClass);
+        ask("C", "the definitions of all VMs", this::survey);
+        ask("C", "the guardians of TPMs", this::guardians);
+        ask("C", "a Windows failover cluster", this::windowsCluster);
         ask("G", "GetSystemCompatibilityVectors", this::vectors);
         if (changesSettings) {
             ask("E", "migration limit, changed and put back", this::limit);
@@ -157,6 +170,55 @@ public final class SmokeTest implements AutoCloseable {
         }
         CimInstance read = session.get(HostCalls.vm(vm.get().requiredText("Name")), HostCalls.CALL);
         return "VM '" + read.text("ElementName").orElse("") + "'";
+    }
+
+    private Survey surveyed() {
+        return new Surveyor(calls, new Inventory(calls), new Connections(calls, Map.of()), new FailoverCluster(calls))
+                .survey(true);
+    }
+
+    /** The answer is for a person to compare with Hyper-V Manager. */
+    private String survey() {
+        List<HostedVm> vms = surveyed().vms();
+        Map<String, Long> counts = vms.stream()
+                .flatMap(vm ->
+                        Stream.concat(vm.devices().stream(), vm.isReplica() ? Stream.of("replica") : Stream.empty()))
+                .collect(Collectors.groupingBy(device -> device, TreeMap::new, Collectors.counting()));
+        return vms.size() + " VMs, "
+                + vms.stream().filter(vm -> !vm.traits().isKnown()).count() + " unreadable, "
+                + vms.stream().filter(vm -> !vm.guestName().isEmpty()).count() + " with a guest's name; " + counts;
+    }
+
+    /** Certificates that were copied here may be missing from the list, which would keep VMs from this host. */
+    private String guardians() {
+        Guardians guardians = new Guardians(calls);
+        Set<String> own = guardians.ofHost();
+        List<HostedVm> vms = surveyed().vms().stream()
+                .filter(vm -> vm.devices().contains("TPM"))
+                .toList();
+        for (HostedVm vm : vms) {
+            if (Collections.disjoint(own, guardians.of(vm.hypervisorId()))) {
+                throw new Unexpected(
+                        "the host lists no guardian of VM '" + vm.name() + "' (expected unless it is shielded)");
+            }
+        }
+        return own.size() + " with a private key, for " + vms.size() + " VMs";
+    }
+
+    private String windowsCluster() {
+        FailoverCluster cluster = new FailoverCluster(calls);
+        Optional<WindowsCluster> found = cluster.look(Map.of());
+        if (found.isEmpty()) {
+            return "none";
+        }
+        Collection<Optional<WindowsRole>> roles = cluster.roles().values();
+        if (!found.get().trouble().isEmpty() || roles.contains(Optional.empty())) {
+            throw new Unexpected("it does not say which VMs are its roles, so their own marks count. "
+                    + found.get().trouble());
+        }
+        roles.stream().flatMap(Optional::stream).findFirst().ifPresent(role -> cluster.owners(role.name()));
+        return found.get().nodes().size() + " nodes, " + roles.size() + " roles, "
+                + found.get().volumes().size() + " volumes";
     }
 
     private String noVm() {

@@ -3,6 +3,7 @@ package io.drover.hyperv;
 import io.drover.model.GuestState;
 import io.drover.model.VmId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -22,6 +23,7 @@ import java.util.OptionalLong;
  * @param heartbeat the integration services heartbeat; 0 if unknown
  * @param load processor load in percent
  * @param cpus the number of virtual processors
+ * @param isReplica whether it is a replica of another VM, or a test of one
  */
 record SystemFacts(
         String guid,
@@ -35,13 +37,38 @@ record SystemFacts(
         int health,
         int heartbeat,
         int load,
-        int cpus) {
+        int cpus,
+        boolean isReplica) {
     private static final int MIGRATING = 32774;
     private static final int STORAGE_LOST = 3;
     private static final int CRITICAL_IO = 32795;
     private static final int NO_HEARTBEAT = 13;
     private static final int MAJOR_FAILURE = 20;
     private static final int PERCENT = 100;
+    private static final int IN_SERVICE = 11;
+
+    /** The operations that the second value of OperationalStatus names. */
+    private static final Map<Integer, String> OPERATIONS = Map.of(
+            32768,
+            "a checkpoint",
+            32769,
+            "a checkpoint that is being applied",
+            32770,
+            "a checkpoint that is being deleted",
+            32772,
+            "a merge of its disks",
+            32773,
+            "an export",
+            MIGRATING,
+            "a migration that somebody else began",
+            32776,
+            "a backup",
+            32777,
+            "a change of its settings",
+            32778,
+            "a move of its files",
+            32779,
+            "a move of its files");
 
     SystemFacts {
         status = List.copyOf(status);
@@ -49,7 +76,19 @@ record SystemFacts(
 
     SystemFacts withMemory(long bytes) {
         return new SystemFacts(
-                guid, name, enabledState, word, isPaused, bytes, available, status, health, heartbeat, load, cpus);
+                guid,
+                name,
+                enabledState,
+                word,
+                isPaused,
+                bytes,
+                available,
+                status,
+                health,
+                heartbeat,
+                load,
+                cpus,
+                isReplica);
     }
 
     /** Returns the bytes the guest needs: the host's figure for dynamic memory, otherwise the assigned memory. */
@@ -78,6 +117,16 @@ record SystemFacts(
 
     boolean isMigrating() {
         return status.contains(MIGRATING);
+    }
+
+    /** Returns what the host is doing with it that a move has to wait for; empty if nothing. */
+    String busyWith() {
+        boolean isInService = !status.isEmpty() && status.get(0) == IN_SERVICE && !isPassing();
+        return status.stream()
+                .filter(OPERATIONS::containsKey)
+                .map(OPERATIONS::get)
+                .findFirst()
+                .orElse(isInService ? "a request of somebody else" : "");
     }
 
     /** Describes a storage or overall health problem; empty if there is none. */

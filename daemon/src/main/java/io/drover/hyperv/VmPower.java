@@ -45,7 +45,6 @@ final class VmPower {
     private static final long UNDER_WAY = 32782;
 
     private static final String REALIZED = "Microsoft:Hyper-V:System:Realized";
-    private static final String ID_PREFIX = "Microsoft:";
 
     private static final CimQuery START_ACTIONS = CimQuery.of(
                     CimNamespace.VIRTUALIZATION,
@@ -253,9 +252,7 @@ final class VmPower {
 
     /** Returns whether automatic start is enabled or unknown. */
     private boolean startsByItself(String guid) {
-        CimReference settings =
-                CimReference.of(HostCalls.type("Msvm_VirtualSystemSettingData"), "InstanceID", ID_PREFIX + guid);
-        return calls.get("the settings of a VM", settings)
+        return calls.get("the settings of a VM", HostCalls.settingsOf(guid))
                 .flatMap(found ->
                         found.uint16("AutomaticStartupAction").stream().boxed().findFirst())
                 .filter(action -> action == START_NOTHING)

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
@@ -105,6 +106,11 @@ public interface Hypervisor extends AutoCloseable {
     }
 
     LiveMigration migration();
+
+    /** Returns empty if the hypervisor knows only the guests that Drover has defined. */
+    default Optional<HostManagement> management() {
+        return Optional.empty();
+    }
 
     /** Closes connections. Guests keep running. */
     @Override

@@ -16,6 +16,10 @@ public final class HypervisorException extends RuntimeException {
         STORAGE_LOCKED,
         /** A disk or folder cannot be reached. */
         STORAGE_UNREACHABLE,
+        /** The storage of a VM that is registered here is away, with its definition and its disks. */
+        STORAGE_AWAY,
+        /** An import failed for a reason that is not known. After a host's death, that may be one of its locks. */
+        IMPORT_FAILED,
         /** The host does not have enough memory. */
         OUT_OF_MEMORY,
         /** The operation timed out. */

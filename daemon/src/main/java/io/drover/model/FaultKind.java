@@ -31,6 +31,8 @@ public enum FaultKind {
     /** Failed, or off although it should run. */
     VM_DOWN(true, "VM (.+?) is (?:failed|off):"),
     VM_UNMONITORED(false, "VM (.+?) is unmonitored:"),
+    VM_UNPROTECTED(false, "VM (.+?) is not protected:"),
+    WINDOWS_CLUSTER(false, "the Windows cluster of node (\\S+) "),
     UNREADABLE_RECORD(false, "(.+?) is left alone, because "),
 
     /** What a newer coordinator says. Figures may change while the fault lasts, so the subject ends before them. */

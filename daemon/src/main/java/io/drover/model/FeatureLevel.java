@@ -23,6 +23,9 @@ public final class FeatureLevel {
     /** QEMU guests may have a {@link MachineSpec}, and their disks may move. Earlier versions would ignore both. */
     public static final int MACHINES = 5;
 
+    /** VMs have a degree of {@link Care}, and records follow what others do. Earlier versions would protect all VMs. */
+    public static final int CARE = 5;
+
     /** The highest level that this version knows. */
     public static final int NEWEST = MACHINES;
 

@@ -14,6 +14,7 @@ import java.util.Optional;
  *     agent too old to report this lists a guest as soon as it reads its record
  * @param isExpected whether the node was notified of the guest, so that it stays listed without a record for long
  *     enough to write one
+ * @param waitsFor what has to end before it can be started or moved, such as "a backup"; empty if nothing
  */
 public record GuestReport(
         VmId vm,
@@ -22,14 +23,16 @@ public record GuestReport(
         String message,
         Optional<MoveProgress> move,
         boolean isListed,
-        boolean isExpected) {
+        boolean isExpected,
+        String waitsFor) {
     public GuestReport {
         message = Printable.line(message);
+        waitsFor = Printable.line(waitsFor);
     }
 
     /** Creates a report for a guest covered by the node's lease. */
     public GuestReport(VmId vm, GuestState state, long memory, String message, Optional<MoveProgress> move) {
-        this(vm, state, memory, message, move, true, true);
+        this(vm, state, memory, message, move, true, true, "");
     }
 
     /** Whether the guest takes memory on its node. */

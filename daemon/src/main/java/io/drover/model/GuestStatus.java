@@ -1,5 +1,6 @@
 package io.drover.model;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 
 /**
@@ -12,7 +13,10 @@ import java.util.Optional;
  * @param definition the host path of the file another host can import it from; empty if unknown or not needed
  * @param isShutDown whether it is off because it was shut down from inside or on its host
  * @param devices what it runs with, if the record has to say that
+ * @param busyWith what the host is doing with it that others must wait for, such as "a backup"; empty if nothing
+ * @param isReplica whether it is a replica of another VM, or a test of one
  */
+@RecordBuilder
 public record GuestStatus(
         VmId vm,
         GuestState state,
@@ -22,8 +26,11 @@ public record GuestStatus(
         String hypervisorId,
         String definition,
         boolean isShutDown,
-        Optional<GuestHardware> devices) {
-    /** Creates the status of a guest whose hypervisor keeps its devices. */
+        Optional<GuestHardware> devices,
+        String busyWith,
+        boolean isReplica)
+        implements GuestStatusBuilder.With {
+    /** Creates the status of a guest that nobody else is busy with. */
     public GuestStatus(
             VmId vm,
             GuestState state,
@@ -33,12 +40,7 @@ public record GuestStatus(
             String hypervisorId,
             String definition,
             boolean isShutDown) {
-        this(vm, state, memory, isSending, message, hypervisorId, definition, isShutDown, Optional.empty());
-    }
-
-    public GuestStatus with(GuestHardware found) {
-        return new GuestStatus(
-                vm, state, memory, isSending, message, hypervisorId, definition, isShutDown, Optional.of(found));
+        this(vm, state, memory, isSending, message, hypervisorId, definition, isShutDown, Optional.empty(), "", false);
     }
 
     /** Creates the status of a guest identified only by name. */
@@ -51,8 +53,13 @@ public record GuestStatus(
         return new GuestStatus(vm, next, memory, false, message, hypervisorId, definition, false);
     }
 
-    /** Returns whether this is the specified VM rather than another of the same name. */
+    /** Returns whether it has the specified VM's identifier. A copy of that VM has it too. */
     public boolean isOf(VmSpec spec) {
         return spec.mayBe(hypervisorId);
+    }
+
+    /** Returns whether it is known to be defined by another file than the specified VM. */
+    public boolean hasOtherFilesThan(VmSpec spec) {
+        return !definition.isEmpty() && !spec.definition().isEmpty() && !definition.equalsIgnoreCase(spec.definition());
     }
 }

@@ -27,6 +27,8 @@ import java.util.Optional;
  * @param home identifies the agent behind the name
  * @param expectedBack when the next agent is due, during or after a clean stop; empty if not announced
  * @param mayHoldEarlierLease whether it may hold a longer lease that the current voters do not know of; outlasts a join
+ * @param confirmedOff the last incarnation that an operator has confirmed to be off; 0 if none
+ * @param windowsPause the operation for which Drover paused it in its Windows failover cluster, until it is resumed
  */
 @RecordBuilder
 public record NodeRecord(
@@ -47,7 +49,9 @@ public record NodeRecord(
         UnmanagedGuests unmanaged,
         NodeHome home,
         Optional<Instant> expectedBack,
-        boolean mayHoldEarlierLease) {
+        boolean mayHoldEarlierLease,
+        long confirmedOff,
+        Optional<OperationId> windowsPause) {
 
     /** No agent announces a longer absence, so a longer one indicates a wrong clock. */
     private static final Duration LONGEST_ABSENCE = Duration.ofMinutes(5);
@@ -81,7 +85,9 @@ public record NodeRecord(
                 UnmanagedGuests.UNKNOWN,
                 NodeHome.UNKNOWN,
                 Optional.empty(),
-                false);
+                false,
+                0,
+                Optional.empty());
     }
 
     /** A witness before it first joins. */
@@ -144,6 +150,15 @@ public record NodeRecord(
     /** Returns a copy that records whether the node may hold a lease from earlier voters. */
     public NodeRecord withEarlierLease(boolean isPossible) {
         return NodeRecordBuilder.builder(this).mayHoldEarlierLease(isPossible).build();
+    }
+
+    /** Whether an operator has confirmed that the host runs nothing, not even guests that no lease covers. */
+    public boolean isConfirmedOff() {
+        return fencing == FencingState.FENCED && confirmedOff == incarnation;
+    }
+
+    public NodeRecord withWindowsPause(Optional<OperationId> operation) {
+        return NodeRecordBuilder.builder(this).windowsPause(operation).build();
     }
 
     /** Returns a copy with one more departure. */

@@ -2,8 +2,11 @@ package io.drover.model;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * An agent's report on its node. Never stored.
@@ -39,6 +42,9 @@ import java.util.Optional;
  * @param transport the hypervisor and transport of its migrations; empty if it is too old to say
  * @param brokenPaths the ways on which its renewals get no answer
  * @param loginServers the host names of the domain controllers, one of which it needs to log in to its hypervisor
+ * @param strays clustered VMs that somebody else has brought here, each with the generation of the record that
+ *     does not name this node
+ * @param windows present if its host is in a Windows failover cluster, or may be
  */
 @RecordBuilder
 public record NodeReport(
@@ -72,7 +78,10 @@ public record NodeReport(
         boolean keepsSavedGuests,
         String transport,
         List<VoterPath> brokenPaths,
-        List<String> loginServers) {
+        List<String> loginServers,
+        HostAbilities abilities,
+        SortedMap<VmId, Long> strays,
+        Optional<WindowsMembership> windows) {
 
     public NodeReport {
         guests = List.copyOf(guests);
@@ -83,6 +92,7 @@ public record NodeReport(
         mayStart = List.copyOf(mayStart);
         brokenPaths = List.copyOf(brokenPaths);
         loginServers = List.copyOf(loginServers);
+        strays = Collections.unmodifiableSortedMap(new TreeMap<>(strays));
     }
 
     /** Returns a copy with the given renewals. */

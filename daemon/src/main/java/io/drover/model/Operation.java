@@ -24,6 +24,7 @@ import java.util.function.UnaryOperator;
  * @param message the outcome in one sentence; empty while running
  * @param requestId shared by retries of a request; empty if the request had none
  * @param stepPages how many {@link StepPage}s hold a stored record's steps; 0 once they are merged into it
+ * @param leavesOthers whether a drain completes although VMs that the cluster does not move still run on its node
  */
 @RecordBuilder
 public record Operation(
@@ -45,7 +46,8 @@ public record Operation(
         List<OperationStep> steps,
         String message,
         String requestId,
-        int stepPages) {
+        int stepPages,
+        boolean leavesOthers) {
 
     /** The actor for the cluster's automatic actions. */
     public static final String SELF = "drover";
@@ -91,6 +93,11 @@ public record Operation(
     /** Whether it is a drain or an evacuation. */
     public boolean emptiesNode() {
         return kind == OperationKind.DRAIN || kind == OperationKind.EVACUATE;
+    }
+
+    /** Whether it fails if VMs that the cluster does not move still run on its node. A reboot often follows a drain. */
+    public boolean mindsOthers() {
+        return kind == OperationKind.DRAIN && !isAutomatic() && !leavesOthers;
     }
 
     public boolean isPastDeadline(Instant now) {

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param failed whether the cluster has given up; only an operator's start or stop clears this
  * @param drainedFrom the node it was drained from and may return to
  * @param storageMove present while the owner is asked to move its files
+ * @param outsideAct present while the cluster allows for something that others have done with it
  */
 @RecordBuilder
 public record VmRecord(
@@ -30,7 +31,8 @@ public record VmRecord(
         List<VmFailure> failures,
         boolean failed,
         Optional<NodeId> drainedFrom,
-        Optional<StorageMove> storageMove) {
+        Optional<StorageMove> storageMove,
+        Optional<OutsideAct> outsideAct) {
 
     /** Failures that a record keeps. */
     public static final int FAILURES_KEPT = 20;
@@ -41,7 +43,7 @@ public record VmRecord(
         failures = List.copyOf(failures.subList(surplus, failures.size()));
     }
 
-    /** Creates a record without a storage move. */
+    /** Creates a record without a storage move or an outside act. */
     public VmRecord(
             VmSpec spec,
             DesiredState desired,
@@ -64,6 +66,7 @@ public record VmRecord(
                 failures,
                 failed,
                 drainedFrom,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -84,6 +87,13 @@ public record VmRecord(
     public boolean fits(Assignments assignments) {
         Assignment known = assignments.byVm().get(id());
         return !phase.nodes().contains(assignments.node()) || (known != null && known.generation() == generation);
+    }
+
+    /** Returns the VM's last failure if that was the loss of its node. */
+    public Optional<VmFailure> lastFailover() {
+        return failures.isEmpty()
+                ? Optional.empty()
+                : Optional.of(failures.get(failures.size() - 1)).filter(VmFailure::isFailover);
     }
 
     public VmId id() {
@@ -153,6 +163,7 @@ public record VmRecord(
     /** Returns the record stopped, with no owner. */
     public VmRecord stopped(NodeId lastOwner) {
         return next(new Phase.Stopped(Optional.of(lastOwner)))
+                .spec(spec.atRest())
                 .stopRequest(Optional.empty())
                 .build();
     }
@@ -163,6 +174,7 @@ public record VmRecord(
      */
     public VmRecord lostOnItsWay(NodeId lastOwner) {
         return next(new Phase.Stopped(Optional.of(lastOwner)))
+                .spec(spec.atRest())
                 .generation(generation + 1)
                 .stopRequest(Optional.empty())
                 .build();
@@ -193,6 +205,18 @@ public record VmRecord(
         return next().desired(desired).failed(false).build();
     }
 
+    public VmRecord withOutsideAct(OutsideAct.Kind kind, NodeId node) {
+        return next().outsideAct(Optional.of(new OutsideAct(kind, node))).build();
+    }
+
+    public VmRecord withoutOutsideAct() {
+        return next().outsideAct(Optional.empty()).build();
+    }
+
+    public boolean has(OutsideAct.Kind kind) {
+        return outsideAct.isPresent() && outsideAct.get().kind() == kind;
+    }
+
     public VmRecord withSpec(VmSpec spec) {
         return next().spec(spec).build();
     }
@@ -215,9 +239,11 @@ public record VmRecord(
         return VmRecordBuilder.builder(this).revision(revision + 1);
     }
 
-    /** Starts the next revision in a phase. A storage move is kept only if the VM stays placed on its node. */
+    /** Starts the next revision in a phase. A storage move and an outside act are kept only while the VM stays where it is. */
     private VmRecordBuilder next(Phase phase) {
         boolean stays = phase instanceof Phase.Placed && phase.node().equals(this.phase.node());
-        return next().phase(phase).storageMove(stays ? storageMove : Optional.empty());
+        return next().phase(phase)
+                .storageMove(stays ? storageMove : Optional.empty())
+                .outsideAct(stays || phase.equals(this.phase) ? outsideAct : Optional.empty());
     }
 }

@@ -17,6 +17,9 @@ import java.util.Optional;
  * @param definition the host path of the file to import it from after its host is lost; empty if unknown or not needed
  * @param isResizePending whether it has not run yet with the memory and processors that an operator set
  * @param machine what a QEMU guest sees; empty for the basic machine, and for other hypervisors
+ * @param care what an operator wants; {@link #degree} is what the VM gets
+ * @param isUnleased whether its owner's lease need not cover the guest, so that the end of that lease proves nothing
+ *     about it. Anybody may set this. Only the owner clears it, after it has put the guest under its lease
  */
 @RecordBuilder
 public record VmSpec(
@@ -69,7 +72,15 @@ public record VmSpec(
                 help = "how long it must have run before the VMs that start after it do")
         Duration readyAfter,
 
-        Optional<MachineSpec> machine)
+        Optional<MachineSpec> machine,
+
+        @Setting(
+                byDefault = "protected",
+                help = "watched: never touched; moved: also drained and balanced; protected: also failed over")
+        Care care,
+
+        VmTraits traits,
+        boolean isUnleased)
         implements VmSpecBuilder.With {
 
     /** Orders VMs by priority, then largest memory first, then by name. */
@@ -79,8 +90,8 @@ public record VmSpec(
 
     public static final SettingTable<VmSpec> SETTINGS = new SettingTable<>(VmSpec.class, "");
 
-    private static final VmSpec DEFAULTS =
-            SETTINGS.defaults(new VmId("none"), 0L, List.of(), List.of(), "", "", "", false, Optional.empty());
+    private static final VmSpec DEFAULTS = SETTINGS.defaults(
+            new VmId("none"), 0L, List.of(), List.of(), "", "", "", false, Optional.empty(), VmTraits.UNKNOWN, false);
 
     public VmSpec {
         disks = List.copyOf(disks);
@@ -127,6 +138,54 @@ public record VmSpec(
                 .hypervisorId(this.hypervisorId.isEmpty() ? hypervisorId : this.hypervisorId)
                 .definition(definition.isEmpty() ? this.definition : definition)
                 .build();
+    }
+
+    public VmSpec withUnleased(boolean isUnleased) {
+        return VmSpecBuilder.builder(this).isUnleased(isUnleased).build();
+    }
+
+    /** Returns what the cluster does for the VM: the care that is wanted, as far as its ties allow. */
+    public Care degree() {
+        return care.atMost(traits.bestCare());
+    }
+
+    public boolean isProtected() {
+        return degree() == Care.PROTECTED;
+    }
+
+    public boolean isWatched() {
+        return degree() == Care.WATCHED;
+    }
+
+    /** Whether the cluster can migrate it live without moving its files. */
+    public boolean movesLive() {
+        return liveMigratable && care != Care.WATCHED && traits.ties().isEmpty();
+    }
+
+    /** Returns why it does not {@linkplain #movesLive move live}, as a sentence about the VM. */
+    public String whyNotLive() {
+        return traits.tie()
+                .map(tie -> "it cannot move live, because " + tie.text())
+                .orElse(care == Care.WATCHED ? "it is only watched" : "it cannot move live");
+    }
+
+    /** Returns the VM as a start from its disks needs it: with its startup memory, and on any processor. */
+    public VmSpec atRest() {
+        if (!traits.isKnown()) {
+            return this;
+        }
+        boolean shrinks = traits.startupMemory() > 0 && !isResizePending;
+        return withMemory(shrinks ? traits.startupMemory() : memory).withTraits(traits.atRest());
+    }
+
+    /** Returns the VM as a move with this plan leaves it. Files that go along do not tie it to its host. */
+    public VmSpec takingAlong(StoragePlan plan) {
+        if (plan.isEmpty()) {
+            return this;
+        }
+        List<Tie> others =
+                traits.ties().stream().filter(tie -> tie != Tie.LOCAL_FILES).toList();
+        return movedTo(plan).withTraits(traits.withTies(others));
     }
 
     /** Whether the node is among the possible owners. */

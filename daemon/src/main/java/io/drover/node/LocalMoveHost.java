@@ -7,6 +7,7 @@ import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
 import io.drover.model.VmId;
+import io.drover.model.VmSpec;
 import io.drover.node.guests.GuestKeeper;
 import io.drover.node.move.MoveHost;
 import io.drover.node.port.Permit;
@@ -78,8 +79,8 @@ final class LocalMoveHost implements MoveHost {
     }
 
     @Override
-    public void began(VmId vm) {
-        feed(new NodeEvent.MigrationBegan(vm));
+    public void began(VmSpec vm) {
+        feed(new NodeEvent.MigrationBegan(vm.id(), vm.isUnleased()));
     }
 
     @Override

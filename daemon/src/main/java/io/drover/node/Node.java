@@ -119,7 +119,7 @@ public final class Node {
                 self.memoryReserve());
         this.moves = new Moves(movePorts, moveHost);
         this.storageMoves = new StorageMoves(movePorts, this::changed);
-        this.leave = new HostLeave(self.id(), loop, store, ports.log(), this::guestsInMemory, this::changed);
+        this.leave = new HostLeave(self.id(), loop, store, ports.log(), this::guestsToMove, this::changed);
         this.departure = new Departure(
                 self.id(),
                 loop,
@@ -190,6 +190,14 @@ public final class Node {
                         .toList();
     }
 
+    /** Returns the guests that the cluster would move or stop if the host shut down. */
+    private List<VmId> guestsToMove() {
+        GuestKeeper known = keeper;
+        return guestsInMemory().stream()
+                .filter(vm -> known == null || !known.isWatched(vm))
+                .toList();
+    }
+
     /** Starts the node. It decides nothing until it has joined. */
     public void start() {
         neighbours.onChange(() -> lease.keeper().addressesAre(neighbours.addresses()));
@@ -236,6 +244,9 @@ public final class Node {
         keeper = new GuestKeeper(with, new NodeLease(lease.keeper(), incarnation, lease.disk()), new KeeperListener());
         moveHost.keeperIs(keeper);
         keeper.start(lateStarts);
+        if (leave.isLeaving()) {
+            keeper.feed(new NodeEvent.HostLeaves(true));
+        }
         reporting.begin(incarnation, moveHost.facts(), keeper);
         if (isFirst) {
             records.follow(RecordKey.of(self.id()), moveHost::recordIs);
@@ -283,6 +294,9 @@ public final class Node {
 
     /** Announces or cancels a host shutdown. Completes with what remains on the host now. */
     public CompletionStage<HostLeave.Left> hostLeaves(boolean leaves) {
+        if (keeper != null) {
+            keeper.feed(new NodeEvent.HostLeaves(leaves));
+        }
         return leave.leave(leaves);
     }
 

@@ -7,6 +7,7 @@ import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
 import io.drover.model.FeatureLevel;
 import io.drover.model.GuestReport;
+import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.NodeReport;
 import io.drover.model.ProbeStatus;
@@ -25,7 +26,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Reports this node's state to the coordinator and cancels the moves named in the reply. Runs on the node's loop. */
+/** Reports this node's state to the coordinator and passes on the orders in the reply. Runs on the node's loop. */
 final class Reporting {
     /** Reports are sent this often, and after each change. */
     private static final Duration EVERY = Duration.ofSeconds(1);
@@ -46,6 +47,8 @@ final class Reporting {
     private final Moves moves;
     private final StorageMoves storageMoves;
     private final HostLeave leave;
+    private final ShareChecks shares;
+    private final Optional<WindowsNode> windows;
     private final List<Supplier<Optional<String>>> closedFor = new ArrayList<>();
     private volatile List<String> loginServers = List.of();
     private Runnable answered = () -> {};
@@ -82,6 +85,8 @@ final class Reporting {
         this.moves = moves;
         this.storageMoves = storageMoves;
         this.leave = leave;
+        this.shares = new ShareChecks(loop, ports.guests());
+        this.windows = ports.guests().management().map(host -> new WindowsNode(self.id(), loop, host, ports.log()));
     }
 
     /**
@@ -117,6 +122,7 @@ final class Reporting {
         if (isFirst) {
             loop.every(EVERY, this::measureAndReport);
             loop.every(WATCHFUL, this::reportWhoIsMissed);
+            windows.ifPresent(WindowsNode::start);
         }
     }
 
@@ -189,6 +195,11 @@ final class Reporting {
 
     private void obey(NodeOrders orders) {
         answered.run();
+        shares.check(orders.sampleDisks());
+        windows.ifPresent(node -> node.orderIs(orders.windows()));
+        if (!orders.orphans().isEmpty()) {
+            subject.ifPresent(now -> now.keeper.feed(new NodeEvent.Orphaned(orders.orphans())));
+        }
         if (!orders.listings().isEmpty()) {
             subject.ifPresent(now -> now.keeper.feed(new NodeEvent.ToBeClustered(orders.listings())));
         }
@@ -204,7 +215,9 @@ final class Reporting {
     private NodeReport next(Subject now) {
         GuestKeeper keeper = now.keeper;
         List<GuestReport> guests = new ArrayList<>();
-        for (GuestStatus guest : keeper.inventory()) {
+        List<GuestStatus> all = new ArrayList<>(keeper.inventory());
+        keeper.lockedOut().forEach(vm -> all.add(new GuestStatus(vm, GuestState.OFF, 0, false, "")));
+        for (GuestStatus guest : all) {
             String message = guest.message().isEmpty() ? keeper.trouble(guest.vm()) : guest.message();
             guests.add(new GuestReport(
                     reported(guest.vm()),
@@ -213,7 +226,8 @@ final class Reporting {
                     message,
                     moves.progress(guest.vm()).or(() -> storageMoves.progress(guest.vm())),
                     keeper.isListed(guest.vm()),
-                    keeper.isExpected(guest.vm())));
+                    keeper.isExpected(guest.vm()),
+                    keeper.waitsFor(guest.vm())));
         }
         return new NodeReport(
                 self.id(),
@@ -246,7 +260,10 @@ final class Reporting {
                 !ports.moves().hasRegistrations(),
                 now.facts.transport(),
                 lease.keeper().brokenPaths(),
-                loginServers);
+                loginServers,
+                keeper.abilities().withUnreachable(shares.unreachable()),
+                keeper.strays(),
+                windows.flatMap(WindowsNode::membership));
     }
 
     /** An older coordinator would drop the whole report because of one guest whose name it cannot read. */

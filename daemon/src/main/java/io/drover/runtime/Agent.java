@@ -4,6 +4,7 @@ import io.drover.api.ClusterServiceServer;
 import io.drover.api.EnsembleServiceServer;
 import io.drover.api.EventFeed;
 import io.drover.api.HostServer;
+import io.drover.api.InventoryServer;
 import io.drover.api.ReportServer;
 import io.drover.api.events.EventJournal;
 import io.drover.cli.setup.LeaveMarks;
@@ -197,6 +198,8 @@ final class Agent implements AutoCloseable {
                 new HostServer(node)));
         if (!config.isWitness()) {
             services.add(node.migrationService());
+            services.add(
+                    new InventoryServer(config.node(), hypervisor, task -> workers.call(Executors.callable(task))));
         }
         security.ifPresent(own -> services.add(own.start(access, coordination)));
         closing.add("grpc", GrpcPort.open(config.grpc(), tls, services));

@@ -3,6 +3,7 @@ package io.drover.runtime;
 import io.drover.api.CapacityResponses;
 import io.drover.api.ClusterAccess;
 import io.drover.api.ConfigResponses;
+import io.drover.api.Discoveries;
 import io.drover.api.StatusResponses;
 import io.drover.api.access.TlsProbe;
 import io.drover.coordination.RecordKey;
@@ -33,6 +34,7 @@ import io.drover.node.Node;
 import io.drover.node.seat.AcceptedRequest;
 import io.drover.node.seat.CoordinatorSeat;
 import io.drover.proto.v1.ClusterHealth;
+import io.drover.proto.v1.DiscoveredVm;
 import io.drover.proto.v1.ExplainVmResponse;
 import io.drover.proto.v1.GetCapacityResponse;
 import io.drover.proto.v1.GetConfigResponse;
@@ -310,6 +312,21 @@ final class AgentAccess implements ClusterAccess {
     @Override
     public CompletionStage<GetCapacityResponse> capacity() {
         return here(CapacityResponses::of);
+    }
+
+    @Override
+    public CompletionStage<List<NodeId>> hosts(String name) {
+        return here(view -> Discoveries.hosts(view, name));
+    }
+
+    @Override
+    public CompletionStage<List<DiscoveredVm>> judge(List<DiscoveredVm> found) {
+        return here(view -> Discoveries.judged(view, found));
+    }
+
+    @Override
+    public CompletionStage<Integer> featureLevel() {
+        return here(view -> view.settings().featureLevel());
     }
 
     @Override

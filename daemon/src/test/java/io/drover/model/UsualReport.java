@@ -3,6 +3,7 @@ package io.drover.model;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** What the agent of a host without guests says that holds its lease, for tests to change. */
 public final class UsualReport {
@@ -43,6 +44,9 @@ public final class UsualReport {
                 false,
                 "",
                 List.of(),
-                List.of()));
+                List.of(),
+                HostAbilities.UNKNOWN,
+                new TreeMap<>(),
+                Optional.empty()));
     }
 }

@@ -22,6 +22,7 @@ import io.drover.model.Phase;
 import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
 import io.drover.node.MemoryRecords;
 import io.drover.node.TestLog;
 import io.drover.node.move.MoveHost;
@@ -285,8 +286,8 @@ final class TestAgent implements AutoCloseable, MoveHost, MovePlace.Knowledge, N
     }
 
     @Override
-    public void began(VmId vm) {
-        moving.add(vm);
+    public void began(VmSpec vm) {
+        moving.add(vm.id());
     }
 
     @Override

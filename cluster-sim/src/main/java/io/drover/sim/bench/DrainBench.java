@@ -71,6 +71,7 @@ final class DrainBench extends Bench {
                                 LargeCluster.host(nodes),
                                 Optional.empty(),
                                 Optional.empty(),
+                                false,
                                 false),
                         refusal -> {
                             if (!refusal.isEmpty()) {

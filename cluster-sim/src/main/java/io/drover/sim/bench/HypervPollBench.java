@@ -68,6 +68,7 @@ final class HypervPollBench extends Bench {
                     Optional.empty(),
                     List.of(),
                     Map.of(),
+                    Map.of(),
                     Optional.empty());
             long before = heap();
             try (HypervHypervisor host = HypervHypervisor.of(config)) {

@@ -206,6 +206,6 @@ final class ScaleBench extends Bench {
     }
 
     private static Request.Drain drain(Request.Context context, NodeId host) {
-        return new Request.Drain(context, host, Optional.empty(), Optional.empty(), false);
+        return new Request.Drain(context, host, Optional.empty(), Optional.empty(), false, false);
     }
 }

@@ -85,6 +85,7 @@ final class ScheduleBench extends Bench {
                                 node,
                                 Optional.empty(),
                                 Optional.empty(),
+                                false,
                                 false),
                         refusal -> {
                             if (!refusal.isEmpty()) {

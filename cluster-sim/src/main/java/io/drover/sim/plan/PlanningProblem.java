@@ -8,6 +8,7 @@ import io.drover.engine.placement.Planner;
 import io.drover.engine.placement.Solution;
 import io.drover.model.AffinityRule;
 import io.drover.model.HealthLevel;
+import io.drover.model.HostAbilities;
 import io.drover.model.Limits;
 import io.drover.model.NodeId;
 import io.drover.model.Rack;
@@ -86,7 +87,8 @@ public record PlanningProblem(
                     Set.of(),
                     List.of(),
                     (long) CPU_RATIO * node.cpus,
-                    Limits.VMS_PER_NODE);
+                    Limits.VMS_PER_NODE,
+                    HostAbilities.UNKNOWN);
             for (VmSpec vm : residents.getOrDefault(node.id, List.of())) {
                 host = host.with(vm);
             }

@@ -63,6 +63,7 @@ final class AdapterProcess {
                 Optional.of(host.substring(0, host.indexOf(':'))),
                 List.of(EmulatedHosts.SHARE),
                 Map.of(),
+                Map.of(),
                 Optional.empty());
     }
 }

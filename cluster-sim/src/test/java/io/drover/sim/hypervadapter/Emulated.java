@@ -72,6 +72,7 @@ final class Emulated {
                 Optional.of(name.toLowerCase(Locale.ROOT) + "." + EmulatedHosts.DOMAIN),
                 List.of(EmulatedHosts.SHARE),
                 Map.of(),
+                Map.of(),
                 Optional.of(WantedSettings.DEFAULTS));
     }
 

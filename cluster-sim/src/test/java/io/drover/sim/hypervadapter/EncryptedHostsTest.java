@@ -61,6 +61,7 @@ class EncryptedHostsTest {
                 Optional.of(host.toLowerCase(Locale.ROOT) + "." + EmulatedHosts.DOMAIN),
                 List.of(EmulatedHosts.SHARE),
                 Map.of(),
+                Map.of(),
                 Optional.of(WantedSettings.DEFAULTS));
     }
 

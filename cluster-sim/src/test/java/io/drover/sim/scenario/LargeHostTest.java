@@ -63,6 +63,7 @@ class LargeHostTest {
                                 LARGE,
                                 Optional.empty(),
                                 Optional.of(Duration.ofHours(1)),
+                                false,
                                 false),
                         refusal -> {});
         for (int i = 0; i < 3; i++) {

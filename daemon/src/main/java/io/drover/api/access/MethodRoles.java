@@ -4,6 +4,7 @@ import io.drover.proto.v1.AccessServiceGrpc;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.EnsembleServiceGrpc;
 import io.drover.proto.v1.HostServiceGrpc;
+import io.drover.proto.v1.InventoryServiceGrpc;
 import io.drover.proto.v1.LeaseServiceGrpc;
 import io.drover.proto.v1.MigrationServiceGrpc;
 import io.drover.proto.v1.ReportServiceGrpc;
@@ -26,6 +27,7 @@ public final class MethodRoles {
                 ClusterServiceGrpc.getGetQuorumMethod(),
                 ClusterServiceGrpc.getGetConfigMethod(),
                 ClusterServiceGrpc.getExplainVmMethod(),
+                ClusterServiceGrpc.getDiscoverVmsMethod(),
                 ClusterServiceGrpc.getGetCapacityMethod(),
                 ClusterServiceGrpc.getListOperationsMethod(),
                 ClusterServiceGrpc.getGetOperationMethod(),
@@ -77,6 +79,9 @@ public final class MethodRoles {
         declare(
                 AccessRole.AGENT,
                 ReportServiceGrpc.getReportMethod(),
+                InventoryServiceGrpc.getListHostVmsMethod(),
+                InventoryServiceGrpc.getGetRoleOwnersMethod(),
+                InventoryServiceGrpc.getRemoveRoleMethod(),
                 LeaseServiceGrpc.getRenewMethod(),
                 LeaseServiceGrpc.getRevokeMethod(),
                 LeaseServiceGrpc.getAnnounceMethod(),

@@ -6,10 +6,10 @@ import io.drover.model.text.Words;
 import io.drover.proto.v1.Disk;
 
 /** Converts a VM's disks and machine to and from protobuf. */
-final class DeviceCodec {
+public final class DeviceCodec {
     private DeviceCodec() {}
 
-    static Disk toProto(DiskSpec disk) {
+    public static Disk toProto(DiskSpec disk) {
         Disk.Builder message = Disk.newBuilder().setPath(disk.path()).setFormat(disk.format());
         if (disk.size() > 0) {
             message.setSize(disk.size());

@@ -2,6 +2,7 @@ package io.drover.coordination.codec;
 
 import io.drover.model.AffinityRule;
 import io.drover.model.AssignmentRole;
+import io.drover.model.Care;
 import io.drover.model.DesiredState;
 import io.drover.model.DrainStatus;
 import io.drover.model.FailbackMode;
@@ -11,16 +12,19 @@ import io.drover.model.HealthLevel;
 import io.drover.model.LeaseState;
 import io.drover.model.Maintenance;
 import io.drover.model.MoveKind;
+import io.drover.model.Need;
 import io.drover.model.NodeMode;
 import io.drover.model.NodeState;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationState;
+import io.drover.model.OutsideAct;
 import io.drover.model.Priority;
 import io.drover.model.ProblemKind;
 import io.drover.model.Purpose;
 import io.drover.model.RuleScope;
 import io.drover.model.Severity;
 import io.drover.model.StepState;
+import io.drover.model.Tie;
 import io.drover.model.VmState;
 import io.drover.proto.v1.VmPriority;
 
@@ -57,6 +61,14 @@ public final class Enums {
     public static final EnumMapping<MoveKind, io.drover.proto.v1.MoveKind> MOVE_KIND =
             new EnumMapping<>(MoveKind.class, io.drover.proto.v1.MoveKind.class);
 
+    public static final EnumMapping<Care, io.drover.proto.v1.Care> CARE =
+            new EnumMapping<>(Care.class, io.drover.proto.v1.Care.class);
+    public static final EnumMapping<Tie, io.drover.proto.v1.Tie> TIE =
+            new EnumMapping<>(Tie.class, io.drover.proto.v1.Tie.class);
+    public static final EnumMapping<Need.Kind, io.drover.proto.v1.NeedKind> NEED_KIND =
+            new EnumMapping<>(Need.Kind.class, io.drover.proto.v1.NeedKind.class);
+    public static final EnumMapping<OutsideAct.Kind, io.drover.proto.v1.OutsideActKind> OUTSIDE_ACT =
+            new EnumMapping<>(OutsideAct.Kind.class, io.drover.proto.v1.OutsideActKind.class);
     public static final EnumMapping<LeaseState, io.drover.proto.v1.LeaseState> LEASE_STATE =
             new EnumMapping<>(LeaseState.class, io.drover.proto.v1.LeaseState.class);
     public static final EnumMapping<NodeState, io.drover.proto.v1.NodeState> NODE_STATE =

@@ -42,6 +42,8 @@ public final class NodeCodec {
                 .addAllDepartures(node.departures().stream().map(Times::toProto).toList())
                 .setWitness(node.witness())
                 .setMayHoldEarlierLease(node.mayHoldEarlierLease())
+                .setConfirmedOff(node.confirmedOff())
+                .setWindowsPause(IdCodec.orEmpty(node.windowsPause()))
                 .setStrangers(toProto(node.unmanaged()));
         if (!node.home().equals(NodeHome.UNKNOWN)) {
             message.setHome(io.drover.proto.v1.NodeHome.newBuilder()
@@ -80,7 +82,9 @@ public final class NodeCodec {
                         new TreeSet<>(message.getHome().getCardsList()),
                         message.getHome().getGrpcAddress()),
                 expectedBack(message),
-                message.getMayHoldEarlierLease());
+                message.getMayHoldEarlierLease(),
+                message.getConfirmedOff(),
+                IdCodec.operation(message.getWindowsPause()));
     }
 
     private static Optional<Instant> expectedBack(io.drover.proto.v1.NodeRecord message) {

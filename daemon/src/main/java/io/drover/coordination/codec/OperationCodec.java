@@ -43,6 +43,9 @@ public final class OperationCodec {
                 .setCancelRequested(operation.cancelRequested())
                 .setMessage(operation.message())
                 .setRequestId(operation.requestId());
+        if (operation.leavesOthers()) {
+            message.setLeavesOthers(true);
+        }
         if (operation.stepPages() > 0) {
             message.setStepPages(operation.stepPages());
         }
@@ -73,7 +76,8 @@ public final class OperationCodec {
                 message.getStepsList().stream().map(OperationCodec::fromProto).toList(),
                 message.getMessage(),
                 message.getRequestId(),
-                message.getStepPages());
+                message.getStepPages(),
+                message.getLeavesOthers());
     }
 
     /** Infers a purpose that an earlier version did not store, or that only a later version knows. */

@@ -1,9 +1,11 @@
 package io.drover.coordination.codec;
 
+import io.drover.model.Care;
 import io.drover.model.MigrationResult;
 import io.drover.model.MoveProgress;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
+import io.drover.model.OutsideAct;
 import io.drover.model.Phase;
 import io.drover.model.StopRequest;
 import io.drover.model.VmFailure;
@@ -45,6 +47,10 @@ public final class VmCodec {
         vm.lastMigration().ifPresent(result -> message.setLastMigration(toProto(result)));
         vm.failures().forEach(failure -> message.addFailures(toProto(failure)));
         vm.storageMove().ifPresent(move -> message.setStorageMove(StorageCodec.toProto(move)));
+        vm.outsideAct()
+                .ifPresent(act -> message.getOutsideActBuilder()
+                        .setKind(Enums.OUTSIDE_ACT.toProto(act.kind()))
+                        .setNode(act.node().value()));
         return message.build();
     }
 
@@ -63,6 +69,12 @@ public final class VmCodec {
                 IdCodec.node(message.getDrainedFrom()),
                 message.hasStorageMove()
                         ? Optional.of(StorageCodec.fromProto(message.getStorageMove()))
+                        : Optional.empty(),
+                message.hasOutsideAct()
+                        ? Optional.of(new OutsideAct(
+                                Enums.OUTSIDE_ACT.fromProto(
+                                        message.getOutsideAct().getKind()),
+                                new NodeId(message.getOutsideAct().getNode())))
                         : Optional.empty());
     }
 
@@ -77,6 +89,16 @@ public final class VmCodec {
         FIELDS.write(VmSpec.SETTINGS.values(spec), message);
         spec.disks().forEach(disk -> message.addDisks(DeviceCodec.toProto(disk)));
         spec.machine().ifPresent(machine -> message.setMachine(DeviceCodec.toProto(machine)));
+        // Older agents refuse a request with a field that they do not know, and the usual values need none.
+        if (spec.care() == Care.PROTECTED) {
+            message.clearCare();
+        }
+        if (spec.isUnleased()) {
+            message.setUnleased(true);
+        }
+        if (spec.traits().isKnown()) {
+            message.setTraits(TraitsCodec.toProto(spec.traits()));
+        }
         return message.build();
     }
 
@@ -90,6 +112,8 @@ public final class VmCodec {
                 .hypervisorId(message.getHypervisorId())
                 .definition(message.getDefinition())
                 .isResizePending(message.getResizePending())
+                .traits(TraitsCodec.fromProto(message.getTraits()))
+                .isUnleased(message.getUnleased())
                 .machine(
                         message.hasMachine()
                                 ? Optional.of(DeviceCodec.fromProto(message.getMachine()))

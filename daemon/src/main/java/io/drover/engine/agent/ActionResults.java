@@ -13,14 +13,8 @@ final class ActionResults {
     /** Minimum delay before retrying a failed action. */
     private static final Duration BACK_OFF = Duration.ofSeconds(2);
 
-    /** Initial and maximum delay while another host locks the VM's storage. Doubles with each attempt. */
-    private static final BackOff LOCKED = new BackOff(Duration.ofMillis(500), Duration.ofSeconds(8));
-
     /** A copy that must not run may be running beside the real guest, so the first retries come at once. */
     private static final BackOff COPY = new BackOff(Duration.ofMillis(50), BACK_OFF);
-
-    /** About 40 s. */
-    private static final int LOCKED_RETRIES = 8;
 
     /** Short, because little time is left when a lease is expiring. */
     private static final Duration PAUSE_AGAIN = Duration.ofMillis(200);
@@ -36,12 +30,14 @@ final class ActionResults {
     private final RecordReads reads;
     private final GuestPolls polls;
     private final Actions actions;
+    private final LockedStorage locks;
 
-    ActionResults(CoreState core, RecordReads reads, GuestPolls polls, Actions actions) {
+    ActionResults(CoreState core, RecordReads reads, GuestPolls polls, Actions actions, LockedStorage locks) {
         this.core = core;
         this.reads = reads;
         this.polls = polls;
         this.actions = actions;
+        this.locks = locks;
     }
 
     void done(TrackedVm vm, long id) {
@@ -132,10 +128,13 @@ final class ActionResults {
         if (action == null || kind == FailureKind.NO_LEASE) {
             return;
         }
-        if (kind == FailureKind.STORAGE_LOCKED && action.isStart()) {
-            locked(vm, text);
+        if (action.isStart() && locks.waits(vm, kind, text)) {
+            if (locks.isInVain(vm)) {
+                count(vm, text);
+            }
             return;
         }
+        vm.lockedTries = 0;
         boolean isHandOver = action.kind() == PendingAction.Kind.HAND_OVER;
         boolean isNews = !(action.isByLease() || isHandOver) || !vm.trouble.equals(text);
         vm.trouble = text;
@@ -161,20 +160,6 @@ final class ActionResults {
             count(vm, text);
         } else if (action.kind() == PendingAction.Kind.SAVE) {
             runsOn(vm, text);
-        }
-    }
-
-    /** Handles storage that the previous host has not released yet, which is not the VM's fault. */
-    private void locked(TrackedVm vm, String text) {
-        if (vm.lockedTries == 0) {
-            core.tell(Severity.WARNING, Topic.VM, vm.id, "waits for its storage on " + core.self + ": " + text);
-        }
-        vm.trouble = "waiting: its storage is still held by another host (" + text + ")";
-        vm.lockedTries++;
-        vm.memory = vm.memory.withNotBefore(core.in(LOCKED.after(vm.lockedTries)));
-        if (vm.lockedTries > LOCKED_RETRIES && (vm.is(GuestState.OFF) || vm.is(GuestState.SAVED))) {
-            // The stale local registration blocks the other host's handover, so the VM can only run elsewhere.
-            count(vm, text);
         }
     }
 

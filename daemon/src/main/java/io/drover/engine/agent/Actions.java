@@ -38,7 +38,10 @@ final class Actions {
             core.decide(new NodeDecision.MoveStorage(seen));
         } else if (duty instanceof Duty.Recover) {
             recoveries.recover(vm, seen);
-        } else if (duty instanceof Duty.TurnOffCopy || duty instanceof Duty.Forget || duty instanceof Duty.HandOver) {
+        } else if (duty instanceof Duty.TurnOffCopy
+                || duty instanceof Duty.Forget
+                || duty instanceof Duty.HandOver
+                || duty instanceof Duty.Unlist) {
             destroy(vm, duty);
         } else {
             act(vm, duty);
@@ -93,6 +96,9 @@ final class Actions {
         } else if (duty instanceof Duty.TurnOffCopy copy) {
             core.tell(Severity.ERROR, Topic.VM, vm.id, "a copy that must not run here is turned off: " + copy.why());
             call(vm, PendingAction.Kind.STOP_COPY, "its copy is turned off", Duration.ZERO);
+        } else if (duty instanceof Duty.Unlist) {
+            core.clustered.unlist(vm.id);
+            core.changed(vm);
         } else if (duty instanceof Duty.HandOver) {
             call(vm, PendingAction.Kind.HAND_OVER, "", Duration.ZERO);
         } else {
@@ -103,6 +109,11 @@ final class Actions {
     /** Calls the hypervisor. */
     void call(TrackedVm vm, PendingAction.Kind kind, String what, Duration grace) {
         long id = core.nextId();
+        if (kind == PendingAction.Kind.SAVE || kind == PendingAction.Kind.SET_ASIDE) {
+            vm.mayBeSavedUntil = core.in(ActionResults.LATE_START);
+        } else if (kind == PendingAction.Kind.HAND_OVER) {
+            vm.mayBeHandedOverUntil = core.in(ActionResults.LATE_START);
+        }
         vm.call = PendingAction.call(id, kind, what, core.in(NodeCore.CALL_TIMEOUT.plus(grace)));
         core.decide(decision(vm, id, kind, grace));
     }

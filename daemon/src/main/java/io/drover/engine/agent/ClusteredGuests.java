@@ -1,6 +1,8 @@
 package io.drover.engine.agent;
 
 import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A guest is listed before its record is first acted on, and therefore before it is started or received here. A
  * guest that is already running when added to the cluster is listed before it has a record. A guest is removed when a
- * lookup finds no record. A lost list is never guessed at: without one, every guest counts as clustered.
+ * lookup finds no record, or one that {@linkplain VmSpec#isUnleased does not rely on the lease}. A lost list is never guessed at: without one, every guest counts as clustered.
  */
 final class ClusteredGuests {
     private static final long FIRST_INCARNATION = 1;
@@ -48,12 +50,57 @@ final class ClusteredGuests {
         }
     }
 
-    /** Returns whether a guest is known to be unmanaged, or to be one that no other node could be given. */
+    /** Returns whether a guest is known to be one that the lease does not cover. */
     boolean isOfOthers(TrackedVm vm) {
-        return vm.isUnmanaged || (vm.record == null && listed != null && !listed.contains(vm.id));
+        return vm.isUnmanaged || (listed == null ? isExempt(vm) : !listed.contains(vm.id));
     }
 
-    /** Lists a guest whose record was read or written, or that is about to be received or sent. */
+    /** Returns whether the record says that the lease does not cover the guest, and is not meant to. */
+    private static boolean isExempt(TrackedVm vm) {
+        return vm.record != null && isExempt(vm.record.record().spec());
+    }
+
+    private static boolean isExempt(VmSpec spec) {
+        return spec.isUnleased() && !spec.isProtected();
+    }
+
+    /**
+     * Lists a guest if its record relies on that. One that is yet to be protected, or that somebody has moved here, is
+     * listed only while the lease is held: it would be paused at once otherwise, and nobody relies on it so far.
+     */
+    void follow(TrackedVm vm) {
+        VmRecord record = vm.seenRecord().record();
+        boolean isNamed = record.phase().nodes().contains(core.self);
+        boolean isVisitor =
+                core.followsOthers() && !isNamed && (vm.seen == null || vm.origin == TrackedVm.Origin.ARRIVED);
+        boolean isReliedOn = !record.spec().isUnleased() && !isVisitor;
+        boolean isWanted = record.spec().isProtected() && core.lease.isHeld() && (isNamed || vm.seen != null);
+        if (isReliedOn || isWanted) {
+            found(vm.id);
+        }
+    }
+
+    /**
+     * Returns the duty that brings the list and the record in line with the VM's degree of care.
+     *
+     * @param isHeld whether the guest is paused for the lease, and has to be resumed first
+     */
+    Optional<Duty> duty(TrackedVm vm, SeenVm seen, boolean isHeld) {
+        VmRecord record = seen.record();
+        if (!core.lease.mayBegin() || !core.lease.isFresh(vm.recordFrom) || vm.hasSession) {
+            return Optional.empty();
+        }
+        if (record.spec().isUnleased() && record.spec().isProtected() && core.isPlacedHere(seen)) {
+            return Optional.of(new Duty.Store(record.withSpec(record.spec().withUnleased(false)), "is protected"));
+        }
+        // If somebody moved it back while this host is cut off, it would be paused for nothing.
+        boolean isGone =
+                core.followsOthers() && vm.hasLeft && !record.phase().nodes().contains(core.self);
+        boolean isListed = listed != null && listed.contains(vm.id);
+        return isListed && !isHeld && (isExempt(vm) || isGone) ? Optional.of(new Duty.Unlist()) : Optional.empty();
+    }
+
+    /** Lists a guest. */
     void found(VmId vm) {
         if (listed != null && listed.add(vm)) {
             keep(listed);
@@ -78,8 +125,7 @@ final class ClusteredGuests {
         return until != null && core.now.plus(EXPECTED.dividedBy(2)).isBefore(until);
     }
 
-    /** Removes a guest that has no record. */
-    void absent(VmId vm) {
+    void unlist(VmId vm) {
         expected.remove(vm);
         if (listed != null && listed.remove(vm)) {
             keep(listed);
@@ -93,10 +139,11 @@ final class ClusteredGuests {
         }
         TreeSet<VmId> found = new TreeSet<>();
         for (TrackedVm vm : core.vms.values()) {
-            if (vm.record != null) {
-                found.add(vm.id);
-            } else if (!vm.isUnmanaged) {
+            if (vm.record == null && !vm.isUnmanaged) {
                 return;
+            }
+            if (vm.record != null && !isExempt(vm)) {
+                found.add(vm.id);
             }
         }
         listed = found;

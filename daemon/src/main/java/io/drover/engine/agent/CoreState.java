@@ -1,6 +1,7 @@
 package io.drover.engine.agent;
 
 import io.drover.model.ClusterSettings;
+import io.drover.model.FeatureLevel;
 import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.Phase;
@@ -34,6 +35,8 @@ final class CoreState {
     /** Whether the guard has just found that no guest runs, whatever this agent has last seen. */
     boolean isHeldByGuard;
 
+    boolean isHostLeaving;
+
     /** Whether the assignments have been read. */
     boolean isFollowing;
     /** Until this time, calls by an earlier process whose state this node has lost may still take effect. */
@@ -51,6 +54,11 @@ final class CoreState {
         this.isAtomic = isAtomic;
         this.hasRegistrations = hasRegistrations;
         this.duties = new Duties(self, incarnation, hasRegistrations);
+    }
+
+    /** Whether people can reach the guests without Drover, and the cluster can record what they do. */
+    boolean followsOthers() {
+        return hasRegistrations && settings.featureLevel() >= FeatureLevel.CARE;
     }
 
     long nextId() {
@@ -149,6 +157,7 @@ final class CoreState {
     /** Marks all earlier observations of the guest as stale. */
     void touch(TrackedVm vm) {
         vm.touched = lastId;
+        vm.changedAt = lastId;
     }
 
     /** Returns whether the guest has not been observed since it was last touched. */

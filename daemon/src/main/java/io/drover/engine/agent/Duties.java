@@ -2,15 +2,12 @@ package io.drover.engine.agent;
 
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
-import io.drover.model.FeatureLevel;
 import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
 import io.drover.model.Phase;
 import io.drover.model.StopRequest;
 import io.drover.model.VmFailure;
 import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -81,27 +78,6 @@ public final class Duties {
             return placedHere(record, placed, guest, settings, now);
         }
         return elsewhere(record, guest, now);
-    }
-
-    /**
-     * Returns a duty to record the hypervisor id and definition path of a VM that this node owns and runs, if the
-     * record lacks them. Another host needs them when this one is dead and can no longer be asked. A pending size
-     * is settled too, so that later changes in the hypervisor are not undone, and so are a QEMU guest's devices.
-     */
-    public static Optional<Duty> identify(VmRecord record, GuestStatus guest, ClusterSettings settings) {
-        VmSpec known = record.spec().knownAs(guest.hypervisorId(), guest.definition());
-        if (known.isResizePending() && guest.memory() == known.memory()) {
-            known = known.withResizePending(false);
-        }
-        // A storage move that is asked for writes its own result.
-        if (guest.devices().isPresent()
-                && record.storageMove().isEmpty()
-                && settings.featureLevel() >= FeatureLevel.MACHINES) {
-            known = guest.devices().get().applyTo(known);
-        }
-        return known.equals(record.spec())
-                ? Optional.empty()
-                : Optional.of(new Duty.Store(record.withSpec(known), "has its definition recorded"));
     }
 
     /**

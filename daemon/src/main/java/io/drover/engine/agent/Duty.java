@@ -14,6 +14,12 @@ public sealed interface Duty {
     /** Store this record: a claim, an adoption, a completed stop or a failure. */
     record Store(VmRecord next, String why) implements Duty {}
 
+    /** Do nothing, whatever the other rules say: the guest is in other hands. */
+    record LeaveAlone() implements Duty {}
+
+    /** Take the guest off the list of those that the lease covers. */
+    record Unlist() implements Duty {}
+
     /** Start the guest. */
     record Start() implements Duty {}
 

@@ -5,6 +5,10 @@ public enum FailureKind {
     /** Another host has one of the guest's disks open. This is not the VM's fault. */
     STORAGE_LOCKED,
 
+    /** The VM's storage is away. This is not the VM's fault either. */
+    STORAGE_AWAY,
+    /** The VM could not be registered here, and the host does not say why. */
+    IMPORT_FAILED,
     /** The call was not made because the node's lease had expired. */
     NO_LEASE,
 

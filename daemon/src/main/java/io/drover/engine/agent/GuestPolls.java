@@ -87,11 +87,16 @@ final class GuestPolls {
                         Severity.WARNING,
                         Topic.VM,
                         vm.id,
-                        "another virtual machine of this name is on " + core.self + ", and is left alone");
+                        (vm.hasCopy ? "a replica or another copy of it" : "another virtual machine of this name")
+                                + " is on " + core.self + ", and is left alone");
             }
             boolean isSame = Objects.equals(before, vm.seen);
             if (!isSame) {
                 changes(vm, before);
+                OutsideActs.notice(core, vm, before, isFirst);
+            }
+            if (vm.hasCopy && vm.record == null && !vm.isUnmanaged && vm.reading == 0) {
+                reads.read(vm);
             }
             noteUnexplainedPause(vm, !isSame);
             if (isFirst || wasBlind || !isSame || vm.isWaiting) {

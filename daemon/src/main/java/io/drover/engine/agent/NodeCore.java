@@ -4,6 +4,7 @@ import io.drover.model.ClusterSettings;
 import io.drover.model.FencingState;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
+import io.drover.model.HostAbilities;
 import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
@@ -16,7 +17,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Manages one node's VMs for one incarnation: events in, decisions out. The same code runs in production and in the
@@ -60,6 +64,8 @@ public final class NodeCore {
     private final ActionResults results;
     private final SelfFencing selfFencing;
     private final StartQueue starts;
+    private final Surveys surveys;
+    private final LockedStorage locks;
     private Instant wakeAt = Instant.MAX;
     private Instant unmanagedAt = Instant.MAX;
     private Instant leaseChangesAt = Instant.MAX;
@@ -80,10 +86,12 @@ public final class NodeCore {
         reads = new RecordReads(core);
         polls = new GuestPolls(core, reads);
         Actions actions = new Actions(core, reads);
-        results = new ActionResults(core, reads, polls, actions);
+        locks = new LockedStorage(core);
+        results = new ActionResults(core, reads, polls, actions, locks);
         selfFencing = new SelfFencing(core, actions);
         starts = new StartQueue(core);
-        reconciler = new VmReconciler(core, actions, results, selfFencing, starts);
+        surveys = new Surveys(core);
+        reconciler = new VmReconciler(core, actions, results, selfFencing, starts, surveys);
     }
 
     /**
@@ -137,7 +145,9 @@ public final class NodeCore {
         } else if (event instanceof NodeEvent.MigrationBegan began) {
             core.tracked(began.vm()).hasSession = true;
             // An incoming guest may run before its record has been read here.
-            core.clustered.found(began.vm());
+            if (!began.isUnleased()) {
+                core.clustered.found(began.vm());
+            }
         } else if (event instanceof NodeEvent.SourceGone gone) {
             known(gone.vm()).ifPresent(vm -> {
                 vm.withoutSource = new LocalGuest.Attempt(gone.operation(), gone.attempt());
@@ -160,6 +170,12 @@ public final class NodeCore {
         } else if (event instanceof NodeEvent.GuardHolds guard) {
             core.isHeldByGuard = guard.isSo();
             core.allChanged();
+        } else if (event instanceof NodeEvent.Surveyed surveyed) {
+            surveys.answered(surveyed.id(), surveyed.survey());
+        } else if (event instanceof NodeEvent.HostLeaves leaves) {
+            core.isHostLeaving = leaves.isSo();
+        } else if (event instanceof NodeEvent.Orphaned orphaned) {
+            orphaned.vms().forEach(vm -> known(vm).ifPresent(locks::closeHandles));
         } else if (event instanceof NodeEvent.Revoked) {
             isRevoked = true;
             watched.read(WatchedRecord.NODE);
@@ -210,6 +226,7 @@ public final class NodeCore {
         unmanagedAt = core.in(STRANGERS);
         watched.readAll();
         polls.look();
+        surveys.start();
     }
 
     private void leaseChanged(LeaseState next) {
@@ -270,6 +287,7 @@ public final class NodeCore {
     private void tick() {
         watched.tick();
         polls.tick();
+        surveys.tick();
         if (!core.now.isBefore(unmanagedAt)) {
             unmanagedAt = core.in(STRANGERS);
             reads.readUnmanaged();
@@ -293,7 +311,7 @@ public final class NodeCore {
     private Instant nextDue() {
         Instant due = TimeOrder.earlier(watched.dueAt(), polls.dueAt());
         due = TimeOrder.earlier(due, TimeOrder.earlier(unmanagedAt, leaseChangesAt));
-        due = TimeOrder.earlier(due, starts.dueAt());
+        due = TimeOrder.earlier(due, TimeOrder.earlier(starts.dueAt(), surveys.dueAt()));
         for (TrackedVm vm : core.vms.values()) {
             due = TimeOrder.earlier(due, vm.dueAt());
         }
@@ -353,11 +371,8 @@ public final class NodeCore {
 
     /** Returns the VMs that are not running here but could start at any moment, based on the records read. */
     public List<VmId> mayStart() {
-        return core.vms.values().stream()
-                .filter(vm -> !vm.is(GuestState.RUNNING))
-                .filter(vm -> vm.isStarting() || (vm.record != null && core.isPlacedHere(vm.record)))
-                .map(vm -> vm.id)
-                .toList();
+        return names(vm ->
+                !vm.is(GuestState.RUNNING) && (vm.isStarting() || (vm.record != null && core.isPlacedHere(vm.record))));
     }
 
     /** Returns the known status of each guest on this host, sorted by name. */
@@ -384,6 +399,35 @@ public final class NodeCore {
             until.ifPresent(moment -> late.put(vm.id, moment));
         }
         return late;
+    }
+
+    /** Returns the clustered VMs that somebody else has brought here, with the generations of their records. */
+    public SortedMap<VmId, Long> strays() {
+        SortedMap<VmId, Long> strays = new TreeMap<>();
+        core.vms.values().stream()
+                .filter(reconciler::isStray)
+                .forEach(vm -> strays.put(vm.id, vm.seenRecord().record().generation()));
+        return strays;
+    }
+
+    /** Returns what the host has to offer, without the shares that it does not reach. */
+    public HostAbilities abilities() {
+        List<VmId> copies = names(vm -> vm.hasCopy && vm.record != null);
+        return copies.isEmpty() ? surveys.abilities() : surveys.abilities().withCopies(Set.copyOf(copies));
+    }
+
+    /** Returns the VMs that have no guest here, because their files are locked. */
+    public List<VmId> lockedOut() {
+        return names(vm -> vm.seen == null && !vm.waitsFor().isEmpty());
+    }
+
+    /** Returns what has to end before a VM can be started or moved, or an empty string. */
+    public String waitsFor(VmId vm) {
+        return known(vm).map(TrackedVm::waitsFor).orElse("");
+    }
+
+    private List<VmId> names(Predicate<TrackedVm> which) {
+        return core.vms.values().stream().filter(which).map(vm -> vm.id).toList();
     }
 
     /** Returns the newest record of a VM known to this node. */

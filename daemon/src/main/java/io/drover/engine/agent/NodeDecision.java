@@ -29,6 +29,12 @@ public sealed interface NodeDecision {
     /** Poll the hypervisor: {@link NodeEvent.Looked} or {@link NodeEvent.LookFailed}. Poll ids increase. */
     record Look(long id) implements NodeDecision {}
 
+    /** Read the definitions of the host's VMs: {@link NodeEvent.Surveyed}. */
+    record TakeSurvey(long id) implements NodeDecision {}
+
+    /** Have the file servers close the files that the VM's dead host holds open. Not answered. */
+    record CloseHandles(VmSpec spec) implements NodeDecision {}
+
     /**
      * Write a VM's record, in one transaction with the assignments, if its version is unchanged.
      *

@@ -6,6 +6,7 @@ import io.drover.model.GuestStatus;
 import io.drover.model.LeaseState;
 import io.drover.model.NodeRecord;
 import io.drover.model.OperationId;
+import io.drover.model.Survey;
 import io.drover.model.VmId;
 import java.time.Instant;
 import java.util.List;
@@ -95,6 +96,19 @@ public sealed interface NodeEvent {
     /** The hypervisor could not be polled. */
     record LookFailed(long id, String text) implements NodeEvent {}
 
+    /** What the host says about its VMs; empty if it did not answer. */
+    record Surveyed(long id, Optional<Survey> survey) implements NodeEvent {}
+
+    /** Whether the host has announced that it shuts down. It then saves or stops guests by itself. */
+    record HostLeaves(boolean isSo) implements NodeEvent {}
+
+    /** The coordinator says that the former host of these VMs is still proved dead. */
+    record Orphaned(List<VmId> vms) implements NodeEvent {
+        public Orphaned {
+            vms = List.copyOf(vms);
+        }
+    }
+
     /** A hypervisor call succeeded. */
     record Done(VmId vm, long id) implements NodeEvent {}
 
@@ -105,8 +119,12 @@ public sealed interface NodeEvent {
      */
     record Failed(VmId vm, long id, FailureKind kind, String text, String remedy) implements NodeEvent {}
 
-    /** A source or target session now handles the VM. Delivered immediately, before any other decision. */
-    record MigrationBegan(VmId vm) implements NodeEvent {}
+    /**
+     * A source or target session now handles the VM. Delivered immediately, before any other decision.
+     *
+     * @param isUnleased what the session's record says; no node clears that during a migration
+     */
+    record MigrationBegan(VmId vm, boolean isUnleased) implements NodeEvent {}
 
     /** A migration is about to take back a guest that it may have left paused. */
     record MigrationHolds(VmId vm) implements NodeEvent {}

@@ -1,6 +1,7 @@
 package io.drover.engine.agent;
 
 import io.drover.model.Assignments;
+import io.drover.model.OutsideAct;
 import io.drover.model.Phase;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +47,7 @@ final class RecordReads {
 
     void readUnmanaged() {
         for (TrackedVm vm : core.vms.values()) {
-            if (!vm.isAssigned() && vm.seen != null) {
+            if (!vm.isAssigned() && (vm.seen != null || vm.hasCopy)) {
                 read(vm);
             }
         }
@@ -103,7 +104,7 @@ final class RecordReads {
             vm.memory = LocalGuest.UNKNOWN;
             // Neither the lease nor a Drover migration paused this guest.
             vm.isHeldByUnknown = false;
-            core.clustered.absent(vm.id);
+            core.clustered.unlist(vm.id);
             return;
         }
         keep(vm, found.get(), id);
@@ -117,12 +118,16 @@ final class RecordReads {
         if (vm.record != null && found.isOlderThan(vm.record)) {
             return;
         }
+        boolean wasAsked = vm.record != null && vm.record.record().has(OutsideAct.Kind.FOUND);
         vm.keep(found, core.self);
+        if (found.record().has(OutsideAct.Kind.FOUND) && !wasAsked) {
+            core.touch(vm); // The answer must come from a poll that begins after the question.
+        }
         if (vm.isMistaken()) {
             vm.seen = null;
             core.touch(vm); // The next poll tells the two apart.
         }
-        core.clustered.found(vm.id);
+        core.clustered.follow(vm);
         vm.recordFrom = Math.max(vm.recordFrom, id);
         vm.isUnmanaged = false;
         if (!(found.record().phase() instanceof Phase.Migrating)) {

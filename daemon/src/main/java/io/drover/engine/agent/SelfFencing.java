@@ -121,7 +121,10 @@ final class SelfFencing {
     }
 
     private boolean isHeldByLease(TrackedVm vm) {
-        return core.lease.isMarked() && vm.is(GuestState.PAUSED) && !vm.isHeldByPerson;
+        return core.lease.isMarked()
+                && vm.is(GuestState.PAUSED)
+                && !vm.isHeldByPerson
+                && !core.clustered.isOfOthers(vm);
     }
 
     /** Returns the duty for a self-fenced guest, or empty if its record requires something else first. */
@@ -146,7 +149,7 @@ final class SelfFencing {
         }
         for (TrackedVm vm : core.vms.values()) {
             boolean isUnderWay = vm.call != null || vm.cut != null || vm.isHeldBySession || core.isBlind(vm);
-            if (isUnderWay || (isHeldByLease(vm) && !core.clustered.isOfOthers(vm))) {
+            if (isUnderWay || isHeldByLease(vm)) {
                 return;
             }
         }

@@ -4,8 +4,10 @@ import io.drover.model.Assignment;
 import io.drover.model.BackOff;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
+import io.drover.model.HostedVm;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
+import io.drover.model.OutsideAct;
 import io.drover.model.Phase;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
@@ -51,6 +53,39 @@ final class TrackedVm {
     boolean hasNamesake;
     /** Several guests here match this VM and cannot be told apart. */
     boolean isAmbiguous;
+    /** The last poll found a replica or another copy of this VM, which is not its guest. */
+    boolean hasCopy;
+
+    /** That copy was seen without memory, so it did not come here by a live migration. */
+    private boolean hasRestingCopy;
+
+    /** The guest has been compared with a record, and is this VM even if its files move. */
+    private boolean isIdentified;
+
+    Origin origin = Origin.UNKNOWN;
+
+    /** The guest has gone from this host since it was last seen, and Drover has not moved it. */
+    boolean hasVanished;
+
+    /** The guest was here and is not, for whatever reason. */
+    boolean hasLeft;
+
+    /** The guest was saved, and not by Drover. */
+    boolean isSavedByOthers;
+
+    /** Until this time, a save that Drover asked for may take effect. */
+    Instant mayBeSavedUntil = Instant.MIN;
+
+    /** Until this time, a handover that Drover asked for may take effect. */
+    Instant mayBeHandedOverUntil = Instant.MIN;
+
+    /** What the last survey said about the guest, if that began after its last change. */
+    @Nullable
+    HostedVm definition;
+
+    /** Only surveys with a higher id are current. */
+    long changedAt;
+
     /** Only polls with a higher id are current. */
     long touched;
     /** Excludes the guest's state and session, which have their own fields. */
@@ -74,6 +109,14 @@ final class TrackedVm {
 
     Instant letGoAgainAt = Instant.MIN;
     int lockedTries;
+
+    /** What its start waits for while {@link #lockedTries} is positive. */
+    String lockedBy = "";
+
+    /** The guest has been registered here during this stay, so the registration is not stale. */
+    boolean isRegisteredAnew;
+
+    Instant closeHandlesAt = Instant.MIN;
 
     /** Failed attempts in a row to turn off a copy that must not run here. */
     int copyTries;
@@ -133,6 +176,16 @@ final class TrackedVm {
         }
     }
 
+    /** How the guest came to be here as it is. */
+    enum Origin {
+        /** This node has had it by its record. If another node has the VM now, this is a copy that was left behind. */
+        OWN,
+        /** It appeared between two polls, so somebody has moved it here. */
+        ARRIVED,
+        /** It was here before this process, or somebody has started it. */
+        UNKNOWN
+    }
+
     TrackedVm(VmId id) {
         this.id = id;
     }
@@ -146,6 +199,8 @@ final class TrackedVm {
             handOverAt = Instant.MIN;
             // Any trouble belongs to the previous placement.
             trouble = "";
+            isSavedByOthers = false;
+            isRegisteredAnew = false;
         }
         record = found;
         Phase phase = found.record().phase();
@@ -161,20 +216,44 @@ final class TrackedVm {
      * @return whether another guest with the same name has appeared
      */
     boolean see(List<GuestStatus> named) {
-        SeenVm known = record;
-        List<GuestStatus> fitting = named.stream()
-                .filter(guest -> known == null || guest.isOf(known.record().spec()))
+        List<GuestStatus> fitting = named.stream().filter(this::fits).toList();
+        List<GuestStatus> copies = named.stream()
+                .filter(guest -> !fitting.contains(guest) && hasIdentifierOf(guest))
                 .toList();
+        hasCopy = !copies.isEmpty();
+        hasRestingCopy = hasCopy
+                && (hasRestingCopy
+                        || copies.stream().anyMatch(copy -> !copy.state().isInMemory()));
         seen = fitting.stream().findFirst().orElse(null);
+        isIdentified = seen != null && record != null;
         isAmbiguous = fitting.size() > 1;
         boolean had = hasNamesake;
-        hasNamesake = fitting.size() < named.size();
+        hasNamesake = record != null && fitting.size() < named.size();
         return hasNamesake && !had;
     }
 
-    /** Returns whether the observed guest is another VM with the same name, leaving this one's state unknown. */
+    private boolean hasIdentifierOf(GuestStatus guest) {
+        return record == null || guest.isOf(record.record().spec());
+    }
+
+    /** A VM is its identifier and the place of its definition, unless it is known to have taken its files elsewhere. */
+    private boolean fits(GuestStatus guest) {
+        if (guest.isReplica() || !hasIdentifierOf(guest)) {
+            return false;
+        }
+        if (record == null || !guest.hasOtherFilesThan(record.record().spec())) {
+            return true;
+        }
+        boolean isInMemory = guest.state().isInMemory();
+        boolean isExpected = isAssigned() || record.record().has(OutsideAct.Kind.TAKEN_AWAY);
+        return (seen != null && isIdentified && (isInMemory || origin == Origin.OWN))
+                || (isInMemory && isExpected && !hasRestingCopy);
+    }
+
+    /** Compares the guest with a new record. Returns whether it is another VM or a copy, leaving this one unknown. */
     boolean isMistaken() {
-        return seen != null && record != null && !seen.isOf(record.record().spec());
+        isIdentified = seen != null && fits(seen);
+        return seen != null && !isIdentified;
     }
 
     /** Returns whether the VM went directly from this node to its current owner. */
@@ -237,6 +316,14 @@ final class TrackedVm {
                 && record.record().revision() >= assignment.revision();
     }
 
+    /** Returns what has to end before the guest can be started or moved, or an empty string. */
+    String waitsFor() {
+        if (lockedTries > 0 && isAssigned() && !is(GuestState.RUNNING)) {
+            return lockedBy;
+        }
+        return seen == null ? "" : seen.busyWith();
+    }
+
     /** Returns whether the guest has no process here. */
     boolean isOff() {
         return seen == null || seen.state() == GuestState.OFF;
@@ -267,6 +354,7 @@ final class TrackedVm {
         return !isAssigned()
                 && !mayComeLate
                 && seen == null
+                && !hasCopy
                 && !isBusy()
                 && !hasSession
                 && reading == 0

@@ -4,6 +4,7 @@ import io.drover.model.DesiredState;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.Phase;
+import io.drover.model.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -19,13 +20,23 @@ final class VmReconciler {
     private final ActionResults results;
     private final SelfFencing selfFencing;
     private final StartQueue starts;
+    private final OutsideActs outsideActs;
+    private final Surveys surveys;
 
-    VmReconciler(CoreState core, Actions actions, ActionResults results, SelfFencing selfFencing, StartQueue starts) {
+    VmReconciler(
+            CoreState core,
+            Actions actions,
+            ActionResults results,
+            SelfFencing selfFencing,
+            StartQueue starts,
+            Surveys surveys) {
         this.core = core;
         this.actions = actions;
         this.results = results;
         this.selfFencing = selfFencing;
         this.starts = starts;
+        this.outsideActs = new OutsideActs(core);
+        this.surveys = surveys;
     }
 
     /** Until this time, a guest that looks off or saved may still be starting, so its VM is not released. */
@@ -43,6 +54,9 @@ final class VmReconciler {
 
     private void evaluate(TrackedVm vm) {
         vm.evaluateAt = Instant.MAX;
+        if (vm.record != null) {
+            core.clustered.follow(vm);
+        }
         if (selfFencing.apply(vm)) {
             return;
         }
@@ -91,26 +105,57 @@ final class VmReconciler {
     }
 
     private Optional<Duty> duty(TrackedVm vm, SeenVm seen) {
-        Optional<Duty> first = selfFencing.isHeldHere(vm) ? selfFencing.duty(vm, seen) : Optional.empty();
-        if (first.isPresent()) {
-            return first;
-        }
+        boolean isHeld = selfFencing.isHeldHere(vm) && !isWatchedAndUnlisted(vm, seen);
+        Optional<Duty> next = core.clustered
+                .duty(vm, seen, isHeld)
+                .or(() -> outsideActs.duty(vm, seen, isHeld))
+                .or(() -> isHeld ? selfFencing.duty(vm, seen) : Optional.empty())
+                .or(() -> handOver(vm, seen))
+                .or(() -> core.duties.next(seen.record(), local(vm), core.settings, core.now));
+        return next.filter(duty -> !(duty instanceof Duty.LeaveAlone)).or(() -> description(vm, seen));
+    }
+
+    private boolean isWatchedAndUnlisted(TrackedVm vm, SeenVm seen) {
+        return seen.record().spec().isWatched() && core.clustered.isOfOthers(vm);
+    }
+
+    /** A guest that goes off while its host shuts down was not turned off by a person. */
+    private LocalGuest local(TrackedVm vm) {
+        return core.isHostLeaving ? vm.local().shutDown(false) : vm.local();
+    }
+
+    private Optional<Duty> handOver(TrackedVm vm, SeenVm seen) {
         Optional<Duty> handOver = core.hasRegistrations
                 ? core.duties.handOver(seen.record(), vm.local(), vm.isLastHere())
                 : Optional.empty();
         if (handOver.isPresent() && core.now.isBefore(vm.handOverAt)) {
             vm.evaluateAt = vm.handOverAt;
+            return Optional.of(new Duty.LeaveAlone());
+        }
+        return handOver;
+    }
+
+    /** The last owner also describes a VM that is off, because people change VMs most often then. */
+    private Optional<Duty> description(TrackedVm vm, SeenVm seen) {
+        GuestStatus guest = vm.seen;
+        if (guest == null || vm.isAmbiguous || !guest.busyWith().isEmpty()) {
             return Optional.empty();
         }
-        if (handOver.isPresent()) {
-            return handOver;
-        }
-        Optional<Duty> next = core.duties.next(seen.record(), vm.local(), core.settings, core.now);
-        GuestStatus guest = vm.seen;
-        if (next.isPresent() || guest == null || guest.state() != GuestState.RUNNING || vm.isAmbiguous) {
-            return next;
-        }
-        return core.isPlacedHere(seen) ? Duties.identify(seen.record(), guest, core.settings) : Optional.empty();
+        VmRecord record = seen.record();
+        boolean restsHere = core.followsOthers()
+                && record.phase().equals(new Phase.Stopped(Optional.of(core.self)))
+                && record.desired() == DesiredState.OFF
+                && guest.state() == GuestState.OFF;
+        boolean isOwned = core.isPlacedHere(seen)
+                && (guest.state() == GuestState.RUNNING || (core.followsOthers() && !vm.isOff()));
+        return isOwned || restsHere
+                ? Descriptions.duty(record, guest, surveys.of(vm), core.settings)
+                : Optional.empty();
+    }
+
+    /** See {@link OutsideActs#isStray}. */
+    boolean isStray(TrackedVm vm) {
+        return !core.isBlind(vm) && outsideActs.isStray(vm);
     }
 
     /** Polls the record of a VM about to be assigned, because its new owner will wait for the registration. */

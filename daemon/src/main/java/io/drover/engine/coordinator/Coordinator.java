@@ -20,10 +20,12 @@ import io.drover.engine.coordinator.scheduling.automatic.JointPlan;
 import io.drover.engine.coordinator.scheduling.automatic.RebootFailback;
 import io.drover.engine.coordinator.scheduling.automatic.RuleRepair;
 import io.drover.engine.coordinator.scheduling.automatic.ShutdownDrain;
+import io.drover.engine.coordinator.scheduling.automatic.Strays;
 import io.drover.engine.coordinator.scheduling.operations.MoveFigures;
 import io.drover.engine.coordinator.scheduling.operations.Operations;
 import io.drover.engine.coordinator.scheduling.operations.StopFailures;
 import io.drover.engine.coordinator.scheduling.operations.StopRequests;
+import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
 import io.drover.engine.coordinator.scheduling.targets.Starts;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.ClusterSettings;
@@ -52,6 +54,7 @@ public final class Coordinator {
         Voters.advance(round);
         Quarantine.advance(round);
         Failover.release(round);
+        Strays.advance(round);
         // The moves that make room begin before that room is reserved.
         Operations.advanceOthers(round);
         JointPlan.advance(round);
@@ -62,6 +65,7 @@ public final class Coordinator {
         ShutdownDrain.advance(round);
         RebootFailback.advance(round);
         Evacuations.advance(round);
+        WindowsDrains.advance(round);
         Starts.whatShouldRun(round);
         Starts.reassignUnclaimed(round);
         StopRequests.advance(round);

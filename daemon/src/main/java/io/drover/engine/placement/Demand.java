@@ -74,6 +74,7 @@ public record Demand(Party party, Set<NodeId> barred, Set<NodeId> only) {
                 && only.isEmpty()
                 && vm.possibleOwners().isEmpty()
                 && vm.networks().isEmpty()
+                && !vm.traits().isKnown()
                 && !affinity.paired().contains(vm.id());
     }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /**
  * The hard constraints on one party of VMs. Every planner asks here. A host must be open, be a possible owner, have the
- * VMs' networks, satisfy the enforced rules, and have room: memory, processors and places for VMs.
+ * VMs' networks and whatever else they need, satisfy the enforced rules, and have room: memory, processors and places for VMs.
  *
  * <p>It notes where the party's partners are when it is created. Used by one thread.
  */
@@ -146,7 +146,7 @@ final class Fit {
                 return refused(host, "has no virtual switch '" + network + "'", "create that switch on " + host.id());
             }
         }
-        return Optional.empty();
+        return host.abilities().lack(vm).flatMap(lack -> refused(host, lack.why(), lack.remedy()));
     }
 
     private Optional<Refusal> tooNear(VmSpec vm, Host host) {

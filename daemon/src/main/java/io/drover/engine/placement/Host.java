@@ -1,6 +1,7 @@
 package io.drover.engine.placement;
 
 import io.drover.model.HealthLevel;
+import io.drover.model.HostAbilities;
 import io.drover.model.Limits;
 import io.drover.model.NodeId;
 import io.drover.model.PersistentSet;
@@ -21,6 +22,7 @@ import java.util.Set;
  * @param networks the names of its virtual switches
  * @param cpusFree how many more virtual processors it may run; may be negative
  * @param guestsMax the most VMs that it may have
+ * @param abilities what it has to offer besides room and switches
  */
 public record Host(
         NodeId id,
@@ -32,7 +34,8 @@ public record Host(
         Set<VmId> leaving,
         List<String> networks,
         long cpusFree,
-        int guestsMax) {
+        int guestsMax,
+        HostAbilities abilities) {
 
     /** More virtual processors than any host's VMs have together. */
     public static final long ANY_CPUS = 1L << 50;
@@ -53,7 +56,18 @@ public record Host(
             Set<VmId> vms,
             Set<VmId> leaving,
             List<String> networks) {
-        this(id, closed, health, memoryTotal, memoryFree, vms, leaving, networks, ANY_CPUS, Limits.VMS_PER_NODE);
+        this(
+                id,
+                closed,
+                health,
+                memoryTotal,
+                memoryFree,
+                vms,
+                leaving,
+                networks,
+                ANY_CPUS,
+                Limits.VMS_PER_NODE,
+                HostAbilities.UNKNOWN);
     }
 
     /** Returns the number of current and incoming VMs. */
@@ -97,7 +111,8 @@ public record Host(
                 nextLeaving,
                 networks,
                 cpusFree + cpus,
-                guestsMax);
+                guestsMax,
+                abilities);
     }
 
     /** Returns this host closed for the given reason, unless it is already closed. */
@@ -114,11 +129,12 @@ public record Host(
                         leaving,
                         networks,
                         cpusFree,
-                        guestsMax);
+                        guestsMax,
+                        abilities);
     }
 
     /** Returns this host without a place for one more VM. */
     public Host full() {
-        return new Host(id, closed, health, memoryTotal, memoryFree, vms, leaving, networks, cpusFree, 0);
+        return new Host(id, closed, health, memoryTotal, memoryFree, vms, leaving, networks, cpusFree, 0, abilities);
     }
 }

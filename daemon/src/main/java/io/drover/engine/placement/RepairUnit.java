@@ -68,7 +68,8 @@ record RepairUnit(List<Piece> members, List<Option> options) {
                     && (member.movable() || member.at().isEmpty())
                     && !member.barred().contains(host.id())
                     && member.vm().mayRunOn(host.id())
-                    && host.networks().containsAll(member.vm().networks());
+                    && host.networks().containsAll(member.vm().networks())
+                    && host.abilities().lack(member.vm()).isEmpty();
             if (!may) {
                 return false;
             }

@@ -1,6 +1,7 @@
 package io.drover.hyperv.setup;
 
 import io.drover.config.MigrationNetwork;
+import io.drover.hyperv.ConfigurationVersions;
 import io.drover.hyperv.setup.Finding.State;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Finds obstacles to moves from one host to another. */
@@ -79,23 +81,39 @@ final class PairVerification {
     }
 
     private void vmVersions() {
-        ConfigurationVersions.newestOf(target.version()).ifPresent(newest -> {
-            Set<String> tooNew = source.vmVersions().entrySet().stream()
-                    .filter(each -> isOlder(newest, each.getValue()))
-                    .map(each -> "'" + each.getKey() + "' (" + each.getValue() + ")")
-                    .collect(Collectors.toCollection(TreeSet::new));
-            if (tooNew.isEmpty()) {
-                ok("VM versions", "it knows the configuration versions of all VMs of the source");
-            } else {
+        ConfigurationVersions.of(target.version()).ifPresent(known -> {
+            String oldest = known.get(0);
+            String newest = known.get(known.size() - 1);
+            Set<String> tooNew = vmsWhose(version -> isOlder(newest, version));
+            Set<String> tooOld = vmsWhose(version -> isOlder(version, oldest));
+            if (!tooNew.isEmpty()) {
                 add(
                         "VM versions",
                         State.BLOCKED,
                         "its Windows knows configuration versions up to " + newest
-                                + ", and VMs of the source have newer" + " ones: " + String.join(", ", tooNew),
+                                + ", and VMs of the source have newer ones: " + String.join(", ", tooNew),
                         "a newer Windows at the target; a version cannot be lowered, only a new VM be made:"
                                 + " New-VM -Version " + newest);
             }
+            if (!tooOld.isEmpty()) {
+                add(
+                        "VM versions",
+                        State.BLOCKED,
+                        "its Windows knows configuration versions from " + oldest
+                                + ", and VMs of the source have older ones: " + String.join(", ", tooOld),
+                        "shut those VMs down, and raise their version with: Update-VMVersion");
+            }
+            if (tooNew.isEmpty() && tooOld.isEmpty()) {
+                ok("VM versions", "it knows the configuration versions of all VMs of the source");
+            }
         });
+    }
+
+    private Set<String> vmsWhose(Predicate<String> version) {
+        return source.vmVersions().entrySet().stream()
+                .filter(each -> !each.getValue().isEmpty() && version.test(each.getValue()))
+                .map(each -> "'" + each.getKey() + "' (" + each.getValue() + ")")
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private void processors() {

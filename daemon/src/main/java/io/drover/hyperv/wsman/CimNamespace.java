@@ -22,6 +22,15 @@ public record CimNamespace(String path) {
     /** The namespace of the network adapters. */
     public static final CimNamespace STANDARD_CIMV2 = new CimNamespace("root/StandardCimv2");
 
+    /** The namespace of a Windows failover cluster. A host without that feature lacks it. */
+    public static final CimNamespace CLUSTER = new CimNamespace("root/MSCluster");
+
+    /** The namespace of the guardians that hold the keys of virtual TPMs. */
+    public static final CimNamespace GUARDIANS = new CimNamespace("root/Microsoft/Windows/Hgs");
+
+    /** The namespace of a file server. */
+    public static final CimNamespace SMB = new CimNamespace("root/Microsoft/Windows/SMB");
+
     /** Rejects invalid paths. */
     public CimNamespace {
         path = path.replace('\\', '/');

@@ -219,7 +219,8 @@ final class QemuGuest {
             boolean areKnown = sizes.isDone() && !sizes.isCompletedExceptionally();
             List<DiskSpec> disks =
                     withSizes(spec, areKnown ? sizes.join() : Map.of()).disks();
-            return status.with(new GuestHardware(spec.machine(), spec.networks(), disks, folder.movedDisks()));
+            return status.withDevices(
+                    Optional.of(new GuestHardware(spec.machine(), spec.networks(), disks, folder.movedDisks())));
         }
         if (hasNoProcess(asked)) {
             GuestState state = folder.isSaved() ? GuestState.SAVED : GuestState.OFF;

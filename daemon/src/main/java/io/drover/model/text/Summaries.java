@@ -1,6 +1,6 @@
 package io.drover.model.text;
 
-import java.util.List;
+import java.util.Collection;
 import java.util.stream.Collectors;
 
 /** Shortens lists for messages, so that no record grows with the cluster. */
@@ -11,7 +11,7 @@ public final class Summaries {
     private Summaries() {}
 
     /** Lists the first names and counts the rest: {@code a, b, c and 61 more}. */
-    public static String names(List<?> names) {
+    public static String names(Collection<?> names) {
         String first = names.stream().limit(NAMES_LISTED).map(Object::toString).collect(Collectors.joining(", "));
         return names.size() <= NAMES_LISTED ? first : first + " and " + (names.size() - NAMES_LISTED) + " more";
     }

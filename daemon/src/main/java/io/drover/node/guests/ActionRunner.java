@@ -16,13 +16,18 @@ import io.drover.model.ClusterSettings;
 import io.drover.model.GuestControl;
 import io.drover.model.LeaseAction;
 import io.drover.model.NodeId;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
 import io.drover.node.port.Failures;
 import io.drover.node.port.GuestMoves;
 import io.drover.node.port.Guests;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
+import io.drover.node.port.Management;
 import io.drover.node.port.NodeObserver;
 import io.drover.node.port.Permit;
 import java.util.HashMap;
@@ -96,6 +101,10 @@ final class ActionRunner {
             readRecord(read);
         } else if (decision instanceof NodeDecision.Look look) {
             look(look.id());
+        } else if (decision instanceof NodeDecision.TakeSurvey survey) {
+            guests.management().ifPresent(host -> survey(host, survey.id()));
+        } else if (decision instanceof NodeDecision.CloseHandles close) {
+            guests.management().ifPresent(host -> closeHandles(host, close.spec()));
         } else if (decision instanceof NodeDecision.Commit commit) {
             commit(commit);
         } else if (decision instanceof NodeDecision.Tell tell) {
@@ -188,6 +197,27 @@ final class ActionRunner {
         });
     }
 
+    private void survey(Management host, long id) {
+        loop.when(host.survey(), (found, failure) -> {
+            if (failure != null) {
+                log.detail(() -> "the definitions of the VMs could not be read: " + failure.getMessage());
+            }
+            back.accept(new NodeEvent.Surveyed(id, failure == null ? Optional.of(found) : Optional.empty()));
+        });
+    }
+
+    private void closeHandles(Management host, VmSpec vm) {
+        loop.when(host.closeHandles(vm), (count, failure) -> {
+            String files = "the files that " + vm.traits().host() + " had open";
+            if (failure != null) {
+                String why = Failures.cause(failure).getMessage();
+                log.tell(Reason.of(Severity.WARNING, Topic.VM, vm.id(), files + " could not be closed: " + why));
+            } else if (count > 0) {
+                log.tell(Reason.of(Severity.WARNING, Topic.VM, vm.id(), count + " of " + files + " are closed"));
+            }
+        });
+    }
+
     private void control(NodeDecision.Control control) {
         VmId vm = control.vm();
         long id = control.id();
@@ -236,8 +266,12 @@ final class ActionRunner {
         if (cause instanceof Permit.GoneException) {
             return new NodeEvent.Failed(vm, id, FailureKind.NO_LEASE, text, "");
         } else if (cause instanceof HypervisorException known) {
-            boolean isLocked = known.kind() == HypervisorException.Kind.STORAGE_LOCKED;
-            FailureKind kind = isLocked ? FailureKind.STORAGE_LOCKED : FailureKind.OTHER;
+            FailureKind kind = switch (known.kind()) {
+                case STORAGE_LOCKED -> FailureKind.STORAGE_LOCKED;
+                case STORAGE_AWAY -> FailureKind.STORAGE_AWAY;
+                case IMPORT_FAILED -> FailureKind.IMPORT_FAILED;
+                default -> FailureKind.OTHER;
+            };
             return new NodeEvent.Failed(vm, id, kind, text, known.remedy());
         }
         log.defect("vm " + vm + ": a call of the hypervisor failed unexpectedly", cause);

@@ -9,6 +9,7 @@ import io.drover.engine.agent.NodeEvent;
 import io.drover.engine.agent.WatchedRecord;
 import io.drover.model.ClusterSettings;
 import io.drover.model.GuestStatus;
+import io.drover.model.HostAbilities;
 import io.drover.model.LeaseState;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
@@ -28,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * Feeds events to a {@link NodeCore} one at a time and dispatches its decisions, making none itself. Serves one
@@ -267,6 +269,31 @@ public final class GuestKeeper {
     /** Returns a VM's problem on this node, or an empty string. */
     public String trouble(VmId vm) {
         return core.trouble(vm);
+    }
+
+    /** Returns whether a guest's record says that it is only watched. */
+    public boolean isWatched(VmId vm) {
+        return core.record(vm).filter(seen -> seen.record().spec().isWatched()).isPresent();
+    }
+
+    /** See {@link NodeCore#waitsFor}. */
+    public String waitsFor(VmId vm) {
+        return core.waitsFor(vm);
+    }
+
+    /** See {@link NodeCore#lockedOut}. */
+    public List<VmId> lockedOut() {
+        return core.lockedOut();
+    }
+
+    /** See {@link NodeCore#strays}. */
+    public SortedMap<VmId, Long> strays() {
+        return core.strays();
+    }
+
+    /** See {@link NodeCore#abilities}. */
+    public HostAbilities abilities() {
+        return core.abilities();
     }
 
     /** Returns each guest's memory in bytes. */

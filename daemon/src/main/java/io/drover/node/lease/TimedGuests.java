@@ -10,9 +10,11 @@ import io.drover.model.VmSpec;
 import io.drover.node.guard.Stopwatch;
 import io.drover.node.port.Guests;
 import io.drover.node.port.Loop;
+import io.drover.node.port.Management;
 import io.drover.node.port.Permit;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** Wraps a host's guests to time every pause and turn-off and report the times to the node's lease. */
@@ -101,5 +103,10 @@ public final class TimedGuests implements Guests {
     @Override
     public CompletionStage<Void> forget(VmId vm) {
         return guests.forget(vm);
+    }
+
+    @Override
+    public Optional<Management> management() {
+        return guests.management();
     }
 }

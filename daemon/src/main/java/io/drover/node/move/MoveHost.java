@@ -4,6 +4,7 @@ import io.drover.hypervisor.HostFacts;
 import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.VmSpec;
 import io.drover.node.port.Permit;
 import java.util.Optional;
 
@@ -29,7 +30,7 @@ public interface MoveHost {
     Permit permit();
 
     /** Signals the start of a move. From now on only the move may touch the guest or its record's phase. */
-    void began(VmId vm);
+    void began(VmSpec vm);
 
     /** Signals that the move is about to take back a guest that it may have left paused. */
     void holds(VmId vm);

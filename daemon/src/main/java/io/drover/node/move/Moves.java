@@ -153,7 +153,7 @@ public final class Moves implements MoveStreams.Offers {
 
     private void add(MoveSession session) {
         sessions.put(session.vm, session);
-        host.began(session.vm);
+        host.began(session.spec);
         if (ticking == null) {
             ticking = ports.loop()
                     .every(

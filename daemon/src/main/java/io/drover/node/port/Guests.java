@@ -9,6 +9,7 @@ import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -47,4 +48,9 @@ public interface Guests {
 
     /** Destroys the local remains of a guest that is not running here. */
     CompletionStage<Void> forget(VmId vm);
+
+    /** Returns empty if the hypervisor knows only the guests that Drover has defined. */
+    default Optional<Management> management() {
+        return Optional.empty();
+    }
 }

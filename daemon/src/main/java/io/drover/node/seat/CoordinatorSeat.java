@@ -7,9 +7,11 @@ import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordStore;
 import io.drover.coordination.Transaction;
 import io.drover.engine.coordinator.NodeOrders;
+import io.drover.engine.coordinator.StorageOrders;
 import io.drover.engine.coordinator.requests.AwaitedReports;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.round.Proposal;
+import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.NodeId;
@@ -64,6 +66,7 @@ public final class CoordinatorSeat implements Election.Listener {
     private final RecordMirror mirror;
     private final FencingRunner fencing;
     private final LatestReports heard = new LatestReports();
+    private final SampleDisks samples = new SampleDisks();
     private final WaitingRequests requests = new WaitingRequests();
     private final List<Runnable> listeners = new ArrayList<>();
     private final List<Loop.Repeated> ticking = new ArrayList<>();
@@ -247,14 +250,19 @@ public final class CoordinatorSeat implements Election.Listener {
         if (heard.add(report, instant())) {
             takeUpAgain();
         }
-        return Optional.of(isSeated() ? orders(report.node()) : NodeOrders.NONE);
+        return Optional.of(isSeated() ? orders(report) : NodeOrders.NONE);
     }
 
-    private NodeOrders orders(NodeId node) {
+    private NodeOrders orders(NodeReport report) {
         List<Request> waiting = requests.aside();
+        NodeId node = report.node();
+        Optional<ClusterView> managed = report.abilities().computer().isEmpty() ? Optional.empty() : view();
         return new NodeOrders(
                 mirror.records().cancellations(node),
-                waiting.isEmpty() ? new TreeSet<>() : AwaitedReports.listings(view().orElseThrow(), waiting, node));
+                waiting.isEmpty() ? new TreeSet<>() : AwaitedReports.listings(view().orElseThrow(), waiting, node),
+                managed.map(samples::of).orElse(List.of()),
+                managed.map(view -> StorageOrders.orphans(view, report)).orElse(List.of()),
+                managed.flatMap(view -> WindowsDrains.order(view, node)));
     }
 
     /** Re-evaluates everything, starting with deferred requests. */

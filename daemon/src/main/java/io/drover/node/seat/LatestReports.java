@@ -64,6 +64,7 @@ final class LatestReports {
                 && one.lease() == other.lease()
                 && one.votersVersion() == other.votersVersion()
                 && one.isLeaving() == other.isLeaving()
+                && one.strays().equals(other.strays())
                 && one.health() == other.health();
     }
 

@@ -174,7 +174,7 @@ public final class GuardProcess {
             return new PortRestraint(
                     new SimulatedHypervisor(simulated, config.node(), clock), clustered, identifier -> false);
         } else if (config.hypervisor() instanceof HypervisorConfig.Hyperv hyperv) {
-            return new PortRestraint(HypervHypervisor.of(hyperv), clustered, WorkerProcess::end);
+            return new PortRestraint(HypervHypervisor.ofGuard(hyperv), clustered, WorkerProcess::end);
         } else if (config.isWitness()) {
             throw new IOException("a witness has no guests to guard");
         }

@@ -2,6 +2,7 @@ package io.drover.runtime.host;
 
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
+import io.drover.hypervisor.HostManagement;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.LiveMigration;
 import io.drover.hypervisor.SendListener;
@@ -12,15 +13,20 @@ import io.drover.model.GuestControl;
 import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
 import io.drover.model.StoragePlan;
+import io.drover.model.Survey;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
+import io.drover.model.WindowsCluster;
+import io.drover.model.WindowsOrder;
 import io.drover.node.port.GuestMoves;
 import io.drover.node.port.Guests;
+import io.drover.node.port.Management;
 import io.drover.node.port.Permit;
 import io.drover.runtime.process.Workers;
 import io.drover.transport.TargetInquiries;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 
@@ -111,6 +117,11 @@ public final class HostGuests implements Guests, GuestMoves {
     }
 
     @Override
+    public Optional<Management> management() {
+        return hypervisor.management().map(Managed::new);
+    }
+
+    @Override
     public boolean isAtomic() {
         return hypervisor.migration().handOver() == LiveMigration.HandOver.ATOMIC;
     }
@@ -155,6 +166,38 @@ public final class HostGuests implements Guests, GuestMoves {
     @Override
     public CompletionStage<Void> handOver(VmSpec vm, NodeId owner) {
         return call(() -> targets.handOver(vm, owner));
+    }
+
+    /** The management calls of the host. */
+    private final class Managed implements Management {
+        private final HostManagement host;
+
+        Managed(HostManagement host) {
+            this.host = host;
+        }
+
+        @Override
+        public CompletionStage<Survey> survey() {
+            return workers.call(() -> {
+                host.lookCloser();
+                return host.survey(false);
+            });
+        }
+
+        @Override
+        public CompletionStage<Integer> closeHandles(VmSpec vm) {
+            return workers.call(() -> host.closeHandles(vm));
+        }
+
+        @Override
+        public CompletionStage<Optional<WindowsCluster>> windowsCluster() {
+            return workers.call(host::windowsCluster);
+        }
+
+        @Override
+        public CompletionStage<Void> obey(WindowsOrder order) {
+            return call(() -> host.obey(order));
+        }
     }
 
     /** A guest that is being received. */

@@ -68,6 +68,7 @@ final class HostList {
                 Optional.empty(),
                 List.of(),
                 Map.of(),
+                Map.of(),
                 Optional.empty());
     }
 

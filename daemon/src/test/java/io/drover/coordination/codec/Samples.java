@@ -4,6 +4,7 @@ import io.drover.coordination.Epoch;
 import io.drover.model.AffinityRule;
 import io.drover.model.Assignments;
 import io.drover.model.BalanceMode;
+import io.drover.model.Care;
 import io.drover.model.ClusterSettings;
 import io.drover.model.ClusterSettingsBuilder;
 import io.drover.model.DesiredState;
@@ -29,6 +30,7 @@ import io.drover.model.OperationId;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationState;
 import io.drover.model.OperationStep;
+import io.drover.model.OutsideAct;
 import io.drover.model.Phase;
 import io.drover.model.PlacementPolicy;
 import io.drover.model.Priority;
@@ -46,6 +48,7 @@ import io.drover.model.VmFailure;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
+import io.drover.model.VmTraits;
 import io.drover.proto.v1.Provenance;
 import java.time.Duration;
 import java.time.Instant;
@@ -97,7 +100,10 @@ final class Samples {
                 List.of(new VmId("db1")),
                 Duration.ofSeconds(30),
                 Optional.of(MachineSpec.of(
-                        "pc-q35-7.2", "EPYC", "uefi", "ide", List.of("52:54:00:00:00:01", "52:54:00:00:00:02"))));
+                        "pc-q35-7.2", "EPYC", "uefi", "ide", List.of("52:54:00:00:00:01", "52:54:00:00:00:02"))),
+                Care.PROTECTED,
+                VmTraits.UNKNOWN,
+                false);
     }
 
     static VmRecord vm(Phase phase) {
@@ -112,7 +118,8 @@ final class Samples {
                 List.of(new VmFailure(AT, HV2, "disk gone", 8)),
                 true,
                 Optional.of(HV2),
-                Optional.of(new StorageMove(OPERATION, 2, PLACES)));
+                Optional.of(new StorageMove(OPERATION, 2, PLACES)),
+                Optional.of(new OutsideAct(OutsideAct.Kind.SAVED, new NodeId("hv2"))));
     }
 
     static VmRecord bareVm(Phase phase) {
@@ -168,7 +175,9 @@ final class Samples {
                 new UnmanagedGuests(4, new TreeSet<>(List.of(new VmId("own1"), new VmId("own2")))),
                 new NodeHome("5f0c", new TreeSet<>(List.of("3cecef0012ab", "3cecef0012ac")), "10.0.0.1:7071"),
                 Optional.of(AT.plusSeconds(90)),
-                true);
+                true,
+                0,
+                Optional.empty());
     }
 
     static LiveNode live() {
@@ -263,7 +272,8 @@ final class Samples {
                 List.of(step()),
                 "1 VM is left",
                 "request-1",
-                2);
+                2,
+                false);
     }
 
     static Operation bareOperation() {
@@ -286,7 +296,8 @@ final class Samples {
                 List.of(OperationStep.waiting(new VmId("web1"), MoveKind.LIVE, Optional.empty(), "for a slot")),
                 "",
                 "",
-                0);
+                0,
+                false);
     }
 
     private static OperationStep step() {

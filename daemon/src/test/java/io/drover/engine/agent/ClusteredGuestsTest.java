@@ -89,7 +89,7 @@ class ClusteredGuestsTest {
         world.started();
         world.isStoreAway = true;
 
-        world.give(new NodeEvent.MigrationBegan(CLUSTERED));
+        world.give(new NodeEvent.MigrationBegan(CLUSTERED, false));
 
         assertThat(world.clustered).hasValueSatisfying(list -> assertThat(list).containsExactly(CLUSTERED));
     }

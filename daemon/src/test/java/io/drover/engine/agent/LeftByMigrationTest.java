@@ -164,7 +164,7 @@ class LeftByMigrationTest {
         world.started();
         world.change(migrating(OTHER, SELF, 1));
         world.settle();
-        world.give(new NodeEvent.MigrationBegan(VM));
+        world.give(new NodeEvent.MigrationBegan(VM, false));
         world.pass(Duration.ofMinutes(1));
         world.change(world.record(VM).migrating(new Phase.Migrating(OTHER, 1, SELF, OPERATION, 2)));
         world.settle();
@@ -180,7 +180,7 @@ class LeftByMigrationTest {
         world.started();
         world.change(migrating(OTHER, SELF, 1));
         world.settle();
-        world.give(new NodeEvent.MigrationBegan(VM));
+        world.give(new NodeEvent.MigrationBegan(VM, false));
         world.now = world.now.plusSeconds(1);
         world.give(new NodeEvent.Tick());
         NodeEvent before = world.act(world.next(NodeDecision.Look.class));

@@ -22,7 +22,7 @@ class NodeCoreMigrationTest extends NodeCoreFixture {
     @Test
     void aGuestThatAMigrationHasLeftPausedGoesOn() {
         isRunningHere();
-        world.give(new NodeEvent.MigrationBegan(VM));
+        world.give(new NodeEvent.MigrationBegan(VM, false));
         world.guests.put(VM, GuestState.PAUSED);
         world.pass(Duration.ofSeconds(2));
         assertThat(world.guest(VM)).contains(GuestState.PAUSED);

@@ -306,7 +306,7 @@ final class NodeFaults extends NodeWorld {
     private void receive(VmRecord record) {
         OperationId operation = new OperationId("2-" + ++operations);
         sessions.add(record.id());
-        give(new NodeEvent.MigrationBegan(record.id()));
+        give(new NodeEvent.MigrationBegan(record.id(), false));
         change(record.migrating(new Phase.Migrating(OTHER, 1, SELF, operation, 1)));
     }
 

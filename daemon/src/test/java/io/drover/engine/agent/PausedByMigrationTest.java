@@ -53,7 +53,7 @@ class PausedByMigrationTest {
 
     @Test
     void theNextAgentResumesAGuestThatWasTakenBackButNotResumed() {
-        world.give(new NodeEvent.MigrationBegan(VM));
+        world.give(new NodeEvent.MigrationBegan(VM, false));
         world.give(new NodeEvent.MigrationHolds(VM));
         world.pass(Duration.ofSeconds(2));
         world.guests.put(VM, GuestState.PAUSED);
@@ -65,7 +65,7 @@ class PausedByMigrationTest {
 
     @Test
     void theMarkEndsWithASessionThatHasResumedItsGuest() {
-        world.give(new NodeEvent.MigrationBegan(VM));
+        world.give(new NodeEvent.MigrationBegan(VM, false));
         world.give(new NodeEvent.MigrationHolds(VM));
         world.give(new NodeEvent.MigrationEnded(VM));
         world.pass(Duration.ofSeconds(2));
@@ -90,7 +90,7 @@ class PausedByMigrationTest {
     }
 
     private void failMigration() {
-        world.give(new NodeEvent.MigrationBegan(VM));
+        world.give(new NodeEvent.MigrationBegan(VM, false));
         world.guests.put(VM, GuestState.PAUSED);
         world.give(new NodeEvent.MigrationEnded(VM));
         world.settle();

@@ -77,7 +77,7 @@ class PromptReactionsTest {
     @Test
     void aMigrationHearsOfItsRecordAndTheRecordIsReadWhenItEnds() {
         world.runsHere(VM);
-        world.give(new NodeEvent.MigrationBegan(VM));
+        world.give(new NodeEvent.MigrationBegan(VM, false));
         world.give(new NodeEvent.RecordHinted(VM));
         world.settle();
         assertThat(world.told).contains(new NodeDecision.HintMigration(VM));

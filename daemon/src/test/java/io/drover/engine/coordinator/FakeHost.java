@@ -6,6 +6,7 @@ import io.drover.model.FencingState;
 import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
 import io.drover.model.HealthLevel;
+import io.drover.model.HostAbilities;
 import io.drover.model.NodeId;
 import io.drover.model.NodeReport;
 import io.drover.model.ProbeStatus;
@@ -315,7 +316,8 @@ public final class FakeHost {
                         complaints.getOrDefault(guest.getKey(), ""),
                         Optional.empty(),
                         !unlisted.contains(guest.getKey()),
-                        !unlisted.contains(guest.getKey())))
+                        !unlisted.contains(guest.getKey()),
+                        ""))
                 .toList();
         return new NodeReport(
                 id,
@@ -348,7 +350,10 @@ public final class FakeHost {
                 keepsSavedGuests,
                 transport,
                 brokenPaths,
-                loginServers);
+                loginServers,
+                HostAbilities.UNKNOWN,
+                new TreeMap<>(),
+                Optional.empty());
     }
 
     /** Runs the agent for one round. */

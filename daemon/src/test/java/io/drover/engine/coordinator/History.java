@@ -302,7 +302,7 @@ final class History {
         Optional<NodeId> target = chance(0.2) ? Optional.of(new NodeId(any(hosts))) : Optional.empty();
         Optional<Duration> deadline =
                 chance(0.3) ? Optional.of(Duration.ofSeconds(1 + random.nextInt(30))) : Optional.empty();
-        return new Request.Drain(Requests.ADMIN, new NodeId(host), target, deadline, chance(0.5));
+        return new Request.Drain(Requests.ADMIN, new NodeId(host), target, deadline, chance(0.5), false);
     }
 
     private Request cancel() {

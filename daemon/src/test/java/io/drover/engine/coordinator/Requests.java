@@ -25,27 +25,28 @@ public final class Requests {
     }
 
     public static Request.Drain drain(String node) {
-        return new Request.Drain(ADMIN, new NodeId(node), Optional.empty(), Optional.empty(), false);
+        return new Request.Drain(ADMIN, new NodeId(node), Optional.empty(), Optional.empty(), false, false);
     }
 
     public static Request.Drain drainTo(String node, String target) {
-        return new Request.Drain(ADMIN, new NodeId(node), Optional.of(new NodeId(target)), Optional.empty(), false);
+        return new Request.Drain(
+                ADMIN, new NodeId(node), Optional.of(new NodeId(target)), Optional.empty(), false, false);
     }
 
     public static Request.Drain drainWithin(String node, Duration deadline) {
-        return new Request.Drain(ADMIN, new NodeId(node), Optional.empty(), Optional.of(deadline), false);
+        return new Request.Drain(ADMIN, new NodeId(node), Optional.empty(), Optional.of(deadline), false, false);
     }
 
     public static Request.Drain forcedDrain(String node) {
-        return new Request.Drain(ADMIN, new NodeId(node), Optional.empty(), Optional.empty(), true);
+        return new Request.Drain(ADMIN, new NodeId(node), Optional.empty(), Optional.empty(), true, false);
     }
 
     public static Request.Drain forced(Request.Drain drain) {
-        return new Request.Drain(drain.context(), drain.node(), drain.target(), drain.deadline(), true);
+        return new Request.Drain(drain.context(), drain.node(), drain.target(), drain.deadline(), true, false);
     }
 
     public static Request.Drain as(Request.Context context, Request.Drain drain) {
-        return new Request.Drain(context, drain.node(), drain.target(), drain.deadline(), drain.force());
+        return new Request.Drain(context, drain.node(), drain.target(), drain.deadline(), drain.force(), false);
     }
 
     public static Request.Resume resume(String node, FailbackMode mode) {

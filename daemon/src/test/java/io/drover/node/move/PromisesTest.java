@@ -201,8 +201,8 @@ class PromisesTest {
         }
 
         @Override
-        public void began(VmId vm) {
-            told.add("began " + vm);
+        public void began(VmSpec vm) {
+            told.add("began " + vm.id());
         }
 
         @Override

@@ -25,6 +25,9 @@ import java.util.TreeSet;
  * Releases the VMs of nodes that are proved gone. A released VM has no owner ({@code Stopped}). If it should run, the
  * same round assigns it to another node under the normal start rules, or it waits if there is none.
  *
+ * <p>The end of a lease proves nothing about an {@linkplain io.drover.model.VmSpec#isUnleased unleased} guest, and a
+ * host without power may boot and start it. Such a VM stays with its node unless an operator confirms that it is off.
+ *
  * <p>Each write succeeds only if the records of the gone nodes it relies on are unchanged. A node that has rejoined in
  * the meantime keeps its VMs.
  *
@@ -47,11 +50,14 @@ public final class Failover {
         if (gone.isEmpty() || !view.settings().failover().isArmed(view.now())) {
             return;
         }
+        Set<NodeId> confirmed = new TreeSet<>(gone);
+        confirmed.removeIf(node -> !round.node(node).orElseThrow().isConfirmedOff());
         Set<VmRecord> owned = new TreeSet<>(Comparator.comparing(VmRecord::id));
         gone.forEach(node -> owned.addAll(view.vms().on(node)));
         for (VmRecord vm : owned) {
             if (round.vm(vm.id()).filter(vm::equals).isPresent()) {
-                release(round, vm, gone);
+                boolean needsWord = vm.spec().isUnleased() && !(vm.phase() instanceof Phase.Assigned);
+                release(round, vm, needsWord ? confirmed : gone);
             }
         }
     }
@@ -64,8 +70,9 @@ public final class Failover {
         NodeId owner = vm.phase().node().orElseThrow();
         Optional<NodeRecord> record =
                 Optional.ofNullable(round.view().nodes().get(owner)).map(NodeView::record);
-        if (record.filter(node -> ShutdownStay.staysWith(round.view(), node, vm))
-                .isEmpty()) {
+        if (gone.contains(owner)
+                && record.filter(node -> ShutdownStay.staysWith(round.view(), node, vm))
+                        .isEmpty()) {
             give(round, vm, owner, Set.of(owner), owner + " is gone");
         }
     }
@@ -105,7 +112,8 @@ public final class Failover {
         if (wasRunning && round.view().settings().featureLevel() >= FeatureLevel.FAILOVER_HISTORY) {
             free = free.withFailure(VmFailure.failover(round.view().now(), lastOwner, free.generation()));
         }
-        boolean isManual = vm.spec().priority() == Priority.NO_AUTO_START;
+        boolean isManual =
+                vm.spec().priority() == Priority.NO_AUTO_START || !vm.spec().isProtected();
         String what = vm.desired() == DesiredState.OFF
                 ? "is off"
                 : isManual ? "has no owner, and only an operator starts it" : "has no owner";

@@ -68,7 +68,10 @@ public final class AwaitedReports {
         Optional<Phase> phase = vm.flatMap(id -> view.vm(id)).map(VmRecord::phase);
         boolean isNobodys = phase.map(now -> now instanceof Phase.Stopped && request instanceof Request.StartVm)
                 .orElse(request instanceof Request.AddVm);
-        return vm.filter(id -> isNobodys).map(id -> Whereabouts.of(view, id, phase.flatMap(Phase::node)));
+        return vm.filter(id -> isNobodys)
+                .map(id -> request instanceof Request.AddVm add
+                        ? VmAdditions.whereabouts(view, add)
+                        : Whereabouts.of(view, view.vm(id).orElseThrow().spec(), phase.flatMap(Phase::node)));
     }
 
     private static Optional<VmId> vm(Request request) {

@@ -9,6 +9,7 @@ import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.model.FencingState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
+import io.drover.model.NodeRecordBuilder;
 import io.drover.model.Problem;
 import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
@@ -86,7 +87,11 @@ final class FencingRequests {
         }
         NodeRecord record = found.get().record();
         String what = "node '" + record.id() + "' is not confirmed dead";
-        Optional<Verdict> refusal = settled(record, what).or(() -> confirmRefusal(view, request, found.get(), what));
+        boolean isNews = !record.isConfirmedOff()
+                && view.vms().on(record.id()).stream().anyMatch(vm -> vm.spec().isUnleased());
+        Optional<Verdict> refusal = settled(record, what)
+                .filter(unused -> !isNews)
+                .or(() -> confirmRefusal(view, request, found.get(), what));
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -94,10 +99,12 @@ final class FencingRequests {
         return Verdicts.put(view, request.context(), confirmed(record, proof, view), Fencing.told(record, proof));
     }
 
-    /** Returns the record of a node that an operator has confirmed to be off. That covers its unmanaged guests too. */
+    /** Returns the record of a node that an operator has confirmed to be off. That covers its guests without a lease too. */
     static NodeRecord confirmed(NodeRecord node, String proof, ClusterView view) {
-        return Fencing.fenced(node, proof, view.now())
-                .withUnmanaged(new UnmanagedGuests(node.incarnation(), new TreeSet<>()));
+        return NodeRecordBuilder.builder(Fencing.fenced(node, proof, view.now()))
+                .unmanaged(new UnmanagedGuests(node.incarnation(), new TreeSet<>()))
+                .confirmedOff(node.incarnation())
+                .build();
     }
 
     private static Optional<Verdict> confirmRefusal(

@@ -20,8 +20,10 @@ import io.drover.model.OperationKind;
 import io.drover.model.OperationStep;
 import io.drover.model.Phase;
 import io.drover.model.StoragePlan;
+import io.drover.model.Tie;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -99,7 +101,7 @@ final class MigrateRequests {
     /** Returns how a VM moves. Accompanying VMs migrate live if they can. */
     private static MoveKind kind(Request.MigrateVm request, VmRecord vm) {
         boolean alongside = !vm.id().equals(request.vm());
-        return alongside && vm.spec().liveMigratable() ? MoveKind.LIVE : request.kind();
+        return alongside && vm.spec().movesLive() ? MoveKind.LIVE : request.kind();
     }
 
     /** Returns the requested node or, failing that, a single node that suits the VM's whole group. */
@@ -132,6 +134,9 @@ final class MigrateRequests {
         if (request.target().isPresent()
                 && !view.nodes().containsKey(request.target().get())) {
             return Optional.of(Verdicts.unknownNode(view, request.target().get()));
+        }
+        if (vm.spec().isWatched()) {
+            return Degrees.unlessCaredFor(what(vm), vm.spec());
         }
         Optional<String> why = immovable(view, request, vm);
         if (why.isPresent()) {
@@ -168,8 +173,8 @@ final class MigrateRequests {
                             : "it does not run, so there is nothing to move");
         }
         boolean isStaying = isStorageOnly(request, placed.owner());
-        if (!isStaying && kind(request, vm) == MoveKind.LIVE && !vm.spec().liveMigratable()) {
-            return Optional.of("it cannot move live");
+        if (vm.spec().isWatched() || (!isStaying && isNotLive(request, vm))) {
+            return Optional.of(vm.spec().takingAlong(request.storage()).whyNotLive());
         }
         Optional<Operation> busy = new Round(view).operationOn(vm.id());
         if (busy.isPresent()) {
@@ -184,12 +189,22 @@ final class MigrateRequests {
         return Optional.empty();
     }
 
+    /** Returns whether a VM is asked to move live, and cannot. */
+    private static boolean isNotLive(Request.MigrateVm request, VmRecord vm) {
+        VmSpec spec = vm.id().equals(request.vm()) ? vm.spec().takingAlong(request.storage()) : vm.spec();
+        return kind(request, vm) == MoveKind.LIVE && !spec.movesLive();
+    }
+
     private static String remedy(ClusterView view, Request.MigrateVm request, VmRecord vm) {
         if (!(vm.phase() instanceof Phase.Placed placed)) {
             return "drover vm show " + vm.id().argument();
         }
-        if (kind(request, vm) == MoveKind.LIVE && !vm.spec().liveMigratable()) {
-            return "move it with --type restart: it is stopped, and started on the other node";
+        if (isNotLive(request, vm)) {
+            return vm.spec()
+                    .traits()
+                    .pin()
+                    .map(tie -> tie == Tie.LOCAL_FILES ? "move it with --with-storage" : "change that in Hyper-V first")
+                    .orElse("move it with --type restart: it is stopped, and started on the other node");
         }
         return new Round(view)
                 .operationOn(vm.id())

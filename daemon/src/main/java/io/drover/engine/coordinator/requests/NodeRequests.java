@@ -16,6 +16,7 @@ import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
 import io.drover.model.NodeState;
 import io.drover.model.Operation;
+import io.drover.model.OperationBuilder;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationStep;
 import io.drover.model.Phase;
@@ -52,15 +53,12 @@ final class NodeRequests {
             return refusal.get();
         }
         Round round = new Round(view);
-        Operation operation = operation(
-                view,
-                OperationKind.DRAIN,
-                request.node(),
-                request.context(),
-                request.deadline(),
-                request.force(),
-                request.target(),
-                FailbackMode.NONE);
+        Operation operation = operation(view, OperationKind.DRAIN, request.node(), request.context())
+                .deadline(request.deadline().map(view.now()::plus))
+                .force(request.force())
+                .target(request.target())
+                .leavesOthers(request.leavesOthers())
+                .build();
         NodeRecord paused = found.get()
                 .record()
                 .withMode(
@@ -185,16 +183,10 @@ final class NodeRequests {
                     "it is not paused",
                     notes.isEmpty() ? List.of("drover node show " + node.id()) : notes));
         }
-        Operation operation = operation(
-                        view,
-                        OperationKind.RESUME,
-                        node.id(),
-                        request.context(),
-                        Optional.empty(),
-                        false,
-                        Optional.empty(),
-                        request.failback())
-                .withSteps(steps);
+        Operation operation = operation(view, OperationKind.RESUME, node.id(), request.context())
+                .failback(request.failback())
+                .steps(steps)
+                .build();
         Plan plan = MovePreview.of(round, operation).withNotes(notes);
         if (request.context().dryRun()) {
             return new Verdict.Planned(plan);
@@ -222,7 +214,7 @@ final class NodeRequests {
                         && !placed.owner().equals(node))
                 .sorted(Comparator.comparing(VmRecord::id))
                 .collect(Collectors.partitioningBy(
-                        vm -> vm.spec().liveMigratable(), Collectors.mapping(VmRecord::id, Collectors.toList())));
+                        vm -> vm.spec().movesLive(), Collectors.mapping(VmRecord::id, Collectors.toList())));
         List<String> notes = new ArrayList<>();
         List<VmId> live = byLive.getOrDefault(true, List.of());
         if (!live.isEmpty()) {
@@ -266,15 +258,8 @@ final class NodeRequests {
         }
         Round round = new Round(view);
 
-        Operation operation = operation(
-                view,
-                OperationKind.EVACUATE,
-                request.node(),
-                request.context(),
-                Optional.empty(),
-                false,
-                Optional.empty(),
-                FailbackMode.NONE);
+        Operation operation = operation(view, OperationKind.EVACUATE, request.node(), request.context())
+                .build();
         Plan plan = MovePreview.of(round, operation);
         if (request.context().dryRun()) {
             return new Verdict.Planned(plan);
@@ -285,25 +270,13 @@ final class NodeRequests {
         return Verdicts.accepted(round, operation, plan);
     }
 
-    private static Operation operation(
-            ClusterView view,
-            OperationKind kind,
-            NodeId node,
-            Request.Context context,
-            Optional<Duration> deadline,
-            boolean force,
-            Optional<NodeId> target,
-            FailbackMode failback) {
+    private static OperationBuilder operation(
+            ClusterView view, OperationKind kind, NodeId node, Request.Context context) {
         return Operation.begun(OperationHistory.nextOperation(view), kind, Purpose.REQUEST, view.now())
                 .node(node)
                 .actor(context.actor())
                 .reason(context.reason())
-                .deadline(deadline.map(view.now()::plus))
-                .force(force)
-                .target(target)
-                .failback(failback)
-                .requestId(context.requestId())
-                .build();
+                .requestId(context.requestId());
     }
 
     private static Reason reason(Topic topic, Operation operation, String text) {

@@ -33,8 +33,18 @@ public sealed interface Request {
      */
     record Context(String actor, String reason, boolean dryRun, String requestId) {}
 
-    /** Pause a node and move its VMs away. */
-    record Drain(Context context, NodeId node, Optional<NodeId> target, Optional<Duration> deadline, boolean force)
+    /**
+     * Pause a node and move its VMs away.
+     *
+     * @param leavesOthers see {@link io.drover.model.Operation#leavesOthers}
+     */
+    record Drain(
+            Context context,
+            NodeId node,
+            Optional<NodeId> target,
+            Optional<Duration> deadline,
+            boolean force,
+            boolean leavesOthers)
             implements Request {}
 
     /** Return a node to service. */

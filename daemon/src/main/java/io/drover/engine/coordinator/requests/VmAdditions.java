@@ -12,9 +12,11 @@ import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.Whereabouts;
 import io.drover.engine.placement.Choice;
 import io.drover.model.DesiredState;
+import io.drover.model.FencingState;
 import io.drover.model.GuestState;
 import io.drover.model.Limits;
 import io.drover.model.NodeId;
+import io.drover.model.OutsideAct;
 import io.drover.model.Priority;
 import io.drover.model.Problem;
 import io.drover.model.ProblemKind;
@@ -24,6 +26,7 @@ import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmRecordBuilder;
+import io.drover.model.VmSpec;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -47,6 +50,7 @@ final class VmAdditions {
                         what, "the cluster has a VM of that name", "drover vm show " + known.argument()))
                 .or(() -> Verdicts.unlessStorable(view, what, id))
                 .or(() -> Verdicts.unlessOrderly(view, what, request.spec()))
+                .or(() -> Degrees.unlessStorable(view, what, request.spec()))
                 .or(() -> NewMachines.refusal(view, what, request.spec()));
         if (mistake.isPresent()) {
             return mistake.get();
@@ -64,7 +68,7 @@ final class VmAdditions {
                 && !view.nodes().containsKey(request.node().get())) {
             return Verdicts.unknownNode(view, request.node().get());
         }
-        Whereabouts found = Whereabouts.of(view, id, Optional.empty());
+        Whereabouts found = whereabouts(view, request);
         if (found instanceof Whereabouts.Runs runs) {
             return request.desired() == DesiredState.OFF
                     ? Verdicts.refused(
@@ -74,7 +78,7 @@ final class VmAdditions {
                             "or add it without --state off, and stop it with 'drover vm stop " + id.argument() + "'")
                     : accepted(
                             new Round(view),
-                            Starts.ownedBy(first(view, request), runs),
+                            adopted(view, first(view, request), runs),
                             Set.of(runs.node()),
                             request,
                             "is added and given to " + runs.node() + " (it runs there already)");
@@ -107,6 +111,44 @@ final class VmAdditions {
         return addOff(view, request, what, isConfirmed);
     }
 
+    /** Finds a VM that is about to be added. A guest that a person has paused or saved counts as running there. */
+    static Whereabouts whereabouts(ClusterView view, Request.AddVm request) {
+        VmSpec vm = Degrees.added(view, request.spec());
+        Whereabouts found = Whereabouts.of(view, vm, Optional.empty());
+        Optional<NodeView> resting = home(view, vm)
+                .filter(node -> request.desired() == DesiredState.RUNNING)
+                .filter(node -> node.guest(vm.id())
+                        .filter(guest -> guest.state() == GuestState.SAVED
+                                || (guest.state() == GuestState.PAUSED && !guest.isListed()))
+                        .isPresent());
+        boolean isElsewhere = found instanceof Whereabouts.Runs || found instanceof Whereabouts.Unsure;
+        return resting.isEmpty() || isElsewhere
+                ? found
+                : new Whereabouts.Runs(
+                        resting.get().id(), resting.get().record().incarnation());
+    }
+
+    /** Returns the node whose host has described the VM. */
+    private static Optional<NodeView> home(ClusterView view, VmSpec vm) {
+        return view.nodes().values().stream()
+                .filter(node -> vm.traits().isKnown() && node.record().fencing() == FencingState.CLEAR)
+                .filter(node -> node.report()
+                        .filter(report -> report.abilities()
+                                .computer()
+                                .equalsIgnoreCase(vm.traits().host()))
+                        .isPresent())
+                .findFirst();
+    }
+
+    private static VmRecord adopted(ClusterView view, VmRecord vm, Whereabouts.Runs where) {
+        VmRecord owned = Starts.ownedBy(vm, where);
+        return Reports.guest(view, vm.id(), where.node())
+                        .filter(guest -> guest.state() == GuestState.SAVED)
+                        .isPresent()
+                ? owned.withOutsideAct(OutsideAct.Kind.SAVED, where.node())
+                : owned;
+    }
+
     /** Returns the VM that has this name, or its folder. Plain names may differ in case only, as they always could. */
     private static Optional<VmId> namesake(ClusterView view, VmId id) {
         VmId known = id.isPlain() ? id : References.vm(view, id);
@@ -131,7 +173,9 @@ final class VmAdditions {
     /** Adds a VM that no host is running. */
     private static Verdict addOff(ClusterView view, Request.AddVm request, String what, boolean isConfirmed) {
         Round round = new Round(view);
-        VmRecord vm = first(view, request);
+        VmRecord added = first(view, request);
+        VmRecord vm =
+                home(view, added.spec()).map(node -> added.stopped(node.id())).orElse(added);
         String word = "";
         if (isConfirmed) {
             forgetUnmanaged(round, vm.id());
@@ -140,9 +184,15 @@ final class VmAdditions {
         if (request.desired() == DesiredState.OFF) {
             return accepted(round, vm, Set.of(), request, "is added, off" + word);
         }
-        Choice choice = Destinations.toStart(round, vm, Set.of(), request.node());
+        if (vm.spec().isWatched()) {
+            return Verdicts.refused(
+                    what, "it is off, and the cluster starts no VM that it only watches", "add it with --state off");
+        }
+        Optional<NodeId> wanted = request.node()
+                .or(() -> vm.phase().node().filter(unused -> !vm.spec().isProtected()));
+        Choice choice = Destinations.toStart(round, vm, Set.of(), wanted);
         // Nothing would start a VM that needs an operator, and an operator's choice of node would be forgotten.
-        boolean mayWait = request.node().isEmpty() && vm.spec().priority() != Priority.NO_AUTO_START;
+        boolean mayWait = wanted.isEmpty() && vm.spec().priority() != Priority.NO_AUTO_START;
         if (choice instanceof Choice.Nowhere && mayWait && Verdicts.makesRoom(round, vm.spec())) {
             return accepted(round, vm, Set.of(), request, "is added, and starts once room is made" + word);
         }
@@ -176,7 +226,8 @@ final class VmAdditions {
      */
     private static VmRecord first(ClusterView view, Request.AddVm request) {
         long sinceElection = Duration.between(view.since(), view.now()).toMillis();
-        return VmRecordBuilder.builder(VmRecord.added(NewMachines.completed(view, request.spec()), request.desired()))
+        return VmRecordBuilder.builder(VmRecord.added(
+                        Degrees.added(view, NewMachines.completed(view, request.spec())), request.desired()))
                 .generation(view.epoch() * GENERATIONS_PER_EPOCH + sinceElection)
                 .build();
     }

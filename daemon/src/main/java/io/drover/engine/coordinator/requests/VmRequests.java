@@ -23,6 +23,7 @@ import io.drover.model.NodeId;
 import io.drover.model.Operation;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationStep;
+import io.drover.model.OutsideAct;
 import io.drover.model.Phase;
 import io.drover.model.Purpose;
 import io.drover.model.Reason;
@@ -90,7 +91,8 @@ final class VmRequests {
      * elsewhere before the guest appears, or stay paused forever.
      */
     static Optional<NodeView> unsettled(ClusterView view, VmRecord vm) {
-        return vm.phase() instanceof Phase.Placed placed
+        boolean isLeftAlone = vm.spec().isWatched() || vm.has(OutsideAct.Kind.SAVED);
+        return vm.phase() instanceof Phase.Placed placed && !isLeftAlone
                 ? view.node(placed.owner())
                         .filter(node -> !NodeStates.isGone(node.record()))
                         .filter(node -> !Reports.isRunningOn(view, vm.id(), node.id()))
@@ -122,7 +124,7 @@ final class VmRequests {
         return vm.phase() instanceof Phase.Placed placed
                 ? view.node(placed.owner())
                         .map(NodeView::record)
-                        .map(node -> NodeStates.isGone(node)
+                        .map(node -> (vm.spec().isUnleased() ? node.isConfirmedOff() : NodeStates.isGone(node))
                                 ? new Proposal.Put.Unchanged(node.id())
                                 : new Proposal.Put.Node(
                                         node.withUnmanaged(node.unmanaged().with(vm.id()))))
@@ -136,7 +138,12 @@ final class VmRequests {
         }
         VmRecord vm = known.get();
         String what = "VM '" + vm.id() + "' is not started";
-        if (vm.desired() == DesiredState.RUNNING && !vm.failed() && !(vm.phase() instanceof Phase.Stopped)) {
+        Optional<Verdict> untouchable = Degrees.unlessCaredFor(what, vm.spec());
+        if (untouchable.isPresent()) {
+            return untouchable.get();
+        }
+        boolean isAtRest = vm.phase() instanceof Phase.Stopped || vm.has(OutsideAct.Kind.SAVED);
+        if (vm.desired() == DesiredState.RUNNING && !vm.failed() && !isAtRest) {
             return Verdicts.refused(
                     what,
                     "it runs or is being started",
@@ -145,13 +152,16 @@ final class VmRequests {
         Round round = new Round(view);
         cancelOthers(round, vm);
         VmRecord wanted = (vm.failed() ? vm.forgiven() : vm).withDesired(DesiredState.RUNNING);
+        if (wanted.outsideAct().isPresent()) {
+            wanted = wanted.withoutOutsideAct();
+        }
         if (wanted.stopRequest().isPresent()) {
             wanted = wanted.withoutStopRequest();
         }
         Set<NodeId> standsOn = Set.of();
         String where = "";
         if (vm.phase() instanceof Phase.Stopped stopped) {
-            Whereabouts found = Whereabouts.of(view, vm.id(), stopped.lastOwner());
+            Whereabouts found = Whereabouts.of(view, vm.spec(), stopped.lastOwner());
             if (found.isUnsure()) {
                 return Verdicts.refused(what, found.text(), "try again in a few seconds", "drover node list");
             }
@@ -204,6 +214,10 @@ final class VmRequests {
         }
         VmRecord vm = found.get();
         String what = "VM '" + vm.id() + "' is not stopped";
+        Optional<Verdict> untouchable = Degrees.unlessCaredFor(what, vm.spec());
+        if (untouchable.isPresent()) {
+            return untouchable.get();
+        }
         if (vm.phase() instanceof Phase.Migrating migrating) {
             return Verdicts.refused(
                     what,
@@ -213,7 +227,7 @@ final class VmRequests {
         }
         Set<NodeId> standsOn = Set.of();
         if (vm.phase() instanceof Phase.Stopped && vm.desired() == DesiredState.OFF) {
-            if (!(Whereabouts.of(view, vm.id(), Optional.empty()) instanceof Whereabouts.Runs runs)) {
+            if (!(Whereabouts.of(view, vm.spec(), Optional.empty()) instanceof Whereabouts.Runs runs)) {
                 return Verdicts.refused(
                         what, "it is off", "drover vm show " + vm.id().argument());
             }

@@ -34,7 +34,7 @@ final class VmSettings {
         VmRecord vm = found.get();
         VmSpec next;
         try {
-            next = resolved(view, VmSpec.SETTINGS.parse(request.values()), vm.spec());
+            next = Degrees.changed(resolved(view, VmSpec.SETTINGS.parse(request.values()), vm.spec()));
         } catch (IllegalArgumentException e) {
             return new Verdict.Refused(Problem.of(
                     ProblemKind.USAGE,
@@ -42,10 +42,9 @@ final class VmSettings {
                     String.valueOf(e.getMessage()),
                     "drover vm set --help"));
         }
-        Optional<Verdict> refusal = Resizing.refusal(view, vm, next);
-        refusal = refusal.isPresent()
-                ? refusal
-                : Verdicts.unlessOrderly(view, "VM '" + vm.id() + "' is not changed", next);
+        Optional<Verdict> refusal = Resizing.refusal(view, vm, next)
+                .or(() -> Degrees.refusal(view, vm, next))
+                .or(() -> Verdicts.unlessOrderly(view, "VM '" + vm.id() + "' is not changed", next));
         if (refusal.isPresent()) {
             return refusal.get();
         }

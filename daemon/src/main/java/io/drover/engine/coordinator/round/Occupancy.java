@@ -9,6 +9,7 @@ import io.drover.engine.coordinator.view.VmIndex;
 import io.drover.engine.placement.Host;
 import io.drover.model.DesiredState;
 import io.drover.model.GuestReport;
+import io.drover.model.HostAbilities;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.NodeReport;
@@ -241,7 +242,8 @@ final class Occupancy {
                 load.leaving,
                 report.map(NodeReport::networks).orElse(List.of()),
                 cpus == 0 ? Host.ANY_CPUS : cpus - cpusOf(load.here),
-                policy.vmsPerNode());
+                policy.vmsPerNode(),
+                report.map(NodeReport::abilities).orElse(HostAbilities.UNKNOWN));
     }
 
     private long cpusOf(Set<VmId> here) {

@@ -17,6 +17,7 @@ import io.drover.model.NodeId;
 import io.drover.model.NodeState;
 import io.drover.model.Operation;
 import io.drover.model.OperationStep;
+import io.drover.model.OutsideAct;
 import io.drover.model.Phase;
 import io.drover.model.StepState;
 import io.drover.model.VmId;
@@ -126,7 +127,7 @@ public final class VmStates {
     }
 
     private Found placed(VmRecord vm, NodeId owner) {
-        Optional<Found> unseen = unseen(owner);
+        Optional<Found> unseen = unseen(vm, owner);
         if (unseen.isPresent()) {
             return unseen.get();
         }
@@ -138,6 +139,16 @@ public final class VmStates {
             return new Found(VmState.STOPPING, message);
         }
         GuestState state = guest.map(GuestReport::state).orElse(GuestState.OFF);
+        String awaited = guest.map(GuestReport::waitsFor).orElse("");
+        if (!awaited.isEmpty() && !state.isInMemory() && !vm.has(OutsideAct.Kind.SAVED)) {
+            return new Found(VmState.OFF, true, () -> "waiting for " + awaited);
+        } else if (!awaited.isEmpty()
+                && state == GuestState.RUNNING
+                && message.get().isEmpty()) {
+            return new Found(VmState.RUNNING, () -> "busy with " + awaited);
+        } else if (state == GuestState.SAVED && vm.has(OutsideAct.Kind.SAVED)) {
+            return new Found(VmState.SAVED, () -> "somebody has saved it, so the cluster does not restore it");
+        }
         return switch (state) {
             case RUNNING -> new Found(VmState.RUNNING, () -> aside(vm, message.get()));
             case PAUSED, ARRIVED, DEPARTED -> new Found(VmState.PAUSED, message);
@@ -172,7 +183,7 @@ public final class VmStates {
     }
 
     /** Returns the state of a VM whose owner is unreachable. */
-    private Optional<Found> unseen(NodeId owner) {
+    private Optional<Found> unseen(VmRecord vm, NodeId owner) {
         NodeView node = view.nodes().get(owner);
         if (node == null) {
             return Optional.of(new Found(
@@ -183,12 +194,22 @@ public final class VmStates {
         }
         return switch (nodes.computeIfAbsent(owner, unused -> NodeStates.of(node, view))) {
             case UP, PAUSED, QUARANTINED, JOINING -> Optional.empty();
-            case DOWN -> Optional.of(new Found(VmState.OFF, true, () -> owner + " is down; " + release(view)));
+            case DOWN ->
+                Optional.of(
+                        vm.spec().isUnleased()
+                                ? new Found(VmState.UNMONITORED, () -> withoutLease(owner))
+                                : new Found(VmState.OFF, true, () -> owner + " is down; " + release(view)));
             case ISOLATED ->
                 Optional.of(new Found(
                         VmState.UNMONITORED,
                         () -> WaitReasons.forQuorum(view).orElseGet(() -> outOfContact(node, view))));
         };
+    }
+
+    private static String withoutLease(NodeId owner) {
+        return owner
+                + " is down, and it is not protected, so it may still run there; if the host is gone for good: drover node confirm-dead "
+                + owner;
     }
 
     private static String outOfContact(NodeView owner, ClusterView view) {

@@ -144,7 +144,10 @@ public final class VmIndex extends AbstractMap<VmId, VmRecord> {
         boolean isAsDesired = vm.desired() == DesiredState.RUNNING
                 ? vm.phase() instanceof Phase.Placed
                 : vm.phase() instanceof Phase.Stopped;
-        return isAsDesired && !vm.failed() && vm.stopRequest().isEmpty();
+        return isAsDesired
+                && !vm.failed()
+                && vm.stopRequest().isEmpty()
+                && vm.outsideAct().isEmpty();
     }
 
     private static boolean isDisplaced(VmRecord vm) {

@@ -7,6 +7,7 @@ import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.NodeState;
 import io.drover.model.VmId;
+import io.drover.model.VmSpec;
 import java.util.Optional;
 
 /**
@@ -84,6 +85,15 @@ public sealed interface Whereabouts {
                 .flatMap(node -> doubt(view, vm, node, last.isEmpty()).stream())
                 .findFirst()
                 .orElseGet(Off::new);
+    }
+
+    /** Finds where a VM is running. One that does not rely on a lease needs no node to promise one. */
+    static Whereabouts of(ClusterView view, VmSpec vm, Optional<NodeId> last) {
+        return Reports.runsOn(view, vm.id(), last)
+                .filter(unused -> vm.isUnleased())
+                .flatMap(view::node)
+                .<Whereabouts>map(node -> new Runs(node.id(), node.record().incarnation()))
+                .orElseGet(() -> of(view, vm.id(), last));
     }
 
     private static Whereabouts runs(ClusterView view, VmId vm, NodeView node, boolean isNew) {

@@ -2,7 +2,7 @@ package io.drover.engine.coordinator.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.engine.agent.Duties;
+import io.drover.engine.agent.Descriptions;
 import io.drover.engine.agent.Duty;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
@@ -116,9 +116,9 @@ class MachinesTest {
     }
 
     private static Optional<VmSpec> followed(VmSpec recorded, GuestHardware devices, ClusterSettings settings) {
-        GuestStatus guest =
-                new GuestStatus(recorded.id(), GuestState.RUNNING, recorded.memory(), false, "").with(devices);
-        return Duties.identify(VmRecord.added(recorded, DesiredState.RUNNING), guest, settings)
+        GuestStatus guest = new GuestStatus(recorded.id(), GuestState.RUNNING, recorded.memory(), false, "")
+                .withDevices(Optional.of(devices));
+        return Descriptions.duty(VmRecord.added(recorded, DesiredState.RUNNING), guest, Optional.empty(), settings)
                 .map(duty -> ((Duty.Store) duty).next().spec());
     }
 

@@ -2,7 +2,7 @@ package io.drover.engine.coordinator.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.engine.agent.Duties;
+import io.drover.engine.agent.Descriptions;
 import io.drover.engine.agent.Duty;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
@@ -11,6 +11,7 @@ import io.drover.model.ClusterSettings;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.VmRecord;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Changes of a VM's memory and processors. */
@@ -64,14 +65,16 @@ class ResizingTest {
         VmRecord pending = vm.withSpec(vm.spec().withResizePending(true));
         long memory = vm.spec().memory();
 
-        assertThat(Duties.identify(
+        assertThat(Descriptions.duty(
                         pending,
                         new GuestStatus(vm.id(), GuestState.RUNNING, memory / 2, false, ""),
+                        Optional.empty(),
                         ClusterSettings.UNSTORED))
                 .isEmpty();
-        assertThat(Duties.identify(
+        assertThat(Descriptions.duty(
                         pending,
                         new GuestStatus(vm.id(), GuestState.RUNNING, memory, false, ""),
+                        Optional.empty(),
                         ClusterSettings.UNSTORED))
                 .contains(new Duty.Store(pending.withSpec(vm.spec()), "has its definition recorded"));
     }

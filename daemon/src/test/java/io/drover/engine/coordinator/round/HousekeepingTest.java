@@ -50,7 +50,8 @@ class HousekeepingTest {
                 List.of(),
                 "1 of 1 moved",
                 "",
-                0);
+                0,
+                false);
     }
 
     private static boolean touchesOperation(Proposal proposal) {

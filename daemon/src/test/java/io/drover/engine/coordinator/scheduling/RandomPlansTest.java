@@ -166,7 +166,8 @@ class RandomPlansTest {
     private void plans(ClusterModel cluster, String node, SplittableRandom random) {
         NodeId id = new NodeId(node);
         Optional<NodeId> target = random.nextInt(4) == 0 ? Optional.of(new NodeId(any(random))) : Optional.empty();
-        Request.Drain drain = new Request.Drain(Requests.DRY_RUN, id, target, Optional.empty(), random.nextBoolean());
+        Request.Drain drain =
+                new Request.Drain(Requests.DRY_RUN, id, target, Optional.empty(), random.nextBoolean(), false);
         check(cluster, cluster.ask(drain), Optional.of(id), Optional.empty(), target);
         check(
                 cluster,

@@ -72,7 +72,9 @@ class NodeStatesTest {
                 unseen.unmanaged(),
                 unseen.home(),
                 Optional.empty(),
-                false);
+                false,
+                0,
+                Optional.empty());
         return new NodeView(
                 record,
                 session ? Optional.of(new LiveNode(NODE, incarnation, "", "", "")) : Optional.empty(),

@@ -142,7 +142,7 @@ public final class AutoMoves {
 
     /** Returns whether a VM can migrate live now: it is running, reported, and not part of an operation. */
     static boolean isSteady(Round round, VmRecord vm) {
-        return vm.spec().liveMigratable() && !LostInMigration.isRecent(round.view(), vm) && isUndisturbed(round, vm);
+        return vm.spec().movesLive() && !LostInMigration.isRecent(round.view(), vm) && isUndisturbed(round, vm);
     }
 
     /** Returns whether a VM is running, reported, and not part of an operation. */
@@ -151,6 +151,10 @@ public final class AutoMoves {
                 && vm.desired() == io.drover.model.DesiredState.RUNNING
                 && vm.stopRequest().isEmpty()
                 && !vm.failed()
+                && vm.outsideAct().isEmpty()
+                && Reports.guest(round.view(), vm.id(), placed.owner())
+                        .filter(guest -> guest.waitsFor().isEmpty())
+                        .isPresent()
                 && Reports.isHeard(round.view(), placed.owner())
                 && Reports.isRunningOn(round.view(), vm.id(), placed.owner())
                 && round.node(placed.owner())

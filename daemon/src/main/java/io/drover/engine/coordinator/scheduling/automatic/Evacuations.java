@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.scheduling.targets.Destinations;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.OtherVms;
 import io.drover.engine.placement.Choice;
 import io.drover.model.FencingState;
 import io.drover.model.HealthLevel;
@@ -59,8 +60,11 @@ public final class Evacuations {
     }
 
     private static void begin(Round round, NodeId node, String why) {
-        List<VmRecord> here = round.vms().placedOn(node);
-        if (here.isEmpty() || isBeingEmptied(round, node) || rests(round, node, here)) {
+        List<VmRecord> here = round.vms().placedOn(node).stream()
+                .filter(vm -> !vm.spec().isWatched())
+                .toList();
+        int count = here.size() + OtherVms.roles(round.view(), node).size();
+        if (count == 0 || isBeingEmptied(round, node) || rests(round, node, here)) {
             return;
         }
         Operation evacuation = Operation.begun(
@@ -73,7 +77,7 @@ public final class Evacuations {
                 .build();
         round.put(
                 evacuation,
-                Reason.of(Severity.WARNING, Topic.EVACUATION, node, "is evacuating its " + here.size() + " VMs: " + why)
+                Reason.of(Severity.WARNING, Topic.EVACUATION, node, "is evacuating its " + count + " VMs: " + why)
                         .in(evacuation.id()));
     }
 
@@ -126,8 +130,9 @@ public final class Evacuations {
             return true;
         }
         return !ofNode.isEmpty()
+                && OtherVms.roles(round.view(), node).isEmpty()
                 && here.stream()
-                        .noneMatch(vm -> vm.spec().liveMigratable()
+                        .noneMatch(vm -> vm.spec().movesLive()
                                 && !LostInMigration.isRecent(round.view(), vm)
                                 && Destinations.toMove(round, round.hosts(), vm, node, List.of(), Optional.empty())
                                         instanceof Choice.Chosen);

@@ -7,15 +7,19 @@ import io.drover.engine.coordinator.scheduling.targets.CheckedPlan;
 import io.drover.engine.coordinator.scheduling.targets.Links;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.OtherVms;
 import io.drover.engine.placement.Host;
 import io.drover.engine.placement.PlanChecker;
 import io.drover.engine.placement.Solution;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
+import io.drover.model.NodeReport;
 import io.drover.model.Operation;
 import io.drover.model.OperationStep;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
+import io.drover.model.text.Summaries;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,6 +30,8 @@ import java.util.function.UnaryOperator;
 
 /** Shows what a new operation would do, by the same choices that {@link MovePlanner} makes later. Single use. */
 public final class MovePreview {
+
+    private static final String OTHERS = "move or stop it in its hypervisor, or drain with --leave-others";
 
     private final Round round;
     private final Operation operation;
@@ -61,7 +67,28 @@ public final class MovePreview {
         operation.steps().stream()
                 .sorted(Comparator.comparing(step -> !reserved.containsKey(step.vm())))
                 .forEach(this::add);
-        return CheckedPlan.of(round, moves, blocked);
+        Plan plan = CheckedPlan.of(round, moves, blocked);
+        return operation.emptiesNode() ? withOthers(plan, operation.node().orElseThrow()) : plan;
+    }
+
+    /** Adds the VMs that Drover does not move. */
+    private Plan withOthers(Plan plan, NodeId node) {
+        List<Plan.Blocked> all = new ArrayList<>(plan.blocked());
+        List<String> notes = new ArrayList<>();
+        OtherVms.left(round.view(), node).forEach((why, vms) -> {
+            if (operation.mindsOthers()) {
+                vms.forEach(vm -> all.add(new Plan.Blocked(vm, why, OTHERS)));
+            } else if (!vms.isEmpty()) {
+                notes.add("staying: " + Summaries.names(vms) + " (" + why + ")");
+            }
+        });
+        round.view()
+                .node(node)
+                .flatMap(NodeView::report)
+                .flatMap(NodeReport::windows)
+                .ifPresent(windows -> notes.add("its Windows cluster pauses the host and moves its "
+                        + windows.cluster().roles().size() + " roles"));
+        return new Plan(plan.moves(), all, notes);
     }
 
     private void follow(Solution plan) {

@@ -79,7 +79,9 @@ final class Preemptions {
                 node -> round.vms().placedOn(node).stream()
                         .filter(vm ->
                                 vm.spec().priority().compareTo(demand.first().priority()) > 0)
-                        .filter(vm -> !needed.contains(vm.id()) && AutoMoves.isUndisturbed(round, vm))
+                        .filter(vm -> vm.spec().isProtected()
+                                && !needed.contains(vm.id())
+                                && AutoMoves.isUndisturbed(round, vm))
                         .map(VmRecord::spec)
                         .toList());
     }

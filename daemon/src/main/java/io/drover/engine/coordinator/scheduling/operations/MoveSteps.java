@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.DesiredState;
+import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
 import io.drover.model.MigrationFigures;
 import io.drover.model.MigrationResult;
@@ -12,11 +13,13 @@ import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
 import io.drover.model.OperationStep;
+import io.drover.model.OutsideAct;
 import io.drover.model.Phase;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.StepState;
 import io.drover.model.Topic;
+import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import java.time.Instant;
 import java.util.Optional;
@@ -161,6 +164,13 @@ public final class MoveSteps {
         if (there.isPresent()) {
             return step.ended(StepState.DONE, now, there.get(), "", Optional.empty());
         }
+        if (vm.spec().isWatched()) {
+            return step.ended(StepState.CANCELLED, now, vm.spec().whyNotLive(), remedy(vm), Optional.empty());
+        }
+        Optional<String> busy = busyWith(round, vm.id());
+        if (busy.isPresent()) {
+            return step.waitingFor("waiting for " + busy.get(), remedy(vm));
+        }
         if (!Reports.isHeard(round.view(), placed.owner())) {
             return step.waitingFor("waiting for contact with " + placed.owner(), "drover node show " + placed.owner());
         }
@@ -183,6 +193,16 @@ public final class MoveSteps {
                 : RestartSteps.start(round, operation, step, vm, placed);
     }
 
+    /** Returns what a running VM's host is doing with it. A move waits for that without using up an attempt. */
+    static Optional<String> busyWith(Round round, VmId vm) {
+        return round.vm(vm)
+                .flatMap(record -> record.phase().node())
+                .filter(owner -> Reports.isHeard(round.view(), owner))
+                .flatMap(owner -> Reports.guest(round.view(), vm, owner))
+                .filter(guest -> guest.isInMemory() && !guest.waitsFor().isEmpty())
+                .map(GuestReport::waitsFor);
+    }
+
     /** Returns a message if no move is needed: the VM is on its target, or off the node it had to leave. */
     private static Optional<String> isThere(
             Operation operation, OperationStep step, Phase.Placed placed, Optional<NodeId> wanted) {
@@ -202,7 +222,11 @@ public final class MoveSteps {
             return RestartSteps.start(round, operation, step.by(MoveKind.RESTART), vm, placed);
         }
         if (!runs || !isAdopted(round, placed)) {
-            return step.waitingFor("waiting for " + owner + " to report it running", remedy(vm));
+            return vm.has(OutsideAct.Kind.SAVED)
+                    ? step.waitingFor(
+                            "waiting for whoever saved it",
+                            "drover vm start " + vm.id().argument())
+                    : step.waitingFor("waiting for " + owner + " to report it running", remedy(vm));
         }
         if (operation.isAutomatic() && LostInMigration.isRecent(round.view(), vm)) {
             return LostInMigration.refuse(round, operation, step, vm, placed);

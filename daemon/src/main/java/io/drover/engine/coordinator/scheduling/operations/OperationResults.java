@@ -1,6 +1,5 @@
 package io.drover.engine.coordinator.scheduling.operations;
 
-import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.Operation;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationState;
@@ -28,10 +27,10 @@ final class OperationResults {
     /**
      * Returns the operation with its final state and a one-sentence summary.
      *
-     * @param onTheirWay VMs still in transit to or from the node being emptied
-     * @param unreadable VMs that stay on that node because their records are unreadable
+     * @param staying the VMs without a step that stay on the node being emptied, by the reason
      */
-    static Operation of(Operation operation, List<VmId> onTheirWay, List<VmId> unreadable, Instant now) {
+    static Operation of(
+            Operation operation, Map<String, List<VmId>> staying, WindowsDrains.Progress windows, Instant now) {
         List<OperationStep> left = operation.steps().stream()
                 .filter(step -> step.state() == StepState.FAILED)
                 .toList();
@@ -45,8 +44,18 @@ final class OperationResults {
             return operation.ended(
                     OperationState.CANCELLED, now, "cancelled with " + done + " of " + total(operation) + " done");
         }
-        if (!left.isEmpty() || !onTheirWay.isEmpty() || !unreadable.isEmpty()) {
-            return operation.ended(OperationState.FAILED, now, failure(operation, done, left, onTheirWay, unreadable));
+        List<String> failures = new ArrayList<>();
+        if (!left.isEmpty() || staying.values().stream().anyMatch(vms -> !vms.isEmpty())) {
+            failures.add(failure(operation, done, left, staying));
+        }
+        if (!(windows instanceof WindowsDrains.Progress.Done)) {
+            failures.add(
+                    windows instanceof WindowsDrains.Progress.Failed failed
+                            ? failed.text()
+                            : "the deadline passed before the Windows cluster had moved its roles");
+        }
+        if (!failures.isEmpty()) {
+            return operation.ended(OperationState.FAILED, now, String.join("; ", failures));
         }
         if (!cancelled.isEmpty() && done == 0 && operation.vm().isPresent()) {
             return operation.ended(
@@ -56,21 +65,20 @@ final class OperationResults {
     }
 
     private static String failure(
-            Operation operation, long done, List<OperationStep> left, List<VmId> onTheirWay, List<VmId> unreadable) {
+            Operation operation, long done, List<OperationStep> left, Map<String, List<VmId>> staying) {
         Map<String, List<VmId>> byReason = new LinkedHashMap<>();
         left.forEach(step -> byReason.computeIfAbsent(step.message(), unused -> new ArrayList<>())
                 .add(step.vm()));
-        byReason.put("the deadline passed while it was moving", onTheirWay);
-        byReason.computeIfAbsent(ClusterView.TOO_OLD, unused -> new ArrayList<>())
-                .addAll(unreadable);
+        staying.forEach((why, vms) ->
+                byReason.computeIfAbsent(why, unused -> new ArrayList<>()).addAll(vms));
+        int others = staying.values().stream().mapToInt(List::size).sum();
         String reasons = byReason.entrySet().stream()
                 .filter(reason -> !reason.getValue().isEmpty())
                 .map(reason -> Summaries.names(reason.getValue()) + " (" + reason.getKey() + ")")
                 .collect(Collectors.joining(", "));
         return operation.vm().isPresent()
                 ? left.get(0).message()
-                : done + " of " + (total(operation) + onTheirWay.size() + unreadable.size()) + " moved; left: "
-                        + Summaries.cut(reasons, LONGEST);
+                : done + " of " + (total(operation) + others) + " moved; left: " + Summaries.cut(reasons, LONGEST);
     }
 
     private static String success(Operation operation, long done) {

@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.OtherVms;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.DesiredState;
 import io.drover.model.DrainStatus;
@@ -28,6 +29,7 @@ import io.drover.model.VmSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -146,7 +148,7 @@ public final class Operations {
                 && waiting.stream().noneMatch(step -> goesOn(round, operation, step));
     }
 
-    /** Returns whether a step is waiting for something that ends by itself: other moves, or the VM's stop. */
+    /** Returns whether a step is waiting for something that ends by itself: other moves, a backup, or the VM's stop. */
     private static boolean goesOn(Round round, Operation operation, OperationStep step) {
         if (operation.kind() == OperationKind.STOP) {
             return false;
@@ -154,7 +156,10 @@ public final class Operations {
         boolean stops = round.running().stream()
                 .anyMatch(other ->
                         other.kind() == OperationKind.STOP && other.vm().equals(Optional.of(step.vm())));
-        return stops || MovePlanner.isRoomComing(round, step.vm()) || MoveSteps.isQueued(round, operation, step);
+        return stops
+                || MoveSteps.busyWith(round, step.vm()).isPresent()
+                || MovePlanner.isRoomComing(round, step.vm())
+                || MoveSteps.isQueued(round, operation, step);
     }
 
     /** Fails waiting steps with their wait reason. Cancels running steps and waits for them. */
@@ -229,15 +234,22 @@ public final class Operations {
         List<VmId> onTheirWay = operation.emptiesNode() ? onTheirWay(round, operation) : List.of();
         boolean waits = !operation.cancelRequested()
                 && !operation.isPastDeadline(round.view().now());
-        if (open || (waits && !onTheirWay.isEmpty())) {
+        WindowsDrains.Progress windows = WindowsDrains.progress(round.view(), operation);
+        if (open || (waits && (!onTheirWay.isEmpty() || windows instanceof WindowsDrains.Progress.Pending))) {
             round.put(operation);
             return;
         }
-        List<VmId> unreadable = operation.emptiesNode()
-                ? operation.node().map(node -> unreadable(round.view(), node)).orElse(List.of())
-                : List.of();
-        Operation ended = OperationResults.of(
-                operation, onTheirWay, unreadable, round.view().now());
+        Map<String, List<VmId>> staying = new LinkedHashMap<>();
+        staying.put("the deadline passed while it was moving", onTheirWay);
+        if (operation.emptiesNode()) {
+            NodeId node = operation.node().orElseThrow();
+            staying.put(ClusterView.TOO_OLD, unreadable(round.view(), node));
+            if (operation.mindsOthers()) {
+                staying.putAll(OtherVms.left(round.view(), node));
+            }
+        }
+        Operation ended =
+                OperationResults.of(operation, staying, windows, round.view().now());
         Severity severity = ended.state() == OperationState.FAILED ? Severity.WARNING : Severity.INFO;
         round.put(
                 ended,

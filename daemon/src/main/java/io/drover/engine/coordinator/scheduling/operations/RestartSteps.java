@@ -34,6 +34,9 @@ public final class RestartSteps {
     /** Asks the owner to stop or save the VM, and reserves memory on the target until it runs there. */
     static OperationStep start(Round round, Operation operation, OperationStep step, VmRecord vm, Phase.Placed placed) {
         NodeId owner = placed.owner();
+        if (operation.isAutomatic() && !vm.spec().isProtected()) {
+            return shutDown(round, operation, step, vm, owner, StepState.DONE, "it is never restarted elsewhere");
+        }
         MovePlanner.Decision decision = MovePlanner.next(round, operation, step, vm, owner);
         if (!(decision instanceof MovePlanner.Target chosen)) {
             return waitOrShutDown(round, operation, step, vm, owner, (MovePlanner.Blocked) decision);

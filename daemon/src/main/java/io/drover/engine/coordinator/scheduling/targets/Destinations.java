@@ -202,7 +202,7 @@ public final class Destinations {
         }
         return group(round, vm).stream()
                 .filter(member -> member.desired() == DesiredState.RUNNING
-                        && !member.spec().liveMigratable()
+                        && !member.spec().movesLive()
                         && member.phase() instanceof Phase.Placed placed
                         && placed.owner().equals(source))
                 .map(member -> "it belongs with " + member.id() + ", which cannot move live")

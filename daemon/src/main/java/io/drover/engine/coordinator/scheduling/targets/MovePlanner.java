@@ -19,6 +19,7 @@ import io.drover.model.OperationKind;
 import io.drover.model.OperationStep;
 import io.drover.model.Phase;
 import io.drover.model.StepState;
+import io.drover.model.Tie;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
@@ -107,7 +108,11 @@ public final class MovePlanner {
             OperationStep step,
             NodeId source,
             Optional<NodeId> reserved) {
-        VmRecord vm = round.vm(step.vm()).orElseThrow();
+        VmRecord stored = round.vm(step.vm()).orElseThrow();
+        VmRecord vm = stored.withSpec(
+                step.kind() == MoveKind.RESTART
+                        ? stored.spec().atRest()
+                        : stored.spec().takingAlong(step.storage()));
         if (reserved.isPresent()
                 && Destinations.toMove(round, hosts, vm, source, List.of(), reserved) instanceof Choice.Chosen there) {
             return new Target(there.target(), operation.target().isPresent() ? there.why() : Destinations.RESERVED);
@@ -263,7 +268,7 @@ public final class MovePlanner {
         // A move may be in a VM's record although the write of its step was lost.
         List<VmRecord> newcomers = Stream.concat(
                         round.vms().placedOn(node).stream(), round.vms().movedBy(operation.id()).values().stream())
-                .filter(vm -> !steps.containsKey(vm.id()))
+                .filter(vm -> !steps.containsKey(vm.id()) && !vm.spec().isWatched())
                 .distinct()
                 .toList();
         // A VM that arrived later gets the same waiting time as those already there.
@@ -289,19 +294,26 @@ public final class MovePlanner {
         if (operation.isForShutdown()) {
             return OperationStep.queued(vm.id(), ShutdownRules.kind(view, vm), source);
         }
-        if (vm.spec().liveMigratable()) {
+        if (vm.spec().movesLive()) {
             return OperationStep.queued(vm.id(), MoveKind.LIVE, source);
         }
-        if (operation.force()) {
+        if (operation.force() && vm.spec().traits().pin().isEmpty()) {
             return OperationStep.queued(vm.id(), MoveKind.RESTART, source);
         }
         return OperationStep.waiting(vm.id(), MoveKind.RESTART, source, "")
                 .ended(
                         StepState.FAILED,
                         view.now(),
-                        "it cannot move live",
-                        "drain with --force to stop it and start it elsewhere, or stop it yourself",
+                        vm.spec().whyNotLive(),
+                        remedyIfNotLive(vm.spec()),
                         Optional.empty());
+    }
+
+    private static String remedyIfNotLive(VmSpec vm) {
+        return vm.traits()
+                .pin()
+                .map(tie -> tie == Tie.LOCAL_FILES ? "move it with --with-storage, or stop it" : "stop it")
+                .orElse("drain with --force to stop it and start it elsewhere, or stop it yourself");
     }
 
     /** Returns the steps for the VMs that fail back to a node, in order. */
@@ -326,7 +338,7 @@ public final class MovePlanner {
     private static boolean returns(VmRecord vm, NodeId node, FailbackMode mode) {
         boolean runs = vm.phase() instanceof Phase.Placed || vm.phase() instanceof Phase.Migrating;
         Optional<NodeId> there = destination(vm.phase());
-        if (!runs || there.equals(Optional.of(node)) || !vm.spec().liveMigratable()) {
+        if (!runs || there.equals(Optional.of(node)) || !vm.spec().movesLive()) {
             return false;
         }
         return switch (mode) {

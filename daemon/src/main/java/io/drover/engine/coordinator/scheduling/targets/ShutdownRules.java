@@ -28,7 +28,7 @@ public final class ShutdownRules {
 
     /** Returns how a VM leaves a node whose host is shutting down. */
     static MoveKind kind(ClusterView view, VmRecord vm) {
-        return vm.spec().liveMigratable() && policy(view) == ShutdownPolicy.DRAIN ? MoveKind.LIVE : MoveKind.RESTART;
+        return vm.spec().movesLive() && policy(view) == ShutdownPolicy.DRAIN ? MoveKind.LIVE : MoveKind.RESTART;
     }
 
     /** Returns the node that a VM was shut down with, if the VM should try it first. */

@@ -71,7 +71,10 @@ public final class SpareRoom {
                         .filter(vm -> vm.phase().nodes().contains(node))
                         .filter(vm -> vm.desired() == DesiredState.RUNNING
                                 && vm.spec().priority() != Priority.NO_AUTO_START)
-                        .map(VmRecord::spec)
+                        .map(vm -> vm.spec().atRest())
+                        // One that cannot leave its host is named as barred.
+                        .filter(vm -> vm.isProtected()
+                                || (!vm.isWatched() && vm.traits().pin().isPresent()))
                         .toList(),
                 placements);
     }

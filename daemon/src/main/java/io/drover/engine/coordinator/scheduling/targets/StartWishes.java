@@ -2,10 +2,14 @@ package io.drover.engine.coordinator.scheduling.targets;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.model.DesiredState;
+import io.drover.model.MoveKind;
+import io.drover.model.NodeId;
 import io.drover.model.OperationKind;
+import io.drover.model.OutsideAct;
 import io.drover.model.Priority;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
+import java.util.Optional;
 
 /** Says whether a VM that is off is to be started, wherever that may be. */
 public final class StartWishes {
@@ -22,6 +26,33 @@ public final class StartWishes {
     public static boolean startsByItself(Round round, VmRecord vm) {
         return vm.desired() == DesiredState.RUNNING
                 && !vm.failed()
+                && withheld(vm).isEmpty()
                 && (vm.spec().priority() != Priority.NO_AUTO_START || isAskedFor(round, vm.id()));
+    }
+
+    /** Returns why the cluster must not start a VM that should run. The reason begins with {@code waiting}. */
+    static Optional<String> withheld(VmRecord vm) {
+        if (vm.has(OutsideAct.Kind.TAKEN_AWAY)) {
+            return Optional.of("waiting to be found: somebody has moved or removed it from "
+                    + vm.outsideAct().orElseThrow().node()
+                    + (vm.spec().isWatched()
+                            ? ""
+                            : "; if it runs nowhere: drover vm start " + vm.id().argument()));
+        }
+        return vm.spec().isWatched()
+                ? Optional.of("waiting for somebody to start it: it is only watched")
+                : Optional.empty();
+    }
+
+    /** Returns the only node on which a VM may start. One that is not protected goes elsewhere only on request. */
+    static Optional<NodeId> onlyHost(Round round, VmRecord vm) {
+        boolean isSentAway = round.operationOn(vm.id())
+                .filter(operation -> !operation.isAutomatic())
+                .flatMap(operation -> operation.step(vm.id()))
+                .filter(step -> step.kind() != MoveKind.LIVE)
+                .isPresent();
+        return vm.spec().isProtected() || isSentAway
+                ? Optional.empty()
+                : vm.phase().node();
     }
 }

@@ -108,7 +108,7 @@ public final class Starts {
     /** Returns where an ownerless VM that should run goes now, or what it is waiting for. */
     public static Answer answer(Round round, VmRecord vm) {
         Optional<NodeId> last = vm.phase().node();
-        Whereabouts found = Whereabouts.of(round.view(), vm.id(), last);
+        Whereabouts found = Whereabouts.of(round.view(), vm.spec(), last);
         if (found instanceof Whereabouts.Runs runs) {
             return new Answer.Stay(runs);
         } else if (found.isUnsure()) {
@@ -118,6 +118,10 @@ public final class Starts {
         if (behind.isPresent()) {
             // The owner recorded the VM as off. Either its last report is older, or someone started the VM manually.
             return new Answer.Waits("waiting for " + behind.get() + ", which wrote that it is off, to report that too");
+        }
+        Optional<String> withheld = StartWishes.withheld(vm);
+        if (withheld.isPresent()) {
+            return new Answer.Waits(withheld.get());
         }
         boolean asked = StartWishes.isAskedFor(round, vm.id());
         if (!asked && !round.isArmed()) {
@@ -136,6 +140,7 @@ public final class Starts {
     /** Returns whether a VM has no owner, would start if it had room, and has no memory kept for it. */
     public static boolean isDue(Round round, VmRecord vm) {
         return vm.phase() instanceof Phase.Stopped
+                && vm.spec().isProtected()
                 && StartWishes.startsByItself(round, vm)
                 && (round.isArmed() || StartWishes.isAskedFor(round, vm.id()))
                 && round.memoryKept(vm.id()).isEmpty();
@@ -161,6 +166,13 @@ public final class Starts {
     }
 
     private static Answer place(Round round, VmRecord vm) {
+        Optional<NodeId> home = StartWishes.onlyHost(round, vm);
+        if (home.isPresent()) {
+            Choice choice = Destinations.toStart(round, vm, Set.of(), home);
+            return choice instanceof Choice.Nowhere nowhere
+                    ? new Answer.Waits("waiting for its host, because it is not protected: " + nowhere.text())
+                    : new Answer.Place(new Choice.Chosen(home.get(), "it is never restarted elsewhere"));
+        }
         Optional<NodeId> intended = round.memoryKept(vm.id()).or(() -> ShutdownRules.firstChoice(round, vm));
         return round.unreserved(vm.id(), () -> place(round, vm, intended));
     }
@@ -217,7 +229,7 @@ public final class Starts {
 
     private static void reassignUnclaimed(Round round, VmRecord vm, NodeId owner) {
         ClusterView view = round.view();
-        if (view.isUnreadable(owner)) {
+        if (view.isUnreadable(owner) || !vm.spec().isProtected()) {
             return;
         }
         NodeView known = view.nodes().get(owner);

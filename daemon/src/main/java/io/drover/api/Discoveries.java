@@ -1,0 +1,149 @@
+package io.drover.api;
+
+import io.drover.coordination.codec.Enums;
+import io.drover.coordination.codec.VmCodec;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.Care;
+import io.drover.model.HostAbilities;
+import io.drover.model.NodeId;
+import io.drover.model.NodeReport;
+import io.drover.model.Problem;
+import io.drover.model.ProblemException;
+import io.drover.model.ProblemKind;
+import io.drover.model.Tie;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
+import io.drover.model.text.NameMatch;
+import io.drover.model.text.NearMiss;
+import io.drover.model.text.Printable;
+import io.drover.proto.v1.DiscoveredVm;
+import io.drover.proto.v1.Manager;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Judges what the hosts have against the cluster's records: who manages each VM, and how much care it can get. Pure. */
+public final class Discoveries {
+    private Discoveries() {}
+
+    /**
+     * Returns the nodes to ask: the one that is named, or all if the name is empty.
+     *
+     * @throws ProblemException if there is no such node
+     */
+    public static List<NodeId> hosts(ClusterView view, String name) {
+        List<String> names = view.nodes().values().stream()
+                .filter(node -> !node.record().witness() && node.record().incarnation() > 0)
+                .map(node -> node.id().value())
+                .toList();
+        if (name.isEmpty()) {
+            return names.stream().map(NodeId::new).toList();
+        }
+        return List.of(new NodeId(NameMatch.ofNode(name, names)
+                .orElseThrow(() -> new ProblemException(Problem.of(
+                        ProblemKind.USAGE,
+                        "unknown node '" + Printable.line(name) + "'",
+                        "no node of that name runs VMs" + NearMiss.hint(name, names),
+                        "drover node list")))));
+    }
+
+    /** Completes the hosts' lists, and sorts them by node and name. */
+    public static List<DiscoveredVm> judged(ClusterView view, List<DiscoveredVm> found) {
+        return found.stream()
+                .map(vm -> judged(view, vm))
+                .sorted(Comparator.comparing(DiscoveredVm::getNode).thenComparing(DiscoveredVm::getName))
+                .toList();
+    }
+
+    private static DiscoveredVm judged(ClusterView view, DiscoveredVm vm) {
+        DiscoveredVm.Builder next = vm.toBuilder();
+        VmId id;
+        try {
+            id = new VmId(vm.getName());
+        } catch (IllegalArgumentException e) {
+            return next.setObstacle("Drover does not take this " + e.getMessage())
+                    .build();
+        }
+        if (vm.getManager() == Manager.MANAGER_REPLICATION) {
+            return next.setObstacle("it is a replica").build();
+        }
+        Optional<VmSpec> known = view.vm(id).map(VmRecord::spec);
+        if (known.isPresent() && !known.get().mayBe(vm.getHypervisorId())) {
+            return next.setObstacle("another VM of this name is in the cluster").build();
+        }
+        if (known.isPresent() && isCopy(view, id, vm)) {
+            return next.setObstacle("it is another copy of a VM that is in the cluster")
+                    .build();
+        }
+        if (known.isEmpty() && !vm.getHypervisorId().isEmpty() && !vm.hasTraits()) {
+            return next.setObstacle("its host cannot read its definition").build();
+        }
+        known.ifPresent(spec -> {
+            next.setClustered(true);
+            next.setMemory(vm.getMemory() == 0 ? spec.memory() : vm.getMemory());
+            next.setCpus(vm.getCpus() == 0 ? spec.cpus() : vm.getCpus());
+            next.setManager(vm.getManager() == Manager.MANAGER_HOST ? Manager.MANAGER_DROVER : vm.getManager());
+        });
+        VmSpec spec = VmCodec.fromProto(described(
+                vm, VmCodec.toProto(VmSpec.of(id, next.getMemory() == 0 ? Long.MAX_VALUE : next.getMemory()))));
+        Optional<String> obstacle = spec.traits().pin().map(Tie::text).or(() -> noOtherHost(view, spec, vm.getNode()));
+        Care best = spec.traits().bestCare().atMost(obstacle.isPresent() ? Care.MOVED : Care.PROTECTED);
+        return next.setBestCare(Enums.CARE.toProto(best))
+                .setObstacle(obstacle.orElse(""))
+                .build();
+    }
+
+    private static boolean isCopy(ClusterView view, VmId id, DiscoveredVm vm) {
+        return view.node(new NodeId(vm.getNode()))
+                .flatMap(NodeView::report)
+                .filter(report -> report.abilities().copies().contains(id))
+                .isPresent();
+    }
+
+    /** Returns why none of the other hosts could start a VM. Hosts that are away, or yet to come, may be able to. */
+    private static Optional<String> noOtherHost(ClusterView view, VmSpec vm, String own) {
+        List<String> lacks = new ArrayList<>();
+        for (NodeView node : view.nodes().values()) {
+            if (!node.id().value().equals(own) && !node.record().witness()) {
+                Optional<String> lack = node.report().flatMap(report -> lack(report, vm));
+                if (lack.isEmpty()) {
+                    return Optional.empty();
+                }
+                lacks.add(node.id() + " " + lack.get());
+            }
+        }
+        return lacks.stream().findFirst().map(first -> "no other host could start it: " + first);
+    }
+
+    private static Optional<String> lack(NodeReport host, VmSpec vm) {
+        return vm.networks().stream()
+                .filter(network -> !host.networks().contains(network))
+                .map(network -> "has no virtual switch '" + network + "'")
+                .findFirst()
+                .or(() -> host.abilities().lack(vm.atRest()).map(HostAbilities.Lack::why));
+    }
+
+    /** Returns a specification with what a host says about the VM. A host without definitions says little. */
+    static io.drover.proto.v1.VmSpec described(DiscoveredVm vm, io.drover.proto.v1.VmSpec asked) {
+        io.drover.proto.v1.VmSpec.Builder spec = asked.toBuilder().setName(vm.getName());
+        if (!vm.hasTraits()) {
+            return spec.setMemory(asked.getMemory() == 0 ? vm.getMemory() : asked.getMemory())
+                    .setCpus(Math.max(1, asked.getCpus()))
+                    .build();
+        }
+        return spec.setMemory(vm.getMemory())
+                .setCpus(vm.getCpus())
+                .clearDisks()
+                .addAllDisks(vm.getDisksList())
+                .clearNetworks()
+                .addAllNetworks(vm.getNetworksList())
+                .clearMachine()
+                .setHypervisorId(vm.getHypervisorId())
+                .setDefinition(vm.getDefinition())
+                .setTraits(vm.getTraits())
+                .build();
+    }
+}

@@ -1,0 +1,121 @@
+package io.drover.api;
+
+import io.drover.model.NodeId;
+import io.drover.proto.v1.DiscoverVmsResponse;
+import io.drover.proto.v1.DiscoveredVm;
+import io.drover.proto.v1.InventoryServiceGrpc;
+import io.drover.proto.v1.ListHostVmsRequest;
+import io.grpc.CallOptions;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.stub.ClientCalls;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
+
+/** Asks all agents for the VMs of their hosts. Runs on the coordinator. Thread-safe. */
+final class VmDiscovery {
+    /** Shorter than the time for which callers and forwarding agents wait. */
+    private static final Duration LIMIT = Duration.ofSeconds(20);
+
+    /** Adding many VMs in a row asks the hosts once. The coordinator checks again where each runs. */
+    private static final Duration REUSED = Duration.ofSeconds(10);
+
+    private final ClusterAccess cluster;
+    private volatile @Nullable Found last;
+
+    /**
+     * What the hosts have.
+     *
+     * @param computers the nodes whose hosts keep the definitions of VMs, by computer name in upper case
+     * @param at the {@link System#nanoTime} of the answer
+     */
+    record Found(DiscoverVmsResponse response, Map<String, String> computers, long at) {}
+
+    VmDiscovery(ClusterAccess cluster) {
+        this.cluster = cluster;
+    }
+
+    /** Lists the VMs of one node, or of all if the name is empty. */
+    CompletionStage<Found> discover(String node) {
+        return cluster.hosts(node).thenCompose(this::ask).thenApply(found -> {
+            last = node.isEmpty() ? found : last;
+            return found;
+        });
+    }
+
+    /** Lists the VMs of all nodes. A recent list will do if it has a VM of this name. */
+    CompletionStage<Found> lookFor(String vm) {
+        Found recent = last;
+        boolean isEnough = recent != null
+                && System.nanoTime() - recent.at() < REUSED.toNanos()
+                && recent.response().getVmsList().stream()
+                        .anyMatch(each -> each.getName().equals(vm) && each.getBestCareValue() != 0);
+        return isEnough ? CompletableFuture.completedStage(Objects.requireNonNull(recent)) : discover("");
+    }
+
+    private CompletionStage<Found> ask(List<NodeId> nodes) {
+        Queue<DiscoveredVm> vms = new ConcurrentLinkedQueue<>();
+        Map<String, String> silent = new ConcurrentHashMap<>();
+        Map<String, String> computers = new ConcurrentHashMap<>();
+        CompletableFuture<?>[] answers = nodes.stream()
+                .map(node -> call(
+                                node,
+                                InventoryServiceGrpc.getListHostVmsMethod(),
+                                ListHostVmsRequest.getDefaultInstance())
+                        .handle((answer, failure) -> {
+                            if (failure != null) {
+                                silent.put(node.value(), why(failure));
+                            } else {
+                                vms.addAll(answer.getVmsList());
+                                if (answer.hasAbilities()) {
+                                    computers.put(
+                                            answer.getAbilities().getComputer().toUpperCase(Locale.ROOT), node.value());
+                                }
+                            }
+                            return null;
+                        }))
+                .toArray(CompletableFuture<?>[]::new);
+        return CompletableFuture.allOf(answers)
+                .thenCompose(all -> cluster.judge(List.copyOf(vms)))
+                .thenApply(judged -> new Found(
+                        DiscoverVmsResponse.newBuilder()
+                                .addAllVms(judged)
+                                .putAllSilentNodes(new TreeMap<>(silent))
+                                .build(),
+                        Map.copyOf(computers),
+                        System.nanoTime()));
+    }
+
+    /** Calls a node's agent. */
+    <Q, R> CompletableFuture<R> call(NodeId node, MethodDescriptor<Q, R> method, Q request) {
+        CompletableFuture<R> answer = new CompletableFuture<>();
+        cluster.agent(node)
+                .ifPresentOrElse(
+                        agent -> ClientCalls.asyncUnaryCall(
+                                agent.newCall(method, CallOptions.DEFAULT.withDeadlineAfter(LIMIT)),
+                                request,
+                                Observers.of(answer::complete, answer::completeExceptionally, () -> {})),
+                        () -> answer.completeExceptionally(Status.UNAVAILABLE.asException()));
+        return answer;
+    }
+
+    /** Says why a call failed. */
+    static String why(Throwable failure) {
+        Status status = Status.fromThrowable(failure);
+        return switch (status.getCode()) {
+            case FAILED_PRECONDITION -> String.valueOf(status.getDescription());
+            case UNIMPLEMENTED, PERMISSION_DENIED -> "its agent is too old to say";
+            default -> "its agent does not answer";
+        };
+    }
+}

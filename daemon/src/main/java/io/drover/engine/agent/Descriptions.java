@@ -1,0 +1,85 @@
+package io.drover.engine.agent;
+
+import io.drover.model.ByteCount;
+import io.drover.model.Care;
+import io.drover.model.ClusterSettings;
+import io.drover.model.FeatureLevel;
+import io.drover.model.GuestStatus;
+import io.drover.model.HostedVm;
+import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
+import io.drover.model.VmSpecBuilder;
+import io.drover.model.text.Words;
+import java.util.Optional;
+
+/**
+ * Keeps a VM's record true to what its host says it is. Another host needs that when this one is dead and can no longer
+ * be asked, and placement needs it before.
+ */
+public final class Descriptions {
+    /** Dynamic memory changes all the time. The record follows once it is off by more than one part in this many. */
+    private static final int TOLERANCE = 8;
+
+    private Descriptions() {}
+
+    /**
+     * Returns a duty to update the record of a VM that this node has, if it differs. A pending size is settled too, so
+     * that later changes in the hypervisor are not undone.
+     *
+     * @param definition from a survey that began after the guest last changed
+     */
+    public static Optional<Duty> duty(
+            VmRecord record, GuestStatus guest, Optional<HostedVm> definition, ClusterSettings settings) {
+        VmSpec before = record.spec();
+        VmSpec known = before.knownAs(guest.hypervisorId(), guest.definition());
+        if (known.isResizePending() && guest.memory() == known.memory()) {
+            known = known.withResizePending(false);
+        }
+        // A storage move that is asked for writes its own result.
+        if (record.storageMove().isEmpty() && settings.featureLevel() >= FeatureLevel.MACHINES) {
+            if (guest.devices().isPresent()) {
+                known = guest.devices().get().applyTo(known);
+            }
+            if (definition.isPresent() && definition.get().traits().isKnown()) {
+                known = described(known, guest, definition.get());
+            }
+        }
+        return known.equals(before)
+                ? Optional.empty()
+                : Optional.of(new Duty.Store(record.withSpec(known), news(before, known)));
+    }
+
+    private static VmSpec described(VmSpec known, GuestStatus guest, HostedVm definition) {
+        VmSpecBuilder next = VmSpecBuilder.builder(known)
+                .disks(definition.disks())
+                .networks(definition.networks())
+                .traits(definition.traits())
+                .isUnleased(known.isUnleased() || definition.traits().bestCare() != Care.PROTECTED);
+        long memory = guest.memory() > 0 ? guest.memory() : definition.memory();
+        boolean isNearEnough = guest.memory() > 0
+                && definition.traits().startupMemory() > 0
+                && Math.abs(memory - known.memory()) <= known.memory() / TOLERANCE;
+        if (!known.isResizePending() && memory > 0) {
+            next.cpus(definition.cpus()).memory(isNearEnough ? known.memory() : memory);
+        }
+        return next.build();
+    }
+
+    /** Returns the event for a change, or an empty string if it is not worth one. */
+    private static String news(VmSpec before, VmSpec after) {
+        if (after.degree() != before.degree()) {
+            return after.traits()
+                    .pin()
+                    .map(tie -> "is only " + Words.of(after.degree()) + " now, because " + tie.text())
+                    .orElse("can be " + Words.of(after.degree()) + " again");
+        }
+        boolean isStatic = after.traits().startupMemory() == 0;
+        if (after.cpus() != before.cpus() || (isStatic && after.memory() != before.memory())) {
+            return "has " + ByteCount.text(after.memory()) + " and " + after.cpus() + " processors, as its host says";
+        }
+        if (!before.definition().isEmpty() && !after.definition().equals(before.definition())) {
+            return "has its files in another place: " + after.definition();
+        }
+        return before.traits().isKnown() || after.traits().isKnown() ? "" : "has its definition recorded";
+    }
+}

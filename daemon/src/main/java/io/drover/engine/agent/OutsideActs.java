@@ -1,0 +1,163 @@
+package io.drover.engine.agent;
+
+import io.drover.engine.agent.TrackedVm.Origin;
+import io.drover.model.DesiredState;
+import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
+import io.drover.model.NodeId;
+import io.drover.model.OutsideAct;
+import io.drover.model.OutsideAct.Kind;
+import io.drover.model.Phase;
+import io.drover.model.StopRequest;
+import io.drover.model.TimeOrder;
+import io.drover.model.VmRecord;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Allows for the other hands on a guest: people, backups and other managers. These rules come before {@link Duties},
+ * which take every difference between a record and its guest for a fault.
+ *
+ * <p>A guest that somebody has moved or started here is a <em>stray</em>. It may be the VM's only running copy, so it
+ * is reported and left alone. The coordinator asks the owner, who either gives the VM up or answers that it has the
+ * guest too. Only then is the stray turned off.
+ */
+final class OutsideActs {
+    private static final Optional<Duty> LEAVE_ALONE = Optional.of(new Duty.LeaveAlone());
+
+    /** How often a stray's record is read. No assignment tells this node of a change. */
+    private static final Duration READ_EVERY = Duration.ofSeconds(1);
+
+    private final CoreState core;
+
+    OutsideActs(CoreState core) {
+        this.core = core;
+    }
+
+    /** Notes what a poll shows of others' acts. Drover's own calls have changed {@code before} already. */
+    static void notice(CoreState core, TrackedVm vm, @Nullable GuestStatus before, boolean isFirstPoll) {
+        GuestStatus now = vm.seen;
+        boolean mayBeHandedOver =
+                before != null && !before.state().isInMemory() && core.now.isBefore(vm.mayBeHandedOverUntil);
+        vm.hasLeft = now == null;
+        vm.hasVanished = now == null && !vm.hasSession && !vm.isAfterMigration && !mayBeHandedOver;
+        if (now == null) {
+            vm.origin = Origin.UNKNOWN;
+        } else if (before == null) {
+            vm.origin = isFirstPoll ? Origin.UNKNOWN : Origin.ARRIVED;
+            vm.isRegisteredAnew = !isFirstPoll;
+        } else if (!before.state().isInMemory() && now.state().isInMemory()) {
+            vm.origin = vm.origin == Origin.ARRIVED ? Origin.ARRIVED : Origin.UNKNOWN;
+        }
+        if (before == null || now == null || before.state() != now.state()) {
+            vm.changedAt = core.lastId();
+            boolean mayBeOwn = core.now.isBefore(vm.mayBeSavedUntil) || core.lease.isMarked() || core.isHostLeaving;
+            vm.isSavedByOthers =
+                    vm.is(GuestState.SAVED) && before != null && before.state().isInMemory() && !mayBeOwn;
+        }
+    }
+
+    /** Returns whether somebody else has brought the guest here, where its record does not place it. */
+    boolean isStray(TrackedVm vm) {
+        if (!core.followsOthers() || vm.record == null || vm.origin == Origin.OWN || vm.isAmbiguous) {
+            return false;
+        }
+        // Memory that is not executing may be older than the disks, unless it has just come with the VM.
+        boolean hasJustCome = vm.origin == Origin.ARRIVED && (vm.is(GuestState.PAUSED) || vm.is(GuestState.SAVED));
+        return (vm.is(GuestState.RUNNING) || hasJustCome)
+                && !vm.record.record().phase().nodes().contains(core.self);
+    }
+
+    /**
+     * Returns the duty that follows from others' acts, or empty if the usual rules apply.
+     *
+     * @param isHeld whether the guest is paused for the lease
+     */
+    Optional<Duty> duty(TrackedVm vm, SeenVm seen, boolean isHeld) {
+        VmRecord record = seen.record();
+        Phase phase = record.phase();
+        boolean isReceived =
+                phase instanceof Phase.Migrating move && move.target().equals(core.self);
+        if (vm.seen != null && (core.isPlacedHere(seen) || isReceived)) {
+            vm.origin = Origin.OWN;
+        }
+        if (phase.nodes().contains(core.self) && !(phase instanceof Phase.Placed)) {
+            vm.hasVanished = false; // The cluster is bringing the VM here, so it knows that it is not.
+        }
+        if (vm.hasSession || (phase instanceof Phase.Migrating && phase.nodes().contains(core.self))) {
+            return Optional.empty();
+        } else if (core.isPlacedHere(seen)) {
+            return asOwner(vm, record, isHeld);
+        } else if (isStray(vm)) {
+            return asFinder(vm, record);
+        } else if (phase.nodes().contains(core.self)) {
+            return phase instanceof Phase.Assigned && record.spec().isWatched()
+                    ? store(record.stopped(core.self), "is not started, because it is only watched")
+                    : Optional.empty();
+        }
+        boolean isBusy = vm.isOff() && !vm.waitsFor().isEmpty();
+        return record.spec().isWatched() || isBusy ? LEAVE_ALONE : Optional.empty();
+    }
+
+    private Optional<Duty> asFinder(TrackedVm vm, VmRecord record) {
+        vm.readAt = TimeOrder.earlier(vm.readAt, core.in(READ_EVERY));
+        boolean isDoubled = record.outsideAct().equals(Optional.of(new OutsideAct(Kind.DOUBLED, core.self)));
+        return isDoubled && !vm.is(GuestState.SAVED) && !record.spec().isWatched()
+                ? Optional.of(new Duty.TurnOffCopy("its owner has it in memory too"))
+                : LEAVE_ALONE;
+    }
+
+    private Optional<Duty> asOwner(TrackedVm vm, VmRecord record, boolean isHeld) {
+        if (vm.hasVanished && core.followsOthers()) {
+            return store(
+                    record.stopped(core.self).withOutsideAct(Kind.TAKEN_AWAY, core.self),
+                    "has gone from " + core.self + ": somebody has moved or removed it");
+        }
+        if (record.has(Kind.FOUND)) {
+            NodeId finder = record.outsideAct().orElseThrow().node();
+            return vm.state().filter(GuestState::isInMemory).isPresent()
+                    ? store(record.withOutsideAct(Kind.DOUBLED, finder), "is on " + core.self + " and on " + finder)
+                    : store(record.stopped(core.self), "is given up by " + core.self + ", because it is on " + finder);
+        }
+        if (isHeld) {
+            return Optional.empty();
+        }
+        boolean isTurnedOff = record.stopRequest().filter(StopRequest::turnOff).isPresent();
+        if (vm.seen != null
+                && !vm.seen.busyWith().isEmpty()
+                && !isTurnedOff
+                && record.storageMove().isEmpty()) {
+            return LEAVE_ALONE;
+        }
+        return record.spec().isWatched() ? watch(vm, record) : saved(vm, record);
+    }
+
+    private Optional<Duty> watch(TrackedVm vm, VmRecord record) {
+        if (vm.isOff()) {
+            return store(record.withDesired(DesiredState.OFF).stopped(core.self), "is off, and is only watched");
+        }
+        return Duties.isToRun(record)
+                ? LEAVE_ALONE
+                : store(
+                        record.withDesired(DesiredState.RUNNING).withoutStopRequest(),
+                        "is not stopped, because it is only watched");
+    }
+
+    private Optional<Duty> saved(TrackedVm vm, VmRecord record) {
+        if (record.has(Kind.SAVED)) {
+            vm.isSavedByOthers = false;
+            if (!vm.is(GuestState.SAVED)) {
+                return store(record.withoutOutsideAct(), "is no longer saved");
+            }
+            return Duties.isToRun(record) ? LEAVE_ALONE : Optional.empty();
+        }
+        return vm.isSavedByOthers && core.followsOthers() && Duties.isToRun(record)
+                ? store(record.withOutsideAct(Kind.SAVED, core.self), "was saved by somebody else, and stays so")
+                : Optional.empty();
+    }
+
+    private static Optional<Duty> store(VmRecord next, String why) {
+        return Optional.of(new Duty.Store(next, why));
+    }
+}

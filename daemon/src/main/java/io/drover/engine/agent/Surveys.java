@@ -1,0 +1,88 @@
+package io.drover.engine.agent;
+
+import io.drover.model.HostAbilities;
+import io.drover.model.HostedVm;
+import io.drover.model.Survey;
+import io.drover.model.TimeOrder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reads the definitions of the host's VMs now and then, one survey at a time. */
+final class Surveys {
+    /** A survey costs about as much as five polls. */
+    private static final Duration EVERY = Duration.ofSeconds(10);
+
+    /** The pause before the next survey while a guest that has changed waits for one. */
+    private static final Duration SOON = Duration.ofSeconds(3);
+
+    private final CoreState core;
+    private HostAbilities abilities = HostAbilities.UNKNOWN;
+    private long asked;
+    private long answered;
+    private Instant lastAt = Instant.MIN;
+    private Instant dueAt = Instant.MAX;
+
+    Surveys(CoreState core) {
+        this.core = core;
+    }
+
+    void start() {
+        if (core.hasRegistrations) {
+            ask();
+        }
+    }
+
+    private void ask() {
+        asked = core.nextId();
+        dueAt = core.in(NodeCore.CALL_TIMEOUT);
+        core.decide(new NodeDecision.TakeSurvey(asked));
+    }
+
+    void answered(long id, Optional<Survey> survey) {
+        if (id != asked) {
+            return;
+        }
+        asked = 0;
+        lastAt = core.now;
+        dueAt = core.in(EVERY);
+        survey.ifPresent(found -> {
+            answered = id;
+            abilities = found.abilities();
+            Map<String, HostedVm> byIdentifier = new HashMap<>();
+            found.vms().forEach(vm -> byIdentifier.put(vm.hypervisorId(), vm));
+            for (TrackedVm vm : core.vms.values()) {
+                vm.definition = vm.seen == null ? null : byIdentifier.get(vm.seen.hypervisorId());
+                core.changed(vm);
+            }
+        });
+    }
+
+    /** Returns a guest's definition if it is current. If it is not, the next survey comes sooner. */
+    Optional<HostedVm> of(TrackedVm vm) {
+        if (answered > vm.changedAt) {
+            return Optional.ofNullable(vm.definition)
+                    .filter(found -> vm.seen != null && found.definition().equalsIgnoreCase(vm.seen.definition()));
+        }
+        if (asked == 0 && answered != 0) {
+            dueAt = TimeOrder.earlier(dueAt, TimeOrder.later(core.now, lastAt.plus(SOON)));
+        }
+        return Optional.empty();
+    }
+
+    HostAbilities abilities() {
+        return abilities;
+    }
+
+    Instant dueAt() {
+        return dueAt;
+    }
+
+    void tick() {
+        if (!core.now.isBefore(dueAt)) {
+            ask();
+        }
+    }
+}

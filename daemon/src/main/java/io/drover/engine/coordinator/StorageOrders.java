@@ -1,0 +1,51 @@
+package io.drover.engine.coordinator;
+
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.VmIndex;
+import io.drover.model.FencingState;
+import io.drover.model.GuestReport;
+import io.drover.model.NodeReport;
+import io.drover.model.Phase;
+import io.drover.model.Shares;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Derives the {@link NodeOrders} that concern shared storage. */
+public final class StorageOrders {
+    /** A host lacks a share only if it misses this many of its disks, or all that VMs use. */
+    private static final int SAMPLES = 3;
+
+    private StorageOrders() {}
+
+    /** Returns a few disks of each share, those of VMs that run first, because they are sure to exist. */
+    public static List<String> sampleDisks(VmIndex vms) {
+        Map<String, List<String>> byShare = new TreeMap<>();
+        vms.values().stream()
+                .filter(vm -> vm.spec().traits().isKnown())
+                .sorted(Comparator.comparing(vm -> !(vm.phase() instanceof Phase.Placed)))
+                .flatMap(vm -> vm.spec().disks().stream())
+                .forEach(disk -> Shares.of(disk.path())
+                        .map(share -> byShare.computeIfAbsent(share, unused -> new ArrayList<>()))
+                        .filter(samples -> samples.size() < SAMPLES)
+                        .ifPresent(samples -> samples.add(disk.path())));
+        return byShare.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Returns the VMs that wait for their files on a node, and were failed over from one that is still fenced. */
+    public static List<VmId> orphans(ClusterView view, NodeReport report) {
+        return report.guests().stream()
+                .filter(guest -> !guest.isInMemory() && !guest.waitsFor().isEmpty())
+                .map(GuestReport::vm)
+                .filter(vm -> view.vm(vm)
+                        .flatMap(VmRecord::lastFailover)
+                        .flatMap(failover -> view.node(failover.node()))
+                        .filter(node -> node.record().fencing() == FencingState.FENCED)
+                        .isPresent())
+                .toList();
+    }
+}

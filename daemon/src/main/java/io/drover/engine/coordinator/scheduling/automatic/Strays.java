@@ -1,0 +1,98 @@
+package io.drover.engine.coordinator.scheduling.automatic;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.targets.Starts;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Whereabouts;
+import io.drover.model.DesiredState;
+import io.drover.model.FencingState;
+import io.drover.model.GuestReport;
+import io.drover.model.NodeId;
+import io.drover.model.OutsideAct;
+import io.drover.model.Phase;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Lets the records follow VMs that somebody else has moved or started. A VM without an owner is given to the node that
+ * has it. An owner is asked first, through the record, since only it knows whether it runs the VM too.
+ */
+public final class Strays {
+    private Strays() {}
+
+    public static void advance(Round round) {
+        ClusterView view = round.view();
+        for (VmRecord vm : round.vms().unsettled()) {
+            boolean isAsked = vm.has(OutsideAct.Kind.FOUND) || vm.has(OutsideAct.Kind.DOUBLED);
+            if (isAsked
+                    && !NodeStates.isSettling(view)
+                    && !isOn(view, vm, vm.outsideAct().orElseThrow().node())) {
+                round.put(vm.withoutOutsideAct());
+            }
+        }
+        for (NodeView node : view.nodes().values()) {
+            for (VmId name :
+                    node.report().map(report -> report.strays().keySet()).orElse(Set.of())) {
+                round.vm(name).filter(vm -> isOn(view, vm, node.id())).ifPresent(vm -> follow(round, vm, node));
+            }
+        }
+    }
+
+    /** Whether a node reports the VM as a stray, and did so knowing its present owner. */
+    private static boolean isOn(ClusterView view, VmRecord vm, NodeId id) {
+        return view.node(id)
+                .filter(node -> node.record().fencing() == FencingState.CLEAR && NodeStates.isHeard(node, view.now()))
+                .flatMap(NodeView::report)
+                .map(report -> report.strays().get(vm.id()))
+                .filter(generation -> generation == vm.generation())
+                .isPresent();
+    }
+
+    private static void follow(Round round, VmRecord vm, NodeView finder) {
+        Phase phase = vm.phase();
+        if (phase instanceof Phase.Migrating || phase.nodes().contains(finder.id())) {
+            return;
+        }
+        boolean isOwned = phase instanceof Phase.Placed placed
+                && round.node(placed.owner()).filter(NodeStates::isGone).isEmpty();
+        if (!isOwned) {
+            give(round, vm, finder);
+        } else if (!vm.has(OutsideAct.Kind.FOUND) && !vm.has(OutsideAct.Kind.DOUBLED)) {
+            round.put(vm.withOutsideAct(OutsideAct.Kind.FOUND, finder.id()));
+        }
+    }
+
+    private static void give(Round round, VmRecord vm, NodeView finder) {
+        GuestReport guest = finder.guest(vm.id()).orElseThrow();
+        boolean wasOff = vm.desired() == DesiredState.OFF;
+        if (wasOff && !guest.isInMemory()) {
+            return;
+        }
+        VmRecord wanted = vm.withDesired(DesiredState.RUNNING)
+                .withSpec(vm.spec().withUnleased(vm.spec().isUnleased() || !guest.isListed()));
+        Set<NodeId> standsOn = new TreeSet<>(Set.of(finder.id()));
+        if (vm.phase() instanceof Phase.Placed placed) {
+            standsOn.add(placed.owner());
+        }
+        boolean isStarted = wasOff || vm.phase().node().equals(Optional.of(finder.id()));
+        round.put(
+                Starts.ownedBy(
+                        wanted,
+                        new Whereabouts.Runs(finder.id(), finder.record().incarnation())),
+                standsOn,
+                Reason.of(
+                        Severity.INFO,
+                        Topic.VM,
+                        vm.id(),
+                        (isStarted ? "was started on " : "was moved to ") + finder.id()
+                                + " by somebody else, and the cluster follows"));
+    }
+}

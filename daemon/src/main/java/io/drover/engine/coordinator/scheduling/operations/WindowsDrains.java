@@ -1,0 +1,160 @@
+package io.drover.engine.coordinator.scheduling.operations;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.FailbackMode;
+import io.drover.model.HealthLevel;
+import io.drover.model.NodeId;
+import io.drover.model.NodeRecord;
+import io.drover.model.NodeReport;
+import io.drover.model.NodeState;
+import io.drover.model.Operation;
+import io.drover.model.OperationId;
+import io.drover.model.OperationKind;
+import io.drover.model.TimeOrder;
+import io.drover.model.WindowsCluster;
+import io.drover.model.WindowsMembership;
+import io.drover.model.WindowsOrder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Has a Windows failover cluster move its own roles off a node that Drover empties. The node's record notes that Drover
+ * paused it there before the order is given, so that any later coordinator resumes it, and none resumes a node that a
+ * person had paused.
+ */
+public final class WindowsDrains {
+    /** How long an operation waits for a Windows cluster that does not answer. */
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private WindowsDrains() {}
+
+    /** How far the Windows cluster is with its part of an operation. */
+    sealed interface Progress {
+        /** It has nothing to do, or has done it. */
+        record Done() implements Progress {}
+
+        /** It is at work. */
+        record Pending() implements Progress {}
+
+        /** It will not do it. The text ends with the cmdlet to run. */
+        record Failed(String text) implements Progress {}
+    }
+
+    /** Notes in the records which nodes Drover pauses, and which it has resumed. */
+    public static void advance(Round round) {
+        for (NodeView node : round.view().nodes().values()) {
+            membership(node, round.view()).ifPresent(windows -> {
+                NodeRecord record = round.node(node.id()).orElseThrow();
+                Optional<Operation> emptying = emptying(round.view(), node.id());
+                boolean isUp = windows.cluster().ownState().equals(WindowsCluster.UP);
+                boolean isResumed = windows.obeyed()
+                        .filter(order -> order.failback().isPresent())
+                        .map(WindowsOrder::operation)
+                        .equals(record.windowsPause());
+                Optional<OperationId> next = record.windowsPause();
+                if (emptying.isPresent() && (isUp || next.isPresent())) {
+                    next = emptying.map(Operation::id);
+                } else if (isUp && isResumed) {
+                    next = Optional.empty();
+                }
+                if (!next.equals(record.windowsPause())) {
+                    round.put(record.withWindowsPause(next));
+                }
+            });
+        }
+    }
+
+    /** Returns what a node's Windows cluster is to do now. */
+    public static Optional<WindowsOrder> order(ClusterView view, NodeId id) {
+        return view.node(id).flatMap(node -> membership(node, view).flatMap(windows -> order(view, node, windows)));
+    }
+
+    private static Optional<WindowsOrder> order(ClusterView view, NodeView node, WindowsMembership windows) {
+        Optional<OperationId> pause = node.record().windowsPause();
+        Optional<OperationId> emptying = emptying(view, node.id()).map(Operation::id);
+        String state = windows.cluster().ownState();
+        if (state.isEmpty()) {
+            return Optional.empty();
+        }
+        if (emptying.isPresent()) {
+            return emptying.filter(unused -> pause.equals(emptying) || !state.equals(WindowsCluster.UP))
+                    .map(WindowsOrder::drain);
+        }
+        FailbackMode failback = running(view, node.id())
+                .filter(operation -> operation.kind() == OperationKind.RESUME)
+                .map(Operation::failback)
+                .findFirst()
+                .orElse(FailbackMode.POLICY);
+        return pause.filter(unused -> isInService(node, view)).map(id -> new WindowsOrder(id, Optional.of(failback)));
+    }
+
+    private static boolean isInService(NodeView node, ClusterView view) {
+        return NodeStates.of(node, view) == NodeState.UP && node.health().compareTo(HealthLevel.CRITICAL) < 0;
+    }
+
+    /** Returns how far a node's Windows cluster is with a drain, an evacuation or a resume. */
+    static Progress progress(ClusterView view, Operation operation) {
+        Optional<NodeView> found = operation.node().flatMap(view::node);
+        if (found.isEmpty() || operation.isForShutdown()) {
+            return new Progress.Done();
+        }
+        NodeView node = found.get();
+        Optional<WindowsMembership> known = membership(node, view);
+        boolean isPaused = node.record().windowsPause().isPresent();
+        if (known.isEmpty()) {
+            boolean isAwaited = isPaused && !NodeStates.isHeard(node, view.now());
+            return isAwaited ? silent(view, operation, "its node does not report") : new Progress.Done();
+        }
+        WindowsMembership windows = known.get();
+        WindowsCluster cluster = windows.cluster();
+        boolean isDone = operation.emptiesNode() ? cluster.isEmptied() : !isPaused || !isInService(node, view);
+        if (isDone) {
+            return new Progress.Done();
+        } else if (!cluster.trouble().isEmpty()) {
+            return silent(view, operation, cluster.trouble());
+        }
+        Optional<WindowsOrder> obeyed =
+                windows.obeyed().filter(order -> order(view, node, windows).equals(Optional.of(order)));
+        boolean hasFailed = operation.emptiesNode() && cluster.ownState().equals(WindowsCluster.DRAIN_FAILED);
+        if (obeyed.isEmpty() || (windows.refusal().isEmpty() && !hasFailed)) {
+            return new Progress.Pending();
+        }
+        String why =
+                windows.refusal().isEmpty() ? "could not move all its roles" : "refused (" + windows.refusal() + ")";
+        return new Progress.Failed(
+                "the Windows cluster " + why + "; run: " + obeyed.get().cmdlet(cluster.self()));
+    }
+
+    private static Progress silent(ClusterView view, Operation operation, String why) {
+        Instant since = TimeOrder.later(operation.createdAt(), view.since());
+        if (view.now().isBefore(since.plus(PATIENCE))) {
+            return new Progress.Pending();
+        }
+        return operation.leavesOthers()
+                ? new Progress.Done()
+                : new Progress.Failed("the Windows cluster does not answer (" + why + "); see: Get-ClusterNode");
+    }
+
+    /** Windows drains a node by itself when its host shuts down. */
+    private static Optional<Operation> emptying(ClusterView view, NodeId node) {
+        return running(view, node)
+                .filter(operation ->
+                        operation.emptiesNode() && !operation.isForShutdown() && !operation.cancelRequested())
+                .findFirst();
+    }
+
+    private static Stream<Operation> running(ClusterView view, NodeId node) {
+        return view.operations().values().stream()
+                .filter(operation ->
+                        !operation.state().isFinal() && operation.node().equals(Optional.of(node)));
+    }
+
+    private static Optional<WindowsMembership> membership(NodeView node, ClusterView view) {
+        return node.report().flatMap(NodeReport::windows).filter(unused -> NodeStates.isHeard(node, view.now()));
+    }
+}

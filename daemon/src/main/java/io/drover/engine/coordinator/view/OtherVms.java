@@ -1,0 +1,52 @@
+package io.drover.engine.coordinator.view;
+
+import io.drover.model.NodeId;
+import io.drover.model.NodeReport;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.WindowsCluster;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Finds the VMs on a node that Drover does not move. A reboot of its host would stop them. */
+public final class OtherVms {
+    public static final String OUTSIDE = "it is not in the cluster";
+    public static final String WATCHED = "it is only watched";
+
+    private OtherVms() {}
+
+    /** Returns the guests in a node's memory that have no record, without the roles of a Windows cluster. */
+    public static List<VmId> outside(ClusterView view, NodeId node) {
+        Set<String> roles = roles(view, node);
+        return view.vms().node(node).unplaced().stream()
+                .filter(vm -> view.vm(vm).isEmpty() && !view.isUnreadable(vm) && !roles.contains(vm.value()))
+                .sorted()
+                .toList();
+    }
+
+    /** Returns all VMs that a drain leaves on a node, by the reason. */
+    public static Map<String, List<VmId>> left(ClusterView view, NodeId node) {
+        Set<String> roles = roles(view, node);
+        Map<String, List<VmId>> left = new TreeMap<>();
+        left.put(OUTSIDE, outside(view, node));
+        left.put(
+                WATCHED,
+                view.vms().placedOn(node).stream()
+                        .filter(vm ->
+                                vm.spec().isWatched() && !roles.contains(vm.id().value()))
+                        .map(VmRecord::id)
+                        .toList());
+        return left;
+    }
+
+    /** Returns the names of the VMs that a Windows failover cluster has on a node. */
+    public static Set<String> roles(ClusterView view, NodeId node) {
+        return view.node(node).flatMap(NodeView::report).flatMap(NodeReport::windows).stream()
+                .flatMap(windows -> windows.cluster().roles().stream())
+                .map(WindowsCluster.Part::name)
+                .collect(Collectors.toSet());
+    }
+}

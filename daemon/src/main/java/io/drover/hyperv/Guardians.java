@@ -1,0 +1,85 @@
+package io.drover.hyperv;
+
+import io.drover.hyperv.wsman.CimInstance;
+import io.drover.hyperv.wsman.CimInvocation;
+import io.drover.hyperv.wsman.CimNamespace;
+import io.drover.hyperv.wsman.CimQuery;
+import io.drover.hyperv.wsman.CimReference;
+import io.drover.hyperv.wsman.CimResult;
+import io.drover.hyperv.wsman.InstanceText;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reads who holds the keys of virtual TPMs. A guardian is known by a hash of its signing certificate, because every
+ * host calls its own UntrustedGuardian.
+ */
+final class Guardians {
+    private static final int HASH_BYTES = 8;
+
+    private final HostCalls calls;
+
+    Guardians(HostCalls calls) {
+        this.calls = calls;
+    }
+
+    /** Returns the guardians whose private keys this host has. */
+    Set<String> ofHost() {
+        return calls
+                .listIfKnown(
+                        "the guardians of the host", CimQuery.all(CimNamespace.GUARDIANS.cimClass("MSFT_HgsGuardian")))
+                .stream()
+                .filter(guardian -> guardian.bool("HasPrivateSigningKey").orElse(false))
+                .map(Guardians::hash)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the guardians that can open a VM's TPM, in two calls after a query. */
+    List<String> of(String guid) {
+        String settings = calls.settings("Msvm_SecuritySettingData", guid).stream()
+                .map(row -> row.requiredText("InstanceID"))
+                .findFirst()
+                .orElseThrow(() -> ErrorCodes.exception("cannot read a TPM", HypervProblem.NOT_FOUND, ""));
+        CimResult protector =
+                answer(CimInvocation.of(HostCalls.type("Msvm_SecurityService").singleton(), "GetKeyProtector")
+                        .instance(
+                                "SecuritySettingData",
+                                InstanceText.of("Msvm_SecuritySettingData")
+                                        .string("InstanceID", settings)
+                                        .build()));
+        CimReference protectors = CimReference.of(CimNamespace.GUARDIANS.cimClass("MSFT_HgsKeyProtector"), Map.of());
+        return answer(CimInvocation.of(protectors, "ConvertToByRawBytes")
+                        .bytes("Bytes", protector.bytes("KeyProtector")))
+                .embedded("cmdletOutput")
+                .stream()
+                .flatMap(each -> Stream.concat(each.embedded("Owner").stream(), each.embedded("Guardians").stream()))
+                .map(Guardians::hash)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private CimResult answer(CimInvocation.Builder call) {
+        String what = "cannot read the key protector of a TPM";
+        CimResult result = calls.call(what, call.build());
+        if (result.returnValue() != HostCalls.DONE) {
+            throw ErrorCodes.exception(what, result);
+        }
+        return result;
+    }
+
+    private static String hash(CimInstance guardian) {
+        try {
+            byte[] digest = MessageDigest.getInstance("SHA-256").digest(guardian.bytes("SigningCertificate"));
+            return HexFormat.of().formatHex(digest, 0, HASH_BYTES);
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError("every Java has SHA-256", e);
+        }
+    }
+}

@@ -1,0 +1,20 @@
+package io.drover.model;
+
+/**
+ * What somebody other than Drover has done with a VM, for as long as the cluster has to allow for it.
+ *
+ * @param node where it was noticed
+ */
+public record OutsideAct(Kind kind, NodeId node) {
+    /** The act, or how far the cluster has got with following it. */
+    public enum Kind {
+        /** Written by the owner: the guest was saved, and stays so. */
+        SAVED,
+        /** Written by the last owner: the VM has gone from its host, and is not started until it is found. */
+        TAKEN_AWAY,
+        /** Written by the coordinator: another node has the guest, so the owner is asked to give the VM up. */
+        FOUND,
+        /** Written by the owner in answer: it has the guest in memory too, so the other node turns its copy off. */
+        DOUBLED
+    }
+}

@@ -1,0 +1,30 @@
+package io.drover.model;
+
+/** Something in a VM's definition that limits how it can leave its host, from the strongest to the weakest. */
+public enum Tie {
+    ROLE(Care.WATCHED, "it is a role of a Windows failover cluster"),
+    PASS_THROUGH_DISK(Care.MOVED, "it has a pass-through disk"),
+    ASSIGNED_DEVICE(Care.MOVED, "it has a device of its host (DDA)"),
+    /** The only tie that a move can undo, by taking the files along. */
+    LOCAL_FILES(Care.MOVED, "its files are on its host's own disks"),
+    GPU_PARTITION(Care.PROTECTED, "it has a GPU partition on a host before Windows Server 2025"),
+    SHARED_DISK(Care.PROTECTED, "it shares a disk with other VMs");
+
+    private final Care bestCare;
+    private final String text;
+
+    Tie(Care bestCare, String text) {
+        this.bestCare = bestCare;
+        this.text = text;
+    }
+
+    /** Returns the most that the cluster can do for such a VM. No tie lets a VM migrate live as it is. */
+    public Care bestCare() {
+        return bestCare;
+    }
+
+    /** Returns a sentence about the VM. */
+    public String text() {
+        return text;
+    }
+}

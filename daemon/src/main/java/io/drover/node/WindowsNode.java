@@ -1,0 +1,102 @@
+package io.drover.node;
+
+import io.drover.model.NodeId;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
+import io.drover.model.WindowsCluster;
+import io.drover.model.WindowsMembership;
+import io.drover.model.WindowsOrder;
+import io.drover.node.port.Failures;
+import io.drover.node.port.Log;
+import io.drover.node.port.Loop;
+import io.drover.node.port.Management;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Follows the Windows failover cluster that this host is in, and passes the coordinator's orders on to it. One call is
+ * made at a time, so what is reported with an order was read after it. Runs on the node's loop.
+ */
+final class WindowsNode {
+    private static final Duration AS_MEMBER = Duration.ofSeconds(2);
+    private static final Duration AS_OUTSIDER = Duration.ofSeconds(15);
+
+    private final NodeId self;
+    private final Loop loop;
+    private final Management host;
+    private final Log log;
+    private Optional<WindowsMembership> membership = Optional.empty();
+    private Optional<WindowsOrder> wanted = Optional.empty();
+    private Optional<WindowsOrder> obeyed = Optional.empty();
+    private String refusal = "";
+    private List<WindowsCluster.Part> lastRoles = List.of();
+
+    WindowsNode(NodeId self, Loop loop, Management host, Log log) {
+        this.self = self;
+        this.loop = loop;
+        this.host = host;
+        this.log = log;
+    }
+
+    void start() {
+        next();
+    }
+
+    /** Notes the coordinator's standing order. */
+    void orderIs(Optional<WindowsOrder> order) {
+        wanted = order;
+    }
+
+    /** Returns empty if the host is in no Windows cluster. */
+    Optional<WindowsMembership> membership() {
+        return membership;
+    }
+
+    private void next() {
+        if (wanted.isEmpty() || wanted.equals(obeyed) || membership.isEmpty()) {
+            look();
+            return;
+        }
+        WindowsOrder order = wanted.get();
+        String cmdlet = order.cmdlet(membership.get().cluster().self());
+        loop.when(host.obey(order), (done, failure) -> {
+            obeyed = Optional.of(order);
+            refusal = failure == null
+                    ? ""
+                    : String.valueOf(Failures.cause(failure).getMessage());
+            String what =
+                    "its Windows cluster was asked to " + (order.failback().isEmpty() ? "drain" : "resume") + " it";
+            log.tell(
+                    failure == null
+                            ? Reason.of(Severity.INFO, Topic.DRAIN, self, what)
+                            : Reason.of(
+                                    Severity.WARNING,
+                                    Topic.DRAIN,
+                                    self,
+                                    what + ", and refused: " + refusal + "; run: " + cmdlet));
+            look();
+        });
+    }
+
+    private void look() {
+        loop.when(host.windowsCluster(), (found, failure) -> {
+            if (failure == null) {
+                membership = found.map(cluster -> new WindowsMembership(withLeaving(cluster), obeyed, refusal));
+                lastRoles = found.map(WindowsCluster::roles).orElse(List.of());
+            }
+            loop.after(membership.isPresent() ? AS_MEMBER : AS_OUTSIDER, this::next);
+        });
+    }
+
+    /** Lists a role that has left once more, so that the next poll does not take its guest for nobody's. */
+    private WindowsCluster withLeaving(WindowsCluster now) {
+        Map<String, WindowsCluster.Part> roles = new TreeMap<>();
+        Stream.concat(lastRoles.stream(), now.roles().stream()).forEach(role -> roles.put(role.name(), role));
+        return now.withRoles(List.copyOf(roles.values()));
+    }
+}
