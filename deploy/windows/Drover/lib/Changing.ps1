@@ -20,6 +20,9 @@ function Suspend-DroverNode {
     .PARAMETER ForceDrain
     Stops and restarts the VMs that cannot migrate live.
 
+    .PARAMETER LeaveOthers
+    Counts the node as drained although VMs that are only watched, or are not clustered, still run on it.
+
     .PARAMETER Reason
     Why, for the history.
 
@@ -37,7 +40,8 @@ function Suspend-DroverNode {
         [string] $TargetNode,
         [switch] $ForceDrain,
         [string] $Reason,
-        [switch] $Wait
+        [switch] $Wait,
+        [switch] $LeaveOthers
     )
 
     begin {
@@ -49,6 +53,7 @@ function Suspend-DroverNode {
     process {
         foreach ($each in $Name) {
             $request = @{ node = $each; target = $TargetNode; force = $ForceDrain.IsPresent }
+            if ($LeaveOthers) { $request.leaveOthers = $true }
             Invoke-Change -Caller $PSCmdlet -Target $each -Action 'drain' -Method 'DrainNode' -Request $request -Reason $Reason -Wait $Wait
         }
     }

@@ -1,5 +1,9 @@
 package io.drover.cli;
 
+import io.drover.proto.v1.DrainNodeResponse;
+import java.util.HashSet;
+import java.util.Set;
+
 import io.drover.cli.client.ClusterClient;
 import io.drover.cli.local.ClusterPoller;
 import io.drover.cli.output.StateLabels;
@@ -8,6 +12,7 @@ import io.drover.cli.shell.Durations;
 import io.drover.cli.shell.ExitCode;
 import io.drover.cli.shell.ShellCommand;
 import io.drover.model.text.Summaries;
+import io.drover.proto.v1.Care;
 import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.DrainStatus;
 import io.drover.proto.v1.FailbackMode;
@@ -61,6 +66,9 @@ final class MaintenanceRun {
                 names = "--reboots",
                 description = "The command restarts the host or its agent: wait until that has happened.")
         private boolean reboots;
+
+        @Option(names = "--leave-others", description = NodeCommand.LEAVE_OTHERS)
+        private boolean leaveOthers;
 
         @Option(
                 names = "--max-failures",
@@ -205,19 +213,17 @@ final class MaintenanceRun {
 
     /** Returns why the host is not empty. It then goes back into service. */
     private Optional<String> drain(String node) {
-        NodeStatus before = status(client.status(), node);
+        GetStatusResponse status = client.status();
+        NodeStatus before = status(status, node);
         try {
-            String id = before.getDrainStatus() == DrainStatus.DRAIN_STATUS_IN_PROGRESS
+            boolean hasBegun = before.getDrainStatus() == DrainStatus.DRAIN_STATUS_IN_PROGRESS;
+            Optional<String> inTheWay = hasBegun ? Optional.empty() : otherVmInTheWay(status, node);
+            if (inTheWay.isPresent()) {
+                return inTheWay;
+            }
+            String id = hasBegun
                     ? before.getDrainOperation()
-                    : command.write(
-                                    client,
-                                    (stub, context) -> stub.drainNode(DrainNodeRequest.newBuilder()
-                                            .setContext(context)
-                                            .setNode(node)
-                                            .build()),
-                                    false)
-                            .getOperation()
-                            .getId();
+                    : requestDrain(node, false).getOperation().getId();
             OperationRecord drain = new OperationWatch(command.program(), client).untilEnd(id);
             if (drain.getState() == OperationState.OPERATION_STATE_COMPLETED) {
                 return Optional.empty();
@@ -230,6 +236,31 @@ final class MaintenanceRun {
             }
             return Optional.of(e.getMessage() + ": " + e.why());
         }
+    }
+
+    /** A VM that Drover does not move would fail the drain at its end, so the others need not leave and return. */
+    private Optional<String> otherVmInTheWay(GetStatusResponse status, String node) {
+        Set<String> others = new HashSet<>(status(status, node).getOtherVmsList());
+        status.getVmsList().stream()
+                .filter(vm -> vm.getCare() == Care.CARE_WATCHED && vm.getNode().equals(node))
+                .forEach(vm -> others.add(vm.getName()));
+        if (others.isEmpty()) {
+            return Optional.empty();
+        }
+        return requestDrain(node, true).getPlan().getBlockedList().stream()
+                .filter(blocked -> others.contains(blocked.getVm()))
+                .findFirst()
+                .map(blocked -> "it was not drained: VM " + blocked.getVm() + " would stay, because "
+                        + blocked.getReason() + "; see --leave-others");
+    }
+
+    private DrainNodeResponse requestDrain(String node, boolean isDryRun) {
+        DrainNodeRequest.Builder request =
+                DrainNodeRequest.newBuilder().setNode(node).setLeaveOthers(work.leaveOthers);
+        return command.write(
+                client,
+                (stub, context) -> stub.drainNode(request.setContext(context).build()),
+                isDryRun);
     }
 
     private Optional<String> takeBack(String node, long incarnation) {

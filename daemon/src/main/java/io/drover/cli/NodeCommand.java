@@ -40,6 +40,9 @@ import picocli.CommandLine.Parameters;
             FencingCommands.Remove.class
         })
 final class NodeCommand {
+    static final String LEAVE_OTHERS =
+            "Count a host as drained although VMs that are only watched, or are not in the cluster, still run on it.";
+
     /** {@code drover node list}. */
     @Command(name = "list", description = "Lists the nodes.")
     static final class ListNodes extends BaseCommand.Client {
@@ -104,12 +107,15 @@ final class NodeCommand {
         @Option(names = "--force", description = "Restart VMs elsewhere if they cannot migrate live.")
         private boolean force;
 
+        @Option(names = "--leave-others", description = LEAVE_OTHERS)
+        private boolean leaveOthers;
+
         @Override
         ExitCode run(ClusterClient client) {
             DrainNodeRequest.Builder request = DrainNodeRequest.newBuilder()
                     .setNode(name)
                     .setTarget(target)
-                    .setForce(force);
+                    .setForce(force).setLeaveOthers(leaveOthers);
             if (deadline != null) {
                 request.setDeadline(Quantities.toProto(deadline));
             }

@@ -27,11 +27,12 @@ import picocli.CommandLine.Parameters;
 /** {@code drover vm}. */
 @Command(
         name = "vm",
-        description = "Lists, adds, explains, starts, stops and moves VMs.",
+        description = "Lists, discovers, adds, explains, starts, stops and moves VMs.",
         subcommands = {
             VmCommand.ListVms.class,
             VmCommand.Show.class,
-            VmAddCommand.class,
+            VmDiscoverCommand.class,
+ VmAddCommand.class,
             VmCommand.Remove.class,
             VmSetCommand.class,
             VmExplainCommand.class,

@@ -15,7 +15,7 @@ final class PageFiles {
             "format",
             "overview",
             "hosts",
-            "vms",
+            "vms", "discover",
             "operations",
             "timeline",
             "settings",

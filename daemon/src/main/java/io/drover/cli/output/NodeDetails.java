@@ -60,6 +60,7 @@ public final class NodeDetails {
                     Integer.toUnsignedString(node.getCpus()) + ", load " + Quantities.percent(node.getCpuLoad()));
         }
         details.line("vms", node.getVmsCount() == 0 ? "none" : String.join(", ", node.getVmsList()));
+        details.line("unclustered", String.join(", ", node.getOtherVmsList()));
         details.line("migrations", Integer.toUnsignedString(node.getMigrationsRunning()) + " running");
         details.line("incarnation", Long.toUnsignedString(node.getIncarnation()));
         details.line("grpc", node.getGrpcAddress());

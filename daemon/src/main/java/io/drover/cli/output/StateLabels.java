@@ -1,7 +1,10 @@
 package io.drover.cli.output;
 
+import io.drover.proto.v1.VmStatus;
+
 import com.google.protobuf.ProtocolMessageEnum;
 import io.drover.api.json.ProtoWords;
+import io.drover.proto.v1.Care;
 import io.drover.proto.v1.DrainStatus;
 import io.drover.proto.v1.FencingState;
 import io.drover.proto.v1.HealthLevel;
@@ -26,6 +29,11 @@ public final class StateLabels {
     /** The name for use in a sentence: {@code live}. */
     public static String lower(ProtocolMessageEnum value) {
         return of(value).toLowerCase(Locale.ROOT);
+    }
+
+    /** A VM's degree of care. Older agents do not say it, because they protect every VM. */
+    public static String care(VmStatus vm) {
+        return of(vm.getCareValue() == 0 ? Care.CARE_PROTECTED : vm.getCare());
     }
 
     public static Table.Cell state(NodeState state) {

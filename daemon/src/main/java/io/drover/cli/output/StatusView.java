@@ -1,5 +1,8 @@
 package io.drover.cli.output;
 
+import java.util.stream.Stream;
+import io.drover.model.text.Summaries;
+
 import com.google.protobuf.ProtocolMessageEnum;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.FailoverPolicy;
@@ -9,6 +12,8 @@ import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.OperationState;
 import io.drover.proto.v1.QuorumStatus;
 import io.drover.proto.v1.VmStatus;
+import io.drover.proto.v1.WindowsCluster;
+import io.drover.proto.v1.Care;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -37,6 +42,10 @@ public final class StatusView {
         if (status.getVmsCount() > 0) {
             lines.add("");
             lines.addAll(vms());
+        }
+        for (WindowsCluster windows : status.getWindowsClustersList()) {
+            lines.add("");
+            lines.addAll(WindowsView.lines(windows, colours));
         }
         return lines;
     }
@@ -101,11 +110,13 @@ public final class StatusView {
     }
 
     private static String message(VmStatus vm) {
-        String percent = vm.hasMove() ? vm.getMove().getPercent() + " %" : "";
-        if (vm.getMessage().isEmpty() || percent.isEmpty()) {
-            return vm.getMessage() + percent;
-        }
-        return vm.getMessage() + ", " + percent;
+        boolean isLess = vm.getCare() == Care.CARE_WATCHED || vm.getCare() == Care.CARE_MOVED;
+        return Stream.of(
+                        vm.getMessage(),
+                        vm.hasMove() ? vm.getMove().getPercent() + " %" : "",
+                        isLess ? "only " + StateLabels.lower(vm.getCare()) : "")
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(", "));
     }
 
     private List<String> verdict() {
@@ -121,6 +132,11 @@ public final class StatusView {
         lines.add(line(
                 "vms",
                 counts(status.getVmsList().stream().map(VmStatus::getState).toList())));
+        for (NodeStatus node : status.getNodesList()) {
+            if (node.getOtherVmsCount() > 0) {
+                lines.add(line("unclustered", "on " + node.getName() + ": " + Summaries.names(node.getOtherVmsList())));
+            }
+        }
         if (status.getOpenNodesCount() > 0) {
             lines.add(line(
                     "access",

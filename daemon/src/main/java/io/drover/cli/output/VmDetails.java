@@ -33,6 +33,7 @@ public final class VmDetails {
                                 ? ", since " + Quantities.duration(Quantities.between(vm.getSince(), at))
                                 : ""));
         details.line("desired", StateLabels.of(vm.getDesired()));
+        details.line("care", StateLabels.care(vm) + (vm.getObstacle().isEmpty() ? "" : ": " + vm.getObstacle()));
         details.line("message", vm.getMessage());
         details.line("node", vm.getNode().isEmpty() ? "none" : vm.getNode());
         details.line("drained from", vm.getDrainedFrom());

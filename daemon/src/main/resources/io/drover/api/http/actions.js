@@ -15,8 +15,9 @@ const operate = button.bind(null, "operator");
 const administer = button.bind(null, "administrator");
 
 export const drain = (node) =>
-  operate("Drain", node, "DrainNode", ({ force }) => ({ node, force }), [
+  operate("Drain", node, "DrainNode", ({ force, leaveOthers }) => ({ node, force, leaveOthers }), [
     { name: "force", label: "Restart VMs that cannot move live", type: "checkbox" },
+    { name: "leaveOthers", label: "Leave VMs that are only watched or not clustered", type: "checkbox" },
   ]);
 
 export const resume = (node) =>
@@ -43,6 +44,11 @@ export const start = (vm) => operate("Start", vm, "StartVm", () => ({ vm }));
 export const stop = (vm) =>
   operate("Stop", vm, "StopVm", ({ turnOff }) => ({ vm, turnOff }), [
     { name: "turnOff", label: "Turn it off without a shutdown", type: "checkbox" },
+  ]);
+
+export const addVm = ({ name, node, hypervisorId }) =>
+  administer("Add", `${name} on ${node}`, "AddVm", ({ care }) => ({ node, spec: { name, hypervisorId, ...(care && { care }) } }), [
+    { name: "care", label: "Care", choices: { "": "As much as it can have", Moved: "Moved, but not restarted", Watched: "Only watched" } },
   ]);
 
 export const setVm = (vm, settings) =>

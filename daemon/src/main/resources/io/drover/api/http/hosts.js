@@ -1,6 +1,6 @@
 // Hosts as cards with their VMs in them, beside the running operations and the votes.
 import { html, nothing } from "./lit-html.js";
-import { address, badge, counted, filter, mood, pager, sentence, size, words } from "./format.js";
+import { address, badge, counted, filter, mood, pager, sentence, size, table, words } from "./format.js";
 import { summary } from "./operations.js";
 import * as actions from "./actions.js";
 
@@ -31,6 +31,24 @@ function guests(snapshot, node) {
     </ul>`;
 }
 
+const unclustered = ({ name, otherVms }) =>
+  otherVms.length
+    ? html`<p><a href=${address({ view: "discover", filter: name })}>${counted(otherVms.length, "VM")} outside the cluster</a></p>`
+    : nothing;
+
+const windows = ({ name, nodes, volumes, roles }) => html`
+  <section class="card" aria-label="Windows cluster ${name}">
+    <h2>Windows cluster ${name}</h2>
+    ${table(
+      "Nodes and volumes of " + name,
+      ["Node or volume", "State", "Roles"],
+      [
+        ...nodes.map((node) => [node.name, node.state, roles.filter((role) => role.owner === node.name).length]),
+        ...volumes.map((volume) => [volume.name, volume.state, ""]),
+      ],
+    )}
+  </section>`;
+
 const gauge = (label, share, text) => html`
   <div class="gauge"><span>${label}</span><span>${text}</span>
     <progress class=${share > 0.9 ? "warn" : ""} value=${share} aria-label=${label}></progress>
@@ -59,7 +77,7 @@ function card(snapshot, node) {
         node.witness
           ? nothing
           : html`
-        ${guests(snapshot, node.name)}
+        ${guests(snapshot, node.name)} ${unclustered(node)}
         <div class="buttons">
           ${node.state === "Paused" ? actions.resume(node.name) : nothing}
           ${node.state === "Up" || node.drainStatus === "Failed" ? actions.drain(node.name) : nothing}
@@ -80,7 +98,7 @@ const votes = (quorum) => html`
   </section>`;
 
 export function hosts(snapshot, place) {
-  const { nodes, operations, quorum } = snapshot.status;
+  const { nodes, operations, quorum, windowsClusters } = snapshot.status;
   return html`
     <div class="columns">
       <section aria-labelledby="hosts">
@@ -96,7 +114,7 @@ export function hosts(snapshot, place) {
           <h2 id="recent">Operations</h2>
           ${operations.length ? operations.slice(0, 4).map((operation) => summary(snapshot, operation)) : html`<p class="muted">None yet.</p>`}
         </section>
-        ${quorum ? votes(quorum) : nothing}
+        ${quorum ? votes(quorum) : nothing} ${windowsClusters.map(windows)}
       </div>
     </div>`;
 }

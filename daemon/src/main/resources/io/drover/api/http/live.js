@@ -79,10 +79,10 @@ export async function call(method, request, key) {
 }
 
 /** Returns the last result of a query, and repeats the query in the background if that is old. */
-export function load(method, request = {}, key = JSON.stringify(request)) {
+export function load(method, request = {}, key = JSON.stringify(request), reloadMillis = RELOAD_MILLIS) {
   if (loaded.get(method)?.key !== key) loaded.set(method, { key, result: {}, at: -Infinity });
   const entry = loaded.get(method);
-  if (performance.now() - entry.at > RELOAD_MILLIS) {
+  if (performance.now() - entry.at > reloadMillis) {
     entry.at = Infinity;
     call(method, request).then((result) => {
       Object.assign(entry, { result, at: performance.now() });

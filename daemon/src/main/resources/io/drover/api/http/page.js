@@ -6,12 +6,13 @@ import { follow, live, onChange } from "./live.js";
 import { overview } from "./overview.js";
 import { hosts } from "./hosts.js";
 import { vm, vms } from "./vms.js";
+import { discover } from "./discover.js";
 import { operations } from "./operations.js";
 import { timeline } from "./timeline.js";
 import { settings } from "./settings.js";
 
-const VIEWS = { hosts, vms, vm, operations, timeline, settings };
-const TABS = { hosts: "Hosts", vms: "VMs", operations: "Operations", timeline: "Timeline", settings: "Settings" };
+const VIEWS = { hosts, vms, vm, discover, operations, timeline, settings };
+const TABS = { hosts: "Hosts", vms: "VMs", discover: "Discover", operations: "Operations", timeline: "Timeline", settings: "Settings" };
 
 function place() {
   const [name, query] = location.hash.slice(1).split("?");

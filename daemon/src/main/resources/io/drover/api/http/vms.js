@@ -32,6 +32,7 @@ function facts(vm) {
   const move = vm.lastMigration;
   return Object.entries({
     Host: vm.node || "none",
+    Care: [words(vm.care ?? "Protected"), vm.obstacle].filter(Boolean).join(": "),
     Memory: size(vm.memory),
     Processors: vm.cpus,
     Priority: words(vm.priority),

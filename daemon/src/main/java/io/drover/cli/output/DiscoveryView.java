@@ -1,0 +1,68 @@
+package io.drover.cli.output;
+
+import java.util.ArrayList;
+import io.drover.proto.v1.DiscoveredVm;
+import java.util.List;
+
+
+/** The VMs that the hosts have. */
+public final class DiscoveryView {
+    private DiscoveryView() {}
+
+    /** Renders one row per VM. */
+    public static List<String> table(List<DiscoveredVm> vms, boolean colours) {
+        Table table = new Table()
+                .column("VM")
+                .column("NODE")
+                .column("STATE")
+                .numbers("MEMORY")
+                .numbers("CPUS")
+                .column("MANAGER")
+                .column("GUEST")
+                .column("BEST CARE")
+                .column("BECAUSE");
+        for (DiscoveredVm vm : vms) {
+            table.row(
+                    vm.getName(),
+                    vm.getNode(),
+                    StateLabels.state(vm.getState()),
+                    vm.getMemory() == 0 ? "" : Quantities.bytes(vm.getMemory()),
+                    vm.getCpus() == 0 ? "" : vm.getCpus(),
+                    StateLabels.of(vm.getManager()),
+                    vm.getGuestName(),
+                    bestCare(vm),
+                    vm.getObstacle());
+        }
+        return table.isEmpty() ? List.of("no VM was found") : table.lines(colours);
+    }
+
+    /** Renders one paragraph per VM. */
+    public static List<String> details(List<DiscoveredVm> vms) {
+        List<String> lines = new ArrayList<>();
+        for (DiscoveredVm vm : vms) {
+            if (!lines.isEmpty()) {
+                lines.add("");
+            }
+            Details details = new Details(lines);
+            details.line("vm", vm.getName());
+            details.line("node", vm.getNode());
+            details.line("state", StateLabels.of(vm.getState()));
+            details.line("manager", StateLabels.of(vm.getManager()));
+            details.line("best care", bestCare(vm) + (vm.getObstacle().isEmpty() ? "" : ": " + vm.getObstacle()));
+            details.line("memory", vm.getMemory() == 0 ? "" : Quantities.bytes(vm.getMemory()));
+            details.line("processors", vm.getCpus() == 0 ? "" : Integer.toUnsignedString(vm.getCpus()));
+            vm.getDisksList().forEach(disk -> details.line("disk", disk.getPath()));
+            details.line("networks", String.join(", ", vm.getNetworksList()));
+            details.line("devices", String.join(", ", vm.getDevicesList()));
+            details.line("guest", vm.getGuestName());
+            details.line("addresses", String.join(", ", vm.getAddressesList()));
+            details.line("identifier", vm.getHypervisorId());
+            details.line("definition", vm.getDefinition());
+        }
+        return lines;
+    }
+
+    private static String bestCare(DiscoveredVm vm) {
+        return vm.getBestCareValue() == 0 ? "None" : StateLabels.of(vm.getBestCare());
+    }
+}

@@ -1,0 +1,51 @@
+// Every VM that the hosts have, clustered or not.
+import { html, nothing } from "./lit-html.js";
+import { badge, counted, filter, pager, size, table, total, vmLink, whenLoaded, words } from "./format.js";
+import { load } from "./live.js";
+import * as actions from "./actions.js";
+
+const ROWS = 50;
+
+/** Each query makes every host read all its VMs. */
+const RELOAD_MILLIS = 30_000;
+
+const MANAGERS = { Host: "its host", Drover: "Drover", WindowsCluster: "Windows cluster", Replication: "replication" };
+
+const lines = (texts) => texts.filter(Boolean).map((text) => html`<div>${text}</div>`);
+
+const row = (vm) => [
+  vm.clustered ? vmLink(vm.name) : vm.name,
+  vm.node,
+  badge(vm.state),
+  lines([vm.memory && size(vm.memory), vm.cpus && counted(vm.cpus, "processor")]),
+  lines([vm.guestName, ...vm.addresses]),
+  lines([...vm.disks.map((disk) => disk.path), ...vm.networks.map((name) => "switch " + name), ...vm.devices]),
+  MANAGERS[vm.manager],
+  lines([words(vm.bestCare ?? "None"), vm.obstacle]),
+  vm.clustered || !vm.bestCare ? nothing : actions.addVm(vm),
+];
+
+function list({ vms, silentNodes }, place) {
+  const wanted = (place.filter ?? "").toLowerCase().split(/\s+/);
+  const matching = vms.filter((vm) => {
+    const text = [vm.name, vm.node, vm.guestName, ...vm.addresses, MANAGERS[vm.manager], vm.obstacle].join(" ").toLowerCase();
+    return wanted.every((word) => text.includes(word));
+  });
+  const pages = Math.ceil(matching.length / ROWS);
+  const page = Math.max(0, Math.min(Number(place.page) || 0, pages - 1));
+  return html`
+    <div class="title"><h2>${counted(matching.length, "VM")} on the hosts</h2> ${filter("Filter VMs", place)}</div>
+    ${silentNodes.map(({ key, value }) => html`<p class="refusal">The VMs of ${key} are missing: ${value}.</p>`)}
+    <div class="card">
+      ${table(
+        "VMs on the hosts",
+        ["VM", "Host", "State", "Size", "Guest", "Disks and devices", "Managed by", "Best care", "Action"],
+        matching.slice(page * ROWS, (page + 1) * ROWS).map(row),
+      )}
+    </div>
+    ${pager({ page, pages }, place)}`;
+}
+
+/** Asks again at once when a VM was added or removed. */
+export const discover = (snapshot, place) =>
+  whenLoaded(load("DiscoverVms", {}, total(snapshot.vms), RELOAD_MILLIS), (found) => list(found, place));
