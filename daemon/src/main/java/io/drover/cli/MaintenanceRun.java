@@ -1,9 +1,5 @@
 package io.drover.cli;
 
-import io.drover.proto.v1.DrainNodeResponse;
-import java.util.HashSet;
-import java.util.Set;
-
 import io.drover.cli.client.ClusterClient;
 import io.drover.cli.local.ClusterPoller;
 import io.drover.cli.output.StateLabels;
@@ -14,6 +10,7 @@ import io.drover.cli.shell.ShellCommand;
 import io.drover.model.text.Summaries;
 import io.drover.proto.v1.Care;
 import io.drover.proto.v1.DrainNodeRequest;
+import io.drover.proto.v1.DrainNodeResponse;
 import io.drover.proto.v1.DrainStatus;
 import io.drover.proto.v1.FailbackMode;
 import io.drover.proto.v1.GetConfigRequest;
@@ -30,9 +27,11 @@ import io.drover.proto.v1.QuorumStatus;
 import io.drover.proto.v1.ResumeNodeRequest;
 import io.drover.proto.v1.SetMaintenanceRequest;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;

@@ -115,7 +115,8 @@ final class NodeCommand {
             DrainNodeRequest.Builder request = DrainNodeRequest.newBuilder()
                     .setNode(name)
                     .setTarget(target)
-                    .setForce(force).setLeaveOthers(leaveOthers);
+                    .setForce(force)
+                    .setLeaveOthers(leaveOthers);
             if (deadline != null) {
                 request.setDeadline(Quantities.toProto(deadline));
             }

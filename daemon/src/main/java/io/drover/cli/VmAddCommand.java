@@ -1,22 +1,20 @@
 package io.drover.cli;
 
-import io.drover.proto.v1.AddVmRequest;
-import io.drover.proto.v1.AddVmResponse;
-import io.drover.cli.client.ClusterClient;
-import picocli.CommandLine.Command;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
-import java.util.List;
-import picocli.CommandLine.Option;
 import io.drover.api.json.ProtoJson;
+import io.drover.cli.client.ClusterClient;
 import io.drover.cli.output.Quantities;
 import io.drover.cli.output.StateLabels;
-import io.drover.cli.shell.Surroundings;
 import io.drover.cli.output.VmDetails;
-
+import io.drover.cli.shell.CommandException;
+import io.drover.cli.shell.ExitCode;
+import io.drover.cli.shell.Surroundings;
+import io.drover.proto.v1.AddVmRequest;
+import io.drover.proto.v1.AddVmResponse;
 import io.drover.proto.v1.VmSpec;
-import io.drover.proto.v1.DesiredState;
+import java.util.List;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code drover vm add}. */
@@ -76,7 +74,10 @@ final class VmAddCommand extends WriteCommand {
                 .print(
                         () -> ProtoJson.tree(answer),
                         () -> VmDetails.show(
-                                answer.getVm(), here.clock().instant(), here.zone(), program().colours()));
+                                answer.getVm(),
+                                here.clock().instant(),
+                                here.zone(),
+                                program().colours()));
         return ExitCode.DONE;
     }
 

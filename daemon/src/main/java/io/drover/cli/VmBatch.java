@@ -1,24 +1,23 @@
 package io.drover.cli;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.drover.cli.client.ClusterClient;
+import io.drover.cli.output.StateLabels;
+import io.drover.cli.output.Table;
+import io.drover.cli.shell.CommandException;
+import io.drover.cli.shell.ExitCode;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.AddVmResponse;
-import java.util.ArrayList;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import io.drover.cli.client.ClusterClient;
-import io.drover.cli.shell.CommandException;
+import io.drover.proto.v1.Care;
 import io.drover.proto.v1.DiscoverVmsResponse;
 import io.drover.proto.v1.DiscoveredVm;
-import io.drover.cli.shell.ExitCode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.drover.proto.v1.Manager;
+import io.drover.proto.v1.VmSpec;
+import io.drover.proto.v1.VmStatus;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import io.drover.cli.output.StateLabels;
-import io.drover.proto.v1.VmStatus;
-
-import io.drover.proto.v1.VmSpec;
-import io.drover.proto.v1.Care;
-import io.drover.proto.v1.Manager;
-import io.drover.cli.output.Table;
 
 /** Adds several VMs, one request each, so that one refusal does not hold up the others. It can be repeated. */
 final class VmBatch {
@@ -158,9 +157,14 @@ final class VmBatch {
     }
 
     private List<String> lines(List<Outcome> outcomes) {
-        Table table = new Table().column("VM").column("RESULT").column("NODE").column("CARE").column("NOTE");
-        outcomes.forEach(
-                each -> table.row(each.name(), each.result().word, each.node(), each.care(), String.join("; ", each.notes())));
+        Table table = new Table()
+                .column("VM")
+                .column("RESULT")
+                .column("NODE")
+                .column("CARE")
+                .column("NOTE");
+        outcomes.forEach(each ->
+                table.row(each.name(), each.result().word, each.node(), each.care(), String.join("; ", each.notes())));
         return table.isEmpty()
                 ? List.of("the hosts have no VM that is not in the cluster")
                 : table.lines(command.program().colours());

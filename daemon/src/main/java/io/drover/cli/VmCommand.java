@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
             VmCommand.ListVms.class,
             VmCommand.Show.class,
             VmDiscoverCommand.class,
- VmAddCommand.class,
+            VmAddCommand.class,
             VmCommand.Remove.class,
             VmSetCommand.class,
             VmExplainCommand.class,

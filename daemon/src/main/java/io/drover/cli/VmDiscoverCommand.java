@@ -1,17 +1,17 @@
 package io.drover.cli;
 
+import io.drover.api.json.ProtoJson;
 import io.drover.cli.client.ClusterClient;
-import picocli.CommandLine.Command;
+import io.drover.cli.output.DiscoveryView;
+import io.drover.cli.output.Printer;
+import io.drover.cli.shell.ExitCode;
 import io.drover.proto.v1.DiscoverVmsRequest;
 import io.drover.proto.v1.DiscoverVmsResponse;
 import io.drover.proto.v1.DiscoveredVm;
-import io.drover.cli.output.DiscoveryView;
-import io.drover.cli.shell.ExitCode;
 import java.util.List;
-import picocli.CommandLine.Option;
-import io.drover.cli.output.Printer;
-import io.drover.api.json.ProtoJson;
 import java.util.TreeMap;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code drover vm discover}. */
 @Command(

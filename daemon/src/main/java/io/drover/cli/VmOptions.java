@@ -3,9 +3,6 @@ package io.drover.cli;
 import static io.drover.model.VmSpec.SETTINGS;
 
 import io.drover.cli.client.ClusterClient;
-import io.drover.cli.output.Quantities;
-import io.drover.cli.output.StateLabels;
-import io.drover.cli.output.VmDetails;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.cli.shell.InputFile;
@@ -23,7 +20,6 @@ import io.drover.proto.v1.Disk;
 import io.drover.proto.v1.MachineSpec;
 import io.drover.proto.v1.VmSpec;
 import java.nio.file.Path;
-import java.util.function.Consumer;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -32,8 +28,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
@@ -45,7 +41,10 @@ final class VmOptions {
     @Option(names = "-f", paramLabel = "FILE", description = "YAML file with options and settings.")
     private @Nullable Path file;
 
-    @Option(names = "--memory", paramLabel = "SIZE", description = "Memory, such as 4GiB; at least 1MiB. Default: what its host says.")
+    @Option(
+            names = "--memory",
+            paramLabel = "SIZE",
+            description = "Memory, such as 4GiB; at least 1MiB. Default: what its host says.")
     private String memory = "";
 
     @Option(
@@ -124,7 +123,10 @@ final class VmOptions {
     @Option(names = "--failback", paramLabel = "MODE", description = "The setting failback.")
     private String failback = "";
 
-    @Option(names = "--node", paramLabel = "NODE", description = "Where to start it; with --all, whose VMs to add. Default: wherever it fits best.")
+    @Option(
+            names = "--node",
+            paramLabel = "NODE",
+            description = "Where to start it; with --all, whose VMs to add. Default: wherever it fits best.")
     private String node = "";
 
     @Option(

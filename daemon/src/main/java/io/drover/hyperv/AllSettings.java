@@ -25,7 +25,7 @@ final class AllSettings {
     private final Set<String> withAssignedDevice;
     private final Set<String> withGpuPartition;
     private final Set<String> withFibreChannel;
-    private final Set<String> withTpm;
+    private final Map<String, List<CimInstance>> tpms;
 
     AllSettings(HostCalls calls) {
         systems = byVm(
@@ -47,7 +47,7 @@ final class AllSettings {
         withAssignedDevice = having(calls, "Msvm_PciExpressSettingData", "");
         withGpuPartition = having(calls, "Msvm_GpuPartitionSettingData", "");
         withFibreChannel = having(calls, "Msvm_SyntheticFcPortSettingData", "");
-        withTpm = having(calls, "Msvm_SecuritySettingData", "TpmEnabled = TRUE");
+        tpms = byVm(calls, "Msvm_SecuritySettingData", "TpmEnabled", "TpmEnabled = TRUE");
     }
 
     private static Set<String> having(HostCalls calls, String type, String condition) {
@@ -119,9 +119,8 @@ final class AllSettings {
         return withFibreChannel.contains(guid);
     }
 
-    boolean hasTpm(String guid) {
-        return withTpm.contains(guid);
-    }
+    /** Returns the ID of a VM's security settings, if it has a TPM. */
+Optional<String> tpm(String guid) { return first(tpms, guid).flatMap(row -> row.text("InstanceID")); }
 
     private static long quantity(Map<String, List<CimInstance>> rows, String guid) {
         return first(rows, guid)

@@ -131,6 +131,11 @@ final class ErrorCodes {
             return Optional.empty();
         }
 
+        /** Microsoft lists the general error of .NET for key protectors. Any other code says more. */
+        private Optional<HypervProblem> byGeneralError() {
+            return Optional.of(HypervProblem.KEY_MISSING).filter(unused -> text.contains("0x80131500"));
+        }
+
         /** A migration event with an unknown HRESULT says nothing about the cause. */
         private Optional<HypervProblem> byEventOfMove() {
             return HRESULT.matcher(text).find()
@@ -143,6 +148,7 @@ final class ErrorCodes {
     static HypervProblem of(List<HostError> errors) {
         return first(errors, HostError::byHresult)
                 .or(() -> first(errors, each -> byMessage(each).filter(known -> known != HypervProblem.LONG_BLACKOUT)))
+                .or(() -> first(errors, HostError::byGeneralError))
                 .or(() -> first(errors, HostError::byEventOfMove))
                 .or(() -> first(errors, ErrorCodes::byMessage))
                 .or(() -> first(errors, ErrorCodes::byCodeOfJob))

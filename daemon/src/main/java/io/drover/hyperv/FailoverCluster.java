@@ -170,7 +170,8 @@ final class FailoverCluster {
                 .findFirst();
     }
 
-    private Map<String, Optional<WindowsRole>> marked() {
+    /** Returns the VMs whose own settings say that they are roles. */
+    Map<String, Optional<WindowsRole>> marked() {
         Map<String, Optional<WindowsRole>> roles = new HashMap<>();
         AllSettings.byVm(calls, "Msvm_KvpExchangeComponentSettingData", "HostOnlyItems", "")
                 .forEach((guid, rows) -> {

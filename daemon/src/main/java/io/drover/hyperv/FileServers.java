@@ -56,13 +56,24 @@ final class FileServers {
         return closed;
     }
 
+    /** Counts the files that {@link #close} could recognise as a host's. */
+    static long openedByHosts(HostCalls server) {
+        return open(server).stream()
+                .filter(file -> file.text("ClientUserName").orElse("").endsWith("$"))
+                .count();
+    }
+
+    private static List<CimInstance> open(HostCalls server) {
+        return server.list("the open files of the file server", CimQuery.all(OPEN_FILE));
+    }
+
     private static int close(HostCalls server, VmSpec vm, Set<String> files) {
         // Hyper-V opens files under its host's computer account.
         String account = ("\\" + vm.traits().host() + "$").toLowerCase(Locale.ROOT);
         // The files with the VM's state are named by its GUID.
         String guid = vm.hypervisorId().toLowerCase(Locale.ROOT);
         int closed = 0;
-        for (CimInstance file : server.list("the open files of the file server", CimQuery.all(OPEN_FILE))) {
+        for (CimInstance file : open(server)) {
             String path = file.text("ShareRelativePath").orElse("").toLowerCase(Locale.ROOT);
             String user = file.text("ClientUserName").orElse("").toLowerCase(Locale.ROOT);
             if (user.endsWith(account) && (files.contains(path) || (!guid.isEmpty() && path.contains(guid)))) {

@@ -29,23 +29,22 @@ final class Guardians {
         this.calls = calls;
     }
 
-    /** Returns the guardians whose private keys this host has. */
+    /**
+     * Returns the guardians whose private keys this host has.
+     *
+     * @throws HypervisorException also if the host has no provider for them, which says nothing about its keys
+     */
     Set<String> ofHost() {
         return calls
-                .listIfKnown(
-                        "the guardians of the host", CimQuery.all(CimNamespace.GUARDIANS.cimClass("MSFT_HgsGuardian")))
+                .list("the guardians of the host", CimQuery.all(CimNamespace.GUARDIANS.cimClass("MSFT_HgsGuardian")))
                 .stream()
                 .filter(guardian -> guardian.bool("HasPrivateSigningKey").orElse(false))
                 .map(Guardians::hash)
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the guardians that can open a VM's TPM, in two calls after a query. */
-    List<String> of(String guid) {
-        String settings = calls.settings("Msvm_SecuritySettingData", guid).stream()
-                .map(row -> row.requiredText("InstanceID"))
-                .findFirst()
-                .orElseThrow(() -> ErrorCodes.exception("cannot read a TPM", HypervProblem.NOT_FOUND, ""));
+/** Returns the guardians that can open the TPM with these security settings, in two calls. */
+List<String> of(String settings) {
         CimResult protector =
                 answer(CimInvocation.of(HostCalls.type("Msvm_SecurityService").singleton(), "GetKeyProtector")
                         .instance(

@@ -83,9 +83,13 @@ public final class HypervHypervisor implements Hypervisor {
 
     /** Creates an adapter whose polls leave out the definitions of VMs, because a guard has no time to read them. */
     public static HypervHypervisor ofGuard(HypervisorConfig.Hyperv config) {
-        HypervHypervisor host = of(config);
-        host.readsDefinitions = false;
-        return host;
+        return of(config).withoutDefinitions();
+    }
+
+    /** Has the polls of this adapter leave out the definitions of VMs, and returns it. */
+    public HypervHypervisor withoutDefinitions() {
+        readsDefinitions = false;
+        return this;
     }
 
     /**

@@ -75,7 +75,7 @@ public enum HypervProblem {
             Kind.STORAGE_LOCKED,
             "files of the virtual machine are open elsewhere",
             "find the host that has it running; a lock is never forced"),
-    /** 0xC000A002: the key protector of a TPM cannot be unwrapped. */
+    /** 0xC000A002, 0x80131500: the key protector of a TPM cannot be unwrapped. */
     KEY_MISSING(
             Kind.REFUSED,
             "the host lacks the key of the virtual machine's TPM",

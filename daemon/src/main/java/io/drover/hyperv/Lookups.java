@@ -41,11 +41,16 @@ final class Lookups<V> {
     }
 
     Optional<V> get(String key) {
+        want(key);
+        return Optional.ofNullable(answers.get(key)).flatMap(Answer::value);
+    }
+
+    /** Notes a key as missing, unless its answer is recent. */
+    void want(String key) {
         Answer<V> known = answers.get(key);
         if (known == null || known.isOlderThan(Duration.ZERO)) {
             missing.add(key);
         }
-        return known == null ? Optional.empty() : known.value();
     }
 
     /** Asks for some of what is missing. After a failure, the last answer stays. */

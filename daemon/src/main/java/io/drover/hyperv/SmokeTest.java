@@ -11,6 +11,7 @@ import io.drover.hyperv.wsman.CimReference;
 import io.drover.hyperv.wsman.CimSession;
 import io.drover.hyperv.wsman.WsmanExchange;
 import io.drover.hypervisor.HypervisorException;
+import io.drover.model.DiskSpec;
 import io.drover.model.HostedVm;
 import io.drover.model.Survey;
 import io.drover.model.WindowsCluster;
@@ -18,6 +19,7 @@ import io.drover.model.WindowsRole;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -79,6 +81,7 @@ public final class SmokeTest implements AutoCloseable {
     private final HostCalls calls;
     private final MigrationServiceSettings settings;
     private final Listener listener;
+    private final Map<String, HypervisorConfig.Hyperv> fileServers = new TreeMap<>();
 
     /** A query that describes its result as text. */
     private interface Question {
@@ -104,6 +107,7 @@ public final class SmokeTest implements AutoCloseable {
         this.calls = new HostCalls(session);
         this.settings = new MigrationServiceSettings(calls);
         this.listener = listener;
+        config.fileServers().forEach((name, address) -> fileServers.put(name, config.at(address)));
     }
 
     /** Returns the host's full name in lower case, or its address if unavailable. Not part of the test. */
@@ -126,9 +130,21 @@ public final class SmokeTest implements AutoCloseable {
         ask("C", "a VM by its identifier", this::oneVm);
         ask("C", "an identifier that no VM has", this::noVm);
         ask("C", "a class that does not exist", this::noClass);
+        ask("C", "where the definitions are", this::places);
         ask("C", "the definitions of all VMs", this::survey);
+        ask("C", "backups and merges", this::operations);
+        ask("C", "the parents of disks", this::parents);
+        ask(
+                "C",
+                "the pool of MAC addresses",
+                () -> count(CimNamespace.VIRTUALIZATION, "Msvm_VirtualSystemManagementServiceSettingData"));
         ask("C", "the guardians of TPMs", this::guardians);
         ask("C", "a Windows failover cluster", this::windowsCluster);
+        ask(
+                "C",
+                "the marks of clustered VMs",
+                () -> new FailoverCluster(calls).marked().size() + " VMs");
+        fileServers.forEach((name, server) -> ask("C", "the open files of " + name, () -> openFiles(server)));
         ask("G", "GetSystemCompatibilityVectors", this::vectors);
         if (changesSettings) {
             ask("E", "migration limit, changed and put back", this::limit);
@@ -172,6 +188,41 @@ public final class SmokeTest implements AutoCloseable {
         return "VM '" + read.text("ElementName").orElse("") + "'";
     }
 
+    private String places() {
+        Map<String, String> places = new Definitions(calls).of(new Inventory(calls).systems());
+        return places.values().stream().filter(place -> !place.isEmpty()).count() + " known";
+    }
+
+    /** Asked during a backup, this shows which codes the host gives for one. */
+    private String operations() {
+        List<String> busy = new Inventory(calls)
+                .systems().stream()
+                        .filter(vm -> !vm.busyWith().isEmpty())
+                        .map(vm -> vm.name() + " " + vm.status() + ": " + vm.busyWith())
+                        .toList();
+        return busy.isEmpty() ? "no VM is busy" : String.join("; ", busy);
+    }
+
+    /** A host may refuse to describe a disk that a running VM has open, which would hide a parent on local storage. */
+    private String parents() {
+        return surveyed().vms().stream()
+                .filter(vm -> vm.state().isInMemory())
+                .flatMap(vm -> vm.disks().stream())
+                .map(DiskSpec::path)
+                .min(Comparator.comparing(path -> !path.endsWith(".avhdx")))
+                .map(path -> new DiskReach(calls).parentOf(path).isEmpty()
+                        ? "an open disk has none"
+                        : "an open disk has one")
+                .orElse("no VM has a disk open");
+    }
+
+    /** The server's traffic is not recorded, because it names the files of all its users. */
+    private static String openFiles(HypervisorConfig.Hyperv server) {
+        try (CimSession other = HypervConnection.open(server)) {
+            return FileServers.openedByHosts(new HostCalls(other)) + " opened by computer accounts";
+        }
+    }
+
     private Survey surveyed() {
         return new Surveyor(calls, new Inventory(calls), new Connections(calls, Map.of()), new FailoverCluster(calls))
                 .survey(true);
@@ -192,12 +243,10 @@ public final class SmokeTest implements AutoCloseable {
     /** Certificates that were copied here may be missing from the list, which would keep VMs from this host. */
     private String guardians() {
         Guardians guardians = new Guardians(calls);
-        Set<String> own = guardians.ofHost();
-        List<HostedVm> vms = surveyed().vms().stream()
-                .filter(vm -> vm.devices().contains("TPM"))
-                .toList();
-        for (HostedVm vm : vms) {
-            if (Collections.disjoint(own, guardians.of(vm.hypervisorId()))) {
+        AllSettings all = new AllSettings(calls);
+List<SystemFacts> vms = new Inventory(calls).systems().stream().filter(vm -> all.tpm(vm.guid()).isPresent()).toList();
+        Set<String> own = HostOffers.read(calls).guardians().orElse(Set.of());
+        for (SystemFacts vm : vms) { if (Collections.disjoint(own, guardians.of(all.tpm(vm.guid()).orElseThrow()))) {
                 throw new Unexpected(
                         "the host lists no guardian of VM '" + vm.name() + "' (expected unless it is shielded)");
             }

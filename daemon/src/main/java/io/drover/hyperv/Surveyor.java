@@ -52,7 +52,10 @@ final class Surveyor {
         Map<String, Set<String>> switches = connections.byVm();
         Map<String, Optional<WindowsRole>> roles = cluster.roles();
         Map<String, GuestIdentity> guests = withGuests ? GuestIdentity.byVm(calls) : Map.of();
-        List<HostedVm> vms = new ArrayList<>();
+        // Without its guardians, a VM that is new here would pass for one that can start anywhere.
+systems.forEach(system -> settings.tpm(system.guid()).ifPresent(guardians::want));
+guardians.catchUp();
+List<HostedVm> vms = new ArrayList<>();
         for (SystemFacts system : systems) {
             String guid = system.guid();
             GuestIdentity guest = guests.getOrDefault(guid, GuestIdentity.UNKNOWN);
@@ -77,7 +80,6 @@ final class Surveyor {
 
     /** See {@link HostManagement#lookCloser}. */
     void lookCloser() {
-        guardians.catchUp();
         parents.catchUp();
     }
 
@@ -96,8 +98,7 @@ final class Surveyor {
     private static List<String> devices(AllSettings settings, String guid) {
         Map<String, Boolean> devices = Map.of(
                 "dynamic memory", settings.hasDynamicMemory(guid),
-                "TPM", settings.hasTpm(guid),
-                "pass-through disk", settings.hasPassThroughDisk(guid),
+                "TPM", settings.tpm(guid).isPresent(), "pass-through disk", settings.hasPassThroughDisk(guid),
                 "DDA", settings.hasAssignedDevice(guid),
                 "GPU partition", settings.hasGpuPartition(guid),
                 "Fibre Channel", settings.hasFibreChannel(guid),
@@ -147,14 +148,8 @@ final class Surveyor {
         if (ConfigurationVersions.isKnown(settings.version(guid))) {
             needs.add(new Need(Need.Kind.VERSION, List.of(settings.version(guid))));
         }
-        if (settings.hasTpm(guid)) {
-            // A shielded VM gets its key from a service, which no host's own keys say anything about.
-            guardians
-                    .get(guid)
-                    .map(all -> new Need(Need.Kind.GUARDIAN, all))
-                    .filter(host::meets)
-                    .ifPresent(needs::add);
-        }
+        // A shielded VM gets its key from a service, which no host's own keys say anything about.
+settings.tpm(guid).flatMap(guardians::get).map(all -> new Need(Need.Kind.GUARDIAN, all)).filter(host::meets).ifPresent(needs::add);
         if (system.state() != GuestState.OFF && !host.processorMaker().isEmpty()) {
             needs.add(new Need(Need.Kind.PROCESSOR, List.of(host.processorMaker())));
         }

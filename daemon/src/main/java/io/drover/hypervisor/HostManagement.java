@@ -12,13 +12,13 @@ import java.util.Optional;
  */
 public interface HostManagement {
     /**
-     * Reads all VMs of the host, with a number of queries that does not depend on how many there are.
+     * Reads all VMs of the host, with a number of queries that does not depend on how many there are. It also asks for the guardians of up to fifty TPMs that it has not seen within the hour.
      *
      * @param withGuests whether to ask for the guests' names and addresses too
      */
     Survey survey(boolean withGuests);
 
-    /** Reads some of what takes a call for each VM or disk. Later surveys include it. */
+    /** Reads some of what takes a call for each disk. Later surveys include it. */
     void lookCloser();
 
     /**

@@ -35,6 +35,8 @@ class ErrorCodesTest {
         "0x800705B4, TIMEOUT",
         "0xC03A0014, ATTACHMENT",
         "0xC0370027, SAVED_STATE",
+        "0xC000A002, KEY_MISSING",
+        "0x80131500, KEY_MISSING",
         "0x80048054, STORAGE",
         "0x80070020, STORAGE_LOCKED",
         "0x8004100E, NOT_HYPERV",

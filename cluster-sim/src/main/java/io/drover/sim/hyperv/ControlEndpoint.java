@@ -7,22 +7,26 @@ import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.sim.hyperv.wire.Listeners;
 import java.io.IOException;
 import java.net.URI;
-import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
  * A loopback endpoint that injects faults into running hosts: {@code POST /misbehave?name=NAME[&host=HOST][&on=false]},
  * {@code POST /fail-next?host=HOST&work=WORK[&message=NUMBER][&hresult=0xHEX]}, {@code POST /restart?host=HOST},
- * {@code /power-off} and {@code /power-on}. {@code GET /truth} reports what the guests did.
+ * {@code /power-off} and {@code /power-on}. {@code GET /truth} reports what the guests did, {@code /touches} who changed them, and {@code /roles} where a Windows cluster has its roles. {@link EstateControls} has the other requests.
  */
 final class ControlEndpoint implements AutoCloseable {
     private final EmulatedHosts hosts;
     private final HttpServer server;
+    private final Map<String, Consumer<ControlQuery>> estate;
+    private final Map<String, Supplier<String>> reports =
+            new TreeMap<>(Map.of("/truth", this::truth, "/touches", this::touches, "/roles", this::roles));
 
     /**
      * Opens the port.
@@ -31,6 +35,7 @@ final class ControlEndpoint implements AutoCloseable {
      */
     ControlEndpoint(EmulatedHosts hosts, int port) throws IOException {
         this.hosts = hosts;
+        estate = new EstateControls(hosts).requests();
         server = Listeners.plain(port);
         server.createContext("/", this::handle);
         server.start();
@@ -64,11 +69,11 @@ final class ControlEndpoint implements AutoCloseable {
 
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
-            boolean isTruth = exchange.getRequestURI().getPath().equals("/truth");
-            if (exchange.getRequestMethod().equals(isTruth ? "GET" : "POST")) {
+            boolean isReport = reports.containsKey(exchange.getRequestURI().getPath());
+            if (exchange.getRequestMethod().equals(isReport ? "GET" : "POST")) {
                 answer(exchange);
             } else {
-                send(exchange, 405, "expected: " + (isTruth ? "GET" : "POST") + "\n");
+                send(exchange, 405, "expected: " + (isReport ? "GET" : "POST") + "\n");
             }
         }
     }
@@ -76,7 +81,8 @@ final class ControlEndpoint implements AutoCloseable {
     private void answer(HttpExchange exchange) throws IOException {
         String text;
         try {
-            text = done(exchange.getRequestURI());
+            Supplier<String> report = reports.get(exchange.getRequestURI().getPath());
+            text = report == null ? done(exchange.getRequestURI()) : report.get();
         } catch (IllegalArgumentException e) {
             send(exchange, 400, e.getMessage() + "\n");
             return;
@@ -85,38 +91,57 @@ final class ControlEndpoint implements AutoCloseable {
     }
 
     private String done(URI uri) throws IOException {
-        Map<String, String> query = query(uri.getRawQuery() == null ? "" : uri.getRawQuery());
-        String host = query.getOrDefault("host", "");
+        ControlQuery query = new ControlQuery(uri);
+        String host = query.find("host").orElse("");
         switch (uri.getPath()) {
             case "/misbehave" ->
-                misbehave(
-                        query.getOrDefault("name", ""),
-                        host,
-                        !query.getOrDefault("on", "true").equals("false"));
+                misbehave(query.find("name").orElse(""), host, query.flag("on").orElse(true));
             case "/fail-next" -> failNext(query, host);
             case "/restart" -> hosts.restartService(host);
             case "/power-off" -> hosts.powerOff(host);
             case "/power-on" -> hosts.powerOn(host);
-            case "/truth" -> {
-                return truth();
-            }
-            default ->
-                throw new IllegalArgumentException(uri.getPath()
-                        + " (expected: /misbehave, /fail-next, /restart, /power-off, /power-on or /truth)");
+            default -> changeEstate(uri.getPath(), query);
         }
         return "done\n";
     }
 
-    private void failNext(Map<String, String> query, String host) {
-        String name = query.getOrDefault("work", "");
-        NextFailures.Work work = Arrays.stream(NextFailures.Work.values())
-                .filter(each -> each.name().equalsIgnoreCase(name.replace('-', '_')))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "no work '" + name + "' (expected: " + Arrays.toString(NextFailures.Work.values()) + ")"));
-        // A malformed number also throws IllegalArgumentException.
-        long hresult = Long.decode(query.getOrDefault("hresult", "0"));
-        hosts.host(host).nextFailures().fail(work, query.getOrDefault("message", ""), hresult);
+    private void changeEstate(String path, ControlQuery query) {
+        Consumer<ControlQuery> request = estate.get(path);
+        if (request == null) {
+            throw new IllegalArgumentException(
+                    path + " (expected: /misbehave, /fail-next, /restart, /power-off, /power-on, "
+                            + String.join(", ", estate.keySet()) + ", " + String.join(", ", reports.keySet()) + ")");
+        }
+        synchronized (hosts.site().lock()) {
+            request.accept(query);
+        }
+    }
+
+    private String touches() {
+        StringBuilder text = new StringBuilder();
+        hosts.site()
+                .touches()
+                .all()
+                .forEach((touch, count) ->
+                        text.append(touch.vm() + " " + touch.hand() + " " + touch.act() + " " + count + "\n"));
+        return text.toString();
+    }
+
+    private String roles() {
+        StringBuilder text =
+                new StringBuilder("half-hours " + hosts.site().cluster().halfHours() + "\n");
+        hosts.site().cluster().owners().forEach((role, owner) -> text.append(role + " " + owner + "\n"));
+        return text.toString();
+    }
+
+    private void failNext(ControlQuery query, String host) {
+        NextFailures.Work work = ControlQuery.choice("work", query.find("work").orElse(""), NextFailures.Work.values());
+        hosts.host(host)
+                .nextFailures()
+                .fail(
+                        work,
+                        query.find("message").orElse(""),
+                        query.number("hresult").orElse(0L));
     }
 
     private String truth() {
@@ -133,20 +158,9 @@ final class ControlEndpoint implements AutoCloseable {
         return text.toString();
     }
 
-    private static Map<String, String> query(String raw) {
-        Map<String, String> query = new TreeMap<>();
-        for (String each : raw.split("&", -1)) {
-            String[] parts = each.split("=", 2);
-            if (parts.length == 2) {
-                query.put(parts[0], URLDecoder.decode(parts[1], StandardCharsets.UTF_8));
-            }
-        }
-        return query;
-    }
-
     private static void send(HttpExchange exchange, int status, String text) throws IOException {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        exchange.sendResponseHeaders(status, bytes.length);
+        exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);
         exchange.getResponseBody().write(bytes);
     }
 }

@@ -1,6 +1,7 @@
 package io.drover.sim.hyperv;
 
 import io.drover.sim.hyperv.host.EmulatedHost;
+import io.drover.sim.hyperv.host.FileServer;
 import io.drover.sim.hyperv.host.HostShape;
 import io.drover.sim.hyperv.host.ManualTimeline;
 import io.drover.sim.hyperv.host.MigrationLink;
@@ -10,6 +11,7 @@ import io.drover.sim.hyperv.host.Timeline;
 import io.drover.sim.hyperv.host.Vm;
 import io.drover.sim.hyperv.host.VmTemplate;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
+import io.drover.sim.hyperv.misbehaviour.Misbehaviours;
 import io.drover.sim.hyperv.schema.Schema;
 import io.drover.sim.hyperv.storage.GuestTicks;
 import io.drover.sim.hyperv.storage.SharedStorage;
@@ -34,6 +36,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * In-process emulated Hyper-V hosts. Each serves WS-Management on a loopback port, and all share one folder as storage.
@@ -70,6 +73,8 @@ public final class EmulatedHosts implements AutoCloseable {
     private final Map<String, WsmanService> services = new LinkedHashMap<>();
     private final Map<String, HttpEndpoint> endpoints = new LinkedHashMap<>();
     private final Map<String, Integer> ports = new LinkedHashMap<>();
+
+    private @Nullable HttpEndpoint fileServerEndpoint;
 
     private EmulatedHosts(EmulatedHostsSettings settings) {
         this.settings = settings;
@@ -131,7 +136,11 @@ public final class EmulatedHosts implements AutoCloseable {
 
     /** Returns the template for the VM with this number. */
     public static VmTemplate spec(int number) {
-        String name = String.format(Locale.ROOT, "vm%02d", number);
+        return spec(String.format(Locale.ROOT, "vm%02d", number));
+    }
+
+    /** Returns the template for a VM on the share, whose ID follows from its name. */
+    public static VmTemplate spec(String name) {
         String id = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8))
                 .toString()
                 .toUpperCase(Locale.ROOT);
@@ -139,22 +148,27 @@ public final class EmulatedHosts implements AutoCloseable {
     }
 
     private void listen(String name) throws IOException {
+        HttpEndpoint endpoint =
+                open(ports.getOrDefault(name, 0), service(name), host(name).misbehaviours());
+        ports.put(name, endpoint.port());
+        endpoints.put(name, endpoint);
+    }
+
+    private HttpEndpoint open(int port, WsmanService service, Misbehaviours misbehaviours) throws IOException {
         List<Authentication> authentications = new ArrayList<>();
         settings.basicPassword().ifPresent(each -> authentications.add(new BasicAuthentication(USER, each)));
         if (!settings.isHttp()) {
             authentications.add(new CertificateAuthentication());
             settings.keytab().ifPresent(each -> authentications.add(new KerberosAuthentication(each)));
         }
-        HttpEndpoint endpoint = new HttpEndpoint(
-                ports.getOrDefault(name, 0),
+        return new HttpEndpoint(
+                port,
                 certificates.map(Certificates::ofHosts),
                 authentications,
-                service(name),
+                service,
                 lock,
-                host(name).misbehaviours(),
+                misbehaviours,
                 timeline::await);
-        ports.put(name, endpoint.port());
-        endpoints.put(name, endpoint);
     }
 
     private WsmanService service(String name) {
@@ -175,8 +189,28 @@ public final class EmulatedHosts implements AutoCloseable {
     }
 
     public URI endpoint(String name) {
+        return address(Objects.requireNonNull(ports.get(host(name).hostName()), name));
+    }
+
+    /** Returns where the file server answers WS-Management. The first call opens its port. */
+    public synchronized URI fileServerEndpoint() throws IOException {
+        if (fileServerEndpoint == null) {
+            Misbehaviours none = new Misbehaviours();
+            FileServer server = site.fileServer();
+            fileServerEndpoint =
+                    open(0, new WsmanService(server, server, none, timeline, VERSION, settings.language()), none);
+        }
+        return address(fileServerEndpoint.port());
+    }
+
+    /** Returns what the hosts share: their file server, their Windows cluster, and the record of who touched their VMs. */
+    public Site site() {
+        return site;
+    }
+
+    private URI address(int port) {
         String scheme = settings.isHttp() ? "http" : "https";
-        return URI.create(scheme + "://localhost:" + ports.get(host(name).hostName()) + "/wsman");
+        return URI.create(scheme + "://localhost:" + port + "/wsman");
     }
 
     /** Returns a client TLS context that includes the client certificate. */
@@ -271,9 +305,12 @@ public final class EmulatedHosts implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         site.close();
         endpoints.values().forEach(HttpEndpoint::close);
+        if (fileServerEndpoint != null) {
+            fileServerEndpoint.close();
+        }
         timeline.close();
     }
 }

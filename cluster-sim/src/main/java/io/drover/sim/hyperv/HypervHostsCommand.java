@@ -190,6 +190,7 @@ public final class HypervHostsCommand implements Callable<Integer> {
                         each.toLowerCase(Locale.ROOT), running.endpoint(each).toString()));
         all.put("hosts", addresses);
         all.put("control", control.address().toString());
+        all.put("fileServer", running.fileServerEndpoint().toString());
         all.put("storage", running.storage().toAbsolutePath().toString());
         running.trustedPem()
                 .ifPresent(each -> all.put("trust", each.toAbsolutePath().toString()));

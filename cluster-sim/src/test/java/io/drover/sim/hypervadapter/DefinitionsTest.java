@@ -60,9 +60,7 @@ class DefinitionsTest {
     }
 
     @Test
-    void itIsToldOfVmsOfTheClusterAndAskedForOnce() {
-        assertThat(told()).isEmpty();
-        one.learn(spec());
+    void itIsToldOfEveryVmAndAskedForOnce() {
 
         assertThat(told()).isEqualTo(PLACE + FILE);
 

@@ -28,8 +28,10 @@ class GuardOnHypervTest {
                 EmulatedHostsSettings.usual(folder.resolve("hosts")).of(1, VMS).faster(10);
         try (EmulatedHosts hosts = EmulatedHosts.start(settings)) {
             WatchedSession session = new WatchedSession(WsmanSession.of(Emulated.settings(hosts, "HV1")));
-            try (PortRestraint restraint =
-                    new PortRestraint(TwoHosts.over(session, "HV1"), new ClusteredFile(folder), identifier -> false)) {
+            try (PortRestraint restraint = new PortRestraint(
+                    TwoHosts.over(session, "HV1").withoutDefinitions(),
+                    new ClusteredFile(folder),
+                    identifier -> false)) {
                 Set<VmId> guests = restraint.guests().keySet();
                 assertThat(guests).hasSize(VMS);
                 assertThat(session.asked()).containsExactly("GetSummaryInformation");

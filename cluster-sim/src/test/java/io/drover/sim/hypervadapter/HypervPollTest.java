@@ -88,6 +88,10 @@ class HypervPollTest {
         WatchedSession session = session(hosts(FEW));
         HypervHypervisor host = host(session);
         assertAllIsKnown(host, FEW);
+        assertThat(session.asked())
+                .as("the first poll also reads where the definitions are")
+                .hasSize(2);
+        assertAllIsKnown(host, FEW);
         assertThat(session.asked()).containsExactly("GetSummaryInformation");
     }
 
@@ -96,7 +100,7 @@ class HypervPollTest {
         WatchedSession session = session(hosts(MANY));
         HypervHypervisor host = host(session);
         assertAllIsKnown(host, MANY);
-        assertThat(session.asked()).hasSize(2).first().isEqualTo("GetSummaryInformation");
+        assertThat(session.asked()).hasSize(3).first().isEqualTo("GetSummaryInformation");
         assertAllIsKnown(host, MANY);
         assertThat(session.asked()).singleElement().asString().endsWith(" FROM Msvm_SummaryInformation");
     }
@@ -106,7 +110,7 @@ class HypervPollTest {
         WatchedSession session = session(hosts(1000));
         HypervHypervisor host = host(session);
         assertAllIsKnown(host, 1000);
-        assertThat(session.asked()).hasSize(2);
+        assertThat(session.asked()).hasSize(3);
         assertAllIsKnown(host, 1000);
         assertThat(session.asked()).hasSize(1);
     }

@@ -145,7 +145,7 @@ class SwitchMovesTest {
 
         two.start(spec());
 
-        assertThat(connected).hasValue(1);
+        assertThat(connected).as("the connection, and the MAC address").hasValue(2);
         assertThat(state(two)).contains(GuestState.RUNNING);
         site.hosts.powerOn("HV1");
     }

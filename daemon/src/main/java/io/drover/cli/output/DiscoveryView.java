@@ -1,9 +1,8 @@
 package io.drover.cli.output;
 
-import java.util.ArrayList;
 import io.drover.proto.v1.DiscoveredVm;
+import java.util.ArrayList;
 import java.util.List;
-
 
 /** The VMs that the hosts have. */
 public final class DiscoveryView {

@@ -1,7 +1,5 @@
 package io.drover.cli.output;
 
-import io.drover.proto.v1.VmStatus;
-
 import com.google.protobuf.ProtocolMessageEnum;
 import io.drover.api.json.ProtoWords;
 import io.drover.proto.v1.Care;
@@ -15,6 +13,7 @@ import io.drover.proto.v1.OperationState;
 import io.drover.proto.v1.Severity;
 import io.drover.proto.v1.StepState;
 import io.drover.proto.v1.VmState;
+import io.drover.proto.v1.VmStatus;
 import java.util.Locale;
 
 /** Labels and colours for states. */

@@ -1,9 +1,8 @@
 package io.drover.cli.output;
 
-import java.util.stream.Stream;
-import io.drover.model.text.Summaries;
-
 import com.google.protobuf.ProtocolMessageEnum;
+import io.drover.model.text.Summaries;
+import io.drover.proto.v1.Care;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.FailoverPolicy;
 import io.drover.proto.v1.GetStatusResponse;
@@ -13,13 +12,13 @@ import io.drover.proto.v1.OperationState;
 import io.drover.proto.v1.QuorumStatus;
 import io.drover.proto.v1.VmStatus;
 import io.drover.proto.v1.WindowsCluster;
-import io.drover.proto.v1.Care;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The cluster at a glance: overall health, current activity, then nodes and VMs. */
 public final class StatusView {

@@ -13,6 +13,7 @@ final class Copies {
     static Vm renamed(EmulatedHost host, Vm vm, String id) {
         Vm copy = new Vm(id, rewritten(vm.settings, vm.id(), id));
         vm.resources.forEach(each -> copy.resources.add(rewritten(each, vm.id(), id)));
+        copy.inherit(vm);
         copy.state = vm.state;
         copy.isExecuting = vm.isExecuting;
         copy.guest = vm.guest;
@@ -33,6 +34,7 @@ final class Copies {
         Vm copy = new Vm(vm.id(), vm.settings.copy());
         vm.resources.forEach(each -> copy.resources.add(moved(each, target)));
         copy.checkpoints.addAll(vm.checkpoints);
+        copy.inherit(vm);
         copy.isPlanned = true;
         copy.configuredAt = target.now();
         copy.stateSince = target.now();

@@ -30,6 +30,8 @@ public final class EmulatedHost implements Repository, Methods {
     final Jobs jobs;
     final HostSettings settings;
     final VmForms forms;
+    private final Equipment equipment;
+    private final MacPool macs;
     private final HostObjects objects;
     private final HostMethods methods;
     private boolean isUp = true;
@@ -43,6 +45,8 @@ public final class EmulatedHost implements Repository, Methods {
         this.jobs = new Jobs(site.schema(), site.timeline(), misbehaviours, shape.name(), site.texts());
         this.settings = new HostSettings(site.schema(), shape);
         this.forms = new VmForms(site.schema(), shape.name());
+        this.equipment = new Equipment(shape.name());
+        this.macs = new MacPool(settings.management);
         this.objects = new HostObjects(this);
         this.methods = new HostMethods(this);
     }
@@ -53,6 +57,10 @@ public final class EmulatedHost implements Repository, Methods {
 
     public Misbehaviours misbehaviours() {
         return misbehaviours;
+    }
+
+    public Equipment equipment() {
+        return equipment;
     }
 
     public NextFailures nextFailures() {
@@ -137,8 +145,16 @@ public final class EmulatedHost implements Repository, Methods {
 
     /** Creates a VM with its files and registers it here. */
     public Vm create(VmTemplate spec) {
+        return create(spec, VmForms.VERSION, List.of());
+    }
+
+    /** Like {@link #create(VmTemplate)}, with a configuration version and further devices. */
+    public Vm create(VmTemplate spec, String version, List<Fitting> fittings) {
         synchronized (site.lock()) {
             Vm vm = forms.make(spec, site.texts(), now());
+            vm.settings.with("Version", version);
+            fittings.forEach(each -> Fittings.add(this, vm, each));
+            macs.assign(vm);
             for (String disk : vm.diskPaths()) {
                 if (storage().read(file(disk)).isEmpty()) {
                     storage().write(file(disk), "emulated vhdx " + vm.id() + "\n");
@@ -209,11 +225,9 @@ public final class EmulatedHost implements Repository, Methods {
 
     /** Boots a guest from its disk. */
     void boot(Vm vm) {
-        long before = vm.diskPaths().stream()
-                .findFirst()
-                .map(each -> GuestTicks.lastBoot(file(each)))
-                .orElse(0L);
+        long before = tickFile(vm).map(GuestTicks::lastBoot).orElse(0L);
         lockDisks(vm);
+        macs.assign(vm);
         vm.guest = Optional.of(new GuestMemory(before + 1, now()));
         vm.features = vm.resources("Msvm_ProcessorSettingData").stream()
                         .anyMatch(each -> each.truth("LimitProcessorFeatures"))
@@ -221,6 +235,10 @@ public final class EmulatedHost implements Repository, Methods {
                 : shape.features();
         vm.processId = ++lastProcess;
         vm.become(EnabledState.RUNNING, now());
+    }
+
+    private Optional<Path> tickFile(Vm vm) {
+        return vm.diskPaths().stream().findFirst().map(each -> file(DiskChains.base(this, each)));
     }
 
     long newProcess() {
@@ -232,7 +250,7 @@ public final class EmulatedHost implements Repository, Methods {
             if (vm.isExecuting && !vm.isPlanned && vm.guest.isPresent()) {
                 GuestMemory guest = vm.guest.get();
                 Tick tick = new Tick(vm.id(), guest.boot, guest.counter++, shape.name(), now());
-                vm.diskPaths().stream().findFirst().ifPresent(each -> GuestTicks.write(file(each), tick));
+                tickFile(vm).ifPresent(each -> GuestTicks.write(each, tick));
             }
         }
     }
@@ -252,7 +270,7 @@ public final class EmulatedHost implements Repository, Methods {
         return Math.max(0, shape.memoryMib() - HostShape.OWN_MEMORY_MIB - used);
     }
 
-    /** Cuts the power. Running guests and jobs are lost, and files are closed. */
+    /** Cuts the power. Running guests and jobs are lost, and the file server closes the files when it will. */
     public void powerOff() {
         synchronized (site.lock()) {
             isUp = false;
@@ -264,7 +282,8 @@ public final class EmulatedHost implements Repository, Methods {
                 vm.operation = 0;
                 vm.become(isSaved ? EnabledState.SAVED : EnabledState.OFF, now());
             }
-            storage().unlockAll(shape.name());
+            site.fileServer().lose(shape.name());
+            site.cluster().lose(this);
         }
     }
 
@@ -273,6 +292,7 @@ public final class EmulatedHost implements Repository, Methods {
         synchronized (site.lock()) {
             isUp = true;
             bootedAt = now();
+            site.fileServer().welcome(shape.name());
             for (Vm vm : vms.values()) {
                 Path file = file(vm.configuration());
                 vm.isBroken = storage().read(file).isEmpty() || !storage().lock(shape.name(), file);

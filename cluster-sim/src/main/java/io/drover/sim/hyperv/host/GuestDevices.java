@@ -31,6 +31,8 @@ final class GuestDevices {
     private static final long PIXELS_MAX = 4L << 20;
     private static final long ENABLED = 2;
     private static final long DISABLED = 3;
+    private static final long INTRINSIC = 2;
+    private static final long HOST_ONLY = 4;
 
     static {
         COMPONENTS.put("Msvm_HeartbeatComponent", "84EAAE65-2F2E-45F5-9BB5-0E857DC8EB47");
@@ -82,7 +84,12 @@ final class GuestDevices {
                 .map(vm -> host.forms
                         .object(type.name(), "Microsoft:" + vm.id() + "\\" + id)
                         .with("ElementName", type.name().replaceAll("Msvm_|ComponentSettingData", ""))
-                        .with("EnabledState", isOn ? ENABLED : DISABLED))
+                        .with("EnabledState", isOn ? ENABLED : DISABLED)
+                        .with(
+                                "HostOnlyItems",
+                                vm.isMarkedClustered
+                                        ? texts(Map.of("VirtualMachineIsClustered", "True"), HOST_ONLY)
+                                        : List.of()))
                 .toList();
     }
 
@@ -114,12 +121,20 @@ final class GuestDevices {
         items.put("OSName", SummaryInformation.GUEST_SYSTEM);
         items.put("OSVersion", SystemObjects.VERSION);
         items.put("ProcessorArchitecture", "9");
+        int number = Math.floorMod(vm.id().hashCode(), 254) + 1;
+        items.put("NetworkAddressIPv4", "198.51.100." + number);
+        items.put("NetworkAddressIPv6", "2001:db8::" + number + ";fe80::" + number + "%4");
+        vm.guest.ifPresent(guest -> items.putAll(guest.items));
+        return texts(items, INTRINSIC);
+    }
+
+    private List<String> texts(Map<String, String> items, long source) {
         List<String> texts = new ArrayList<>();
         items.forEach((name, data) -> texts.add(
                 CimXml.format(new CimObject(host.schema().get(Schema.VIRTUALIZATION, "Msvm_KvpExchangeDataItem"))
                         .with("Data", data)
                         .with("Name", name)
-                        .with("Source", 2L))));
+                        .with("Source", source))));
         return texts;
     }
 

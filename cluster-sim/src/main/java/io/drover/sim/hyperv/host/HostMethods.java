@@ -35,6 +35,8 @@ final class HostMethods {
         new ImportMethods(host).addTo(this);
         new Checkpoints(host).addTo(this);
         new ImageMethods(host).addTo(this);
+        new KeyProtectors(host).addTo(this);
+        new ClusterMethods(host).addTo(this);
         new GuestDevices(host, new VmObjects(host)).addTo(this);
         new MigrationMethods(host).addTo(this);
         new MigrationSettingsMethods(host).addTo(this);
@@ -53,6 +55,7 @@ final class HostMethods {
         if (handler == null) {
             return MethodResult.of(ReturnCode.NOT_SUPPORTED);
         }
+        host.site().touches().called(target, method.name(), inputs);
         Optional<Long> told = host.nextFailures().takeAnswer(method.name());
         if (told.isPresent()) {
             return MethodResult.of(told.get());

@@ -35,7 +35,11 @@ final class HostObjects {
                 "Msvm_ResourceAllocationSettingData",
                 "Msvm_SyntheticEthernetPortSettingData",
                 "Msvm_EmulatedEthernetPortSettingData",
-                "Msvm_SerialPortSettingData")) {
+                "Msvm_SerialPortSettingData",
+                Fittings.SECURITY,
+                Fittings.PCI,
+                Fittings.GPU,
+                Fittings.FIBRE_CHANNEL)) {
             virtualization.put(each, vms::resources);
         }
         new GuestDevices(host, vms).addTo(virtualization);
@@ -51,6 +55,11 @@ final class HostObjects {
     }
 
     List<CimObject> of(SchemaClass type) {
+        if (type.namespace().equals(Schema.CLUSTER)) {
+            return new ClusterObjects(host).of(type);
+        } else if (type.namespace().equals(Schema.GUARDIANS)) {
+            return new KeyProtectors(host).objects(type);
+        }
         boolean isOfService = type.namespace().equals(Schema.VIRTUALIZATION);
         if (isOfService && host.misbehaviours().has(Misbehaviour.SERVICE_ENDED)) {
             return List.of();

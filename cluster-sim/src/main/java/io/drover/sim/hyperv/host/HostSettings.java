@@ -4,6 +4,7 @@ import io.drover.sim.hyperv.repository.CimObject;
 import io.drover.sim.hyperv.schema.Schema;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /** A host's administrative settings. Not thread-safe. */
 final class HostSettings {
@@ -35,10 +36,15 @@ final class HostSettings {
                 .with("HbaLunTimeout", 30L)
                 .with("HypervisorRootSchedulerEnabled", false)
                 .with("InstanceID", "Microsoft:" + shape.name())
-                .with("MaximumMacAddress", "00155D0A0BFF")
-                .with("MinimumMacAddress", "00155D0A0B00")
+                .with("MaximumMacAddress", macPrefix(shape) + "FFFF")
+                .with("MinimumMacAddress", macPrefix(shape) + "0000")
                 .with("NumaSpanningEnabled", true);
         networks.add(network(subnetOf(shape.migrationAddress()), 24, 0));
+    }
+
+    /** Hosts derive their pools from their IP addresses. */
+    private static String macPrefix(HostShape shape) {
+        return String.format(Locale.ROOT, "00155D%02X", bits(shape.migrationAddress()) & 0xFF);
     }
 
     private CimObject object(String className) {

@@ -20,6 +20,7 @@ final class ImageMethods {
     private static final Duration LENGTH = Duration.ofMillis(200);
     private static final Set<String> ENDINGS = Set.of("vhd", "vhdx", "avhd", "avhdx", "vhds");
     private static final int DYNAMIC = 3;
+    private static final int DIFFERENCING = 4;
     private static final int VHDX = 3;
     private static final long SIZE = 32L << 30;
     private static final long BLOCK = 32L << 20;
@@ -72,14 +73,16 @@ final class ImageMethods {
     }
 
     private CimObject data(String path) {
+        Optional<String> parent = DiskChains.parent(host, path);
         return new CimObject(host.schema().get(Schema.VIRTUALIZATION, "Msvm_VirtualHardDiskSettingData"))
                 .with("BlockSize", BLOCK)
                 .with("Format", (long) VHDX)
                 .with("InstanceID", "Microsoft:" + path)
                 .with("LogicalSectorSize", SECTOR)
                 .with("MaxInternalSize", SIZE)
+                .with("ParentPath", parent.orElse(""))
                 .with("Path", path)
                 .with("PhysicalSectorSize", 8 * SECTOR)
-                .with("Type", (long) DYNAMIC);
+                .with("Type", (long) (parent.isPresent() ? DIFFERENCING : DYNAMIC));
     }
 }

@@ -16,6 +16,7 @@ import java.util.Optional;
 /** Imports VMs from their files. An import creates a planned VM, which is validated, repaired and realised. */
 final class ImportMethods {
     private static final String SERVICE = "Msvm_VirtualSystemManagementService";
+    private static final long FILE_NOT_AVAILABLE = 0xC0000467L;
     private static final Duration LENGTH = Duration.ofMillis(800);
 
     private static final List<String> DATA_ROOTS =
@@ -49,7 +50,13 @@ final class ImportMethods {
         Path file = host.file(path);
         boolean isInUse = host.misbehaviours().has(Misbehaviour.FILE_IN_USE)
                 || !host.storage().isFree(host.shape().name(), file);
-        if (isInUse) {
+        if (isInUse
+                && host.site().fileServer().isKept(file)
+                && host.misbehaviours().has(Misbehaviour.KEPT_FILES_NOT_AVAILABLE)) {
+            MsvmError problem = MsvmError.of("", FILE_NOT_AVAILABLE, "The file '" + path + "' is not available");
+            return MethodResult.started(host.jobs.run(
+                    "Msvm_ConcreteJob", 61, LENGTH, List.of(), job -> host.jobs.fail(job, List.of(problem))));
+        } else if (isInUse) {
             return MethodResult.of(ReturnCode.FILE_IN_USE);
         }
         Job job = host.jobs.begin("Msvm_ConcreteJob", 61, LENGTH, Map.of());
@@ -89,7 +96,8 @@ final class ImportMethods {
                     "Unable to import: a virtual machine with the identifier "
                             + vm.get().id() + " is here already"));
         }
-        return host.nextFailure(NextFailures.Work.IMPORT, vm.get().name());
+        return host.nextFailure(NextFailures.Work.IMPORT, vm.get().name())
+                .or(() -> Fittings.versionProblem(host, vm.get()));
     }
 
     private boolean hasFolderOf(String path) {

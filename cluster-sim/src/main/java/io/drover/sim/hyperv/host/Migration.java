@@ -271,6 +271,7 @@ final class Migration {
         arrived.stateSince = vm.stateSince;
         arrived.features = vm.features;
         arrived.isLocked = vm.isLocked;
+        arrived.replicationMode = vm.replicationMode;
         arrived.guest = isDouble ? vm.guest.map(GuestMemory::copy) : vm.guest;
         arrived.processId = vm.state.isInMemory() ? target.newProcess() : 0;
         arrived.settings.with("IsSaved", vm.state == EnabledState.SAVED);
@@ -278,6 +279,7 @@ final class Migration {
             handOver(target, arrived);
             source.remove(vm);
         }
+        source.site().cluster().role(source, vm).ifPresent(role -> role.owner = target);
         target.add(arrived);
         target.save(arrived);
         job.created.add(HostMethods.ref(target, arrived));

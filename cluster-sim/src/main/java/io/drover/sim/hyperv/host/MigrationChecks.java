@@ -12,15 +12,23 @@ import java.util.stream.Stream;
 final class MigrationChecks {
     private final EmulatedHost source;
     private final MigrationRequest request;
+    private final boolean triesKeys;
     private final List<MsvmError> problems = new ArrayList<>();
 
-    private MigrationChecks(EmulatedHost source, MigrationRequest request) {
+    private MigrationChecks(EmulatedHost source, MigrationRequest request, boolean triesKeys) {
+        this.triesKeys = triesKeys;
         this.source = source;
         this.request = request;
     }
 
     static List<MsvmError> of(EmulatedHost source, MigrationRequest request) {
-        return new MigrationChecks(source, request).problems();
+        return new MigrationChecks(source, request, true).problems();
+    }
+
+    /** Returns what a check finds, which may be less than what the migration finds. */
+    static List<MsvmError> foreseen(EmulatedHost source, MigrationRequest request) {
+        return new MigrationChecks(source, request, !source.misbehaviours().has(Misbehaviour.CHECK_IGNORES_KEYS))
+                .problems();
     }
 
     private List<MsvmError> problems() {
@@ -95,10 +103,15 @@ final class MigrationChecks {
         if (vm.state.isInMemory() && !target.hasRoom(vm.memory(), target.freeMemory())) {
             add("21502", MsvmError.NOT_ENOUGH_MEMORY, "there is not enough memory on '" + target.hostName() + "'");
         }
+        boolean isSameMaker =
+                source.equipment().processorMaker().equals(target.equipment().processorMaker());
         if (vm.state.isInMemory()
-                && !Compatibility.fits(vm.features, target.shape().features())) {
+                && !(isSameMaker
+                        && Compatibility.fits(vm.features, target.shape().features()))) {
             problems.add(Compatibility.problem(target));
         }
+        Fittings.migrationProblem(source, target, vm).ifPresent(problems::add);
+        Fittings.keyProblem(target, vm).filter(unused -> triesKeys).ifPresent(problems::add);
         if (request.type() == MigrationRequest.STAGED) {
             return; // A VM is staged precisely so that missing switches can be fixed.
         }

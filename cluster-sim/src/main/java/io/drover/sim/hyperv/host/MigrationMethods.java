@@ -37,6 +37,10 @@ final class MigrationMethods {
         if (!request.vm().state.isSettled() || request.vm().operation != 0) {
             return MethodResult.of(ReturnCode.INVALID_STATE);
         }
+        boolean isRole = host.site().cluster().role(host, request.vm()).isPresent();
+        if (isRole && request.movesVm() && !host.misbehaviours().has(Misbehaviour.ROLES_MIGRATE)) {
+            return MethodResult.of(ReturnCode.NOT_SUPPORTED);
+        }
         return MethodResult.started(Migration.begin(host, request));
     }
 
@@ -55,7 +59,7 @@ final class MigrationMethods {
             return MethodResult.started(job);
         }
         host.timeline().after(CHECK, () -> {
-            List<MsvmError> problems = new ArrayList<>(MigrationChecks.of(host, request));
+            List<MsvmError> problems = new ArrayList<>(MigrationChecks.foreseen(host, request));
             host.nextFailure(NextFailures.Work.CHECK, request.vm().name()).ifPresent(problems::add);
             if (problems.isEmpty()) {
                 host.jobs.succeed(job);
@@ -69,7 +73,7 @@ final class MigrationMethods {
     private Map<String, Object> checkShort(CimObject target, Map<String, Object> inputs) {
         MigrationRequest request = MigrationRequest.read(host, inputs);
         return MethodResult.done(
-                "IsMigratable", MigrationChecks.of(host, request).isEmpty());
+                "IsMigratable", MigrationChecks.foreseen(host, request).isEmpty());
     }
 
     /** Returns the features the VM needs, or the host's features if the input names the host. */

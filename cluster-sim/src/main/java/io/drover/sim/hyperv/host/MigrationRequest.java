@@ -56,6 +56,14 @@ record MigrationRequest(
         return new MigrationRequest(vm, destination, settings, newSystem, newResources);
     }
 
+    /** Returns the request of Move-VM without options. */
+    static MigrationRequest live(Vm vm, EmulatedHost target) {
+        CimObject settings = target.forms
+                .object("Msvm_VirtualSystemMigrationSettingData", "")
+                .with("MigrationType", VM_ONLY);
+        return new MigrationRequest(vm, target.hostName(), settings, Optional.empty(), List.of());
+    }
+
     long type() {
         return settings.number("MigrationType");
     }

@@ -37,15 +37,24 @@ final class PowerMethods {
             return MethodResult.of(ReturnCode.NOT_SUPPORTED);
         }
         long requested = inputs.get("RequestedState") instanceof Long number ? number : -1;
-        boolean isBusy = !vm.get().state.isSettled() || (vm.get().operation != 0 && requested != 3);
+        return request(vm.get(), requested);
+    }
+
+    /** Begins a change of state, given as a value of RequestedState. */
+    Map<String, Object> request(Vm vm, long requested) {
+        boolean isPauseOrResume = requested == 9 || (requested == 2 && vm.state == EnabledState.PAUSED);
+        boolean mayInterrupt = requested == 3 || (isPauseOrResume && Backups.isInterruptible(host, vm));
+        boolean isBusy = !vm.state.isSettled() || (vm.operation != 0 && !mayInterrupt);
         if (isBusy || host.misbehaviours().has(Misbehaviour.INVALID_STATE)) {
             return MethodResult.of(ReturnCode.INVALID_STATE);
         }
-        boolean isStorageGone = host.misbehaviours().has(Misbehaviour.STORAGE_GONE) || vm.get().isBroken;
-        if (isStorageGone && requested != 3) {
+        if ((VmObjects.isStorageGone(host, vm) || vm.replicationMode == OtherHands.REPLICA) && requested != 3) {
             return MethodResult.of(ReturnCode.INVALID_STATE);
         }
-        return change(vm.get(), requested);
+        if (requested == 6 && !vm.resources(Fittings.PCI).isEmpty()) {
+            return MethodResult.of(ReturnCode.NOT_SUPPORTED);
+        }
+        return change(vm, requested);
     }
 
     private Map<String, Object> change(Vm vm, long requested) {
@@ -84,7 +93,7 @@ final class PowerMethods {
         return MethodResult.started(job);
     }
 
-    private void settle(Vm vm, EnabledState end) {
+    void settle(Vm vm, EnabledState end) {
         vm.become(end, host.now());
         vm.isShuttingDown = false;
         if (end == EnabledState.OFF) {
@@ -123,8 +132,10 @@ final class PowerMethods {
         host.save(vm);
     }
 
-    private Optional<MsvmError> startProblem(Vm vm) {
-        Optional<MsvmError> told = host.nextFailure(NextFailures.Work.START, vm.name());
+    Optional<MsvmError> startProblem(Vm vm) {
+        Optional<MsvmError> told = host.nextFailure(NextFailures.Work.START, vm.name())
+                .or(() -> Fittings.keyProblem(host, vm))
+                .or(() -> Fittings.deviceProblem(host, vm));
         if (told.isPresent()) {
             return told;
         }

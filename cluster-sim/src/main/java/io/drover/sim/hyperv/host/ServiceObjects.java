@@ -34,6 +34,15 @@ final class ServiceObjects {
                 "Msvm_VirtualSystemMigrationNetworkSettingData",
                 type -> host.settings.networks.stream().map(CimObject::copy).toList());
         sources.put("Msvm_VirtualSystemMigrationCapabilities", type -> List.of(capabilities(type)));
+        sources.put("Msvm_SecurityService", type -> List.of(service(type, "vmsecsvc", "Hyper-V Security Service")));
+        sources.put(
+                "Msvm_ExternalFcPort",
+                type -> host.equipment().hasFibreChannel() ? List.of(device(type, "Microsoft:FcPort\\0")) : List.of());
+        sources.put(
+                "Msvm_PartitionableGpu",
+                type -> host.equipment().hasGpu()
+                        ? List.of(device(type, "GPU").with("Name", "GPU").with("PartitionCount", 16L))
+                        : List.of());
         sources.put("Msvm_NumaNode", this::numaNodes);
         sources.put("Msvm_Memory", this::memories);
         sources.put("Msvm_Processor", this::processors);

@@ -20,6 +20,9 @@ public final class Site {
     private final Texts texts;
     private final Duration tickEvery;
     private final List<EmulatedHost> hosts = new ArrayList<>();
+    private final FileServer fileServer = new FileServer(this);
+    private final EmulatedCluster cluster = new EmulatedCluster(this);
+    private final Touches touches = new Touches(this);
     private MigrationLink network = new MigrationLink(1000, 100);
     private boolean isClosed;
 
@@ -44,6 +47,8 @@ public final class Site {
     private void tick() {
         if (!isClosed) {
             hosts.forEach(EmulatedHost::tick);
+            fileServer.tick();
+            cluster.tick();
             timeline.after(tickEvery, this::tick);
         }
     }
@@ -74,6 +79,19 @@ public final class Site {
 
     public SharedStorage storage() {
         return storage;
+    }
+
+    public FileServer fileServer() {
+        return fileServer;
+    }
+
+    /** Returns the Windows failover cluster, which has no nodes until it is formed. */
+    public EmulatedCluster cluster() {
+        return cluster;
+    }
+
+    public Touches touches() {
+        return touches;
     }
 
     public Schema schema() {

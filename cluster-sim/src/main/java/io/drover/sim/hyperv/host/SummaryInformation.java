@@ -37,6 +37,7 @@ final class SummaryInformation {
         CODES.put(111L, "StatusDescriptions");
         CODES.put(112L, "MemoryAvailable");
         CODES.put(113L, "AvailableMemoryBuffer");
+        CODES.put(114L, "ReplicationMode");
         CODES.put(117L, "ApplicationHealth");
         CODES.put(120L, "SwapFilesInUse");
         CODES.put(123L, "MemorySpansPhysicalNumaNodes");
@@ -92,6 +93,7 @@ final class SummaryInformation {
                 .with("HealthState", VmObjects.healthState(host, vm))
                 .with("OperationalStatus", VmObjects.operationalStatus(host, vm))
                 .with("StatusDescriptions", List.of(VmObjects.statusText(host, vm)))
+                .with("ReplicationMode", vm.replicationMode)
                 .with("SwapFilesInUse", false)
                 .with("MemorySpansPhysicalNumaNodes", false)
                 .with("UpTime", uptime(vm).toMillis());
@@ -108,8 +110,7 @@ final class SummaryInformation {
                     .with("Heartbeat", VmObjects.heartbeat(host, vm))
                     .with("GuestOperatingSystem", GUEST_SYSTEM)
                     .with("ApplicationHealth", 2L);
-            boolean isDynamic = vm.resources("Msvm_MemorySettingData").stream()
-                    .anyMatch(each -> each.truth("DynamicMemoryEnabled"));
+            boolean isDynamic = vm.hasDynamicMemory();
             // Without dynamic memory these are not valid, so they get a value that no caller can use.
             all.with("MemoryAvailable", isDynamic ? 35L : Integer.MAX_VALUE)
                     .with("AvailableMemoryBuffer", isDynamic ? 80L : Integer.MAX_VALUE);

@@ -16,7 +16,6 @@ final class SystemObjects {
     /** Windows Server 2022. */
     static final String VERSION = "10.0.20348";
 
-    private static final String SERVER_2025 = "10.0.26100";
     private static final long TICKS_PER_SECOND = 10_000_000;
 
     private final EmulatedHost host;
@@ -86,9 +85,12 @@ final class SystemObjects {
 
     private List<CimObject> operatingSystem(SchemaClass type) {
         HostShape shape = host.shape();
+        Equipment.Release release = host.misbehaviours().has(Misbehaviour.CLUSTER_SERVICE)
+                ? Equipment.Release.SERVER_2025
+                : host.equipment().release();
         long freeMib = host.freeMemory() + HostShape.OWN_MEMORY_MIB / 2;
         return List.of(new CimObject(type)
-                .with("BuildNumber", "20348")
+                .with("BuildNumber", release.build())
                 .with("BuildType", "Multiprocessor Free")
                 .with("CSCreationClassName", "Win32_ComputerSystem")
                 .with("CSName", shape.name())
@@ -110,7 +112,7 @@ final class SystemObjects {
                 .with("SystemDrive", "C:")
                 .with("TotalVirtualMemorySize", shape.memoryMib() << 10)
                 .with("TotalVisibleMemorySize", shape.memoryMib() << 10)
-                .with("Version", host.misbehaviours().has(Misbehaviour.CLUSTER_SERVICE) ? SERVER_2025 : VERSION)
+                .with("Version", "10.0." + release.build())
                 .with("WindowsDirectory", "C:\\Windows"));
     }
 
@@ -130,7 +132,7 @@ final class SystemObjects {
                     .with("DataWidth", 64L)
                     .with("DeviceID", "CPU" + i)
                     .with("Family", 179L)
-                    .with("Manufacturer", "GenuineIntel")
+                    .with("Manufacturer", host.equipment().processorMaker())
                     .with("MaxClockSpeed", 2600L)
                     .with("Name", "Emulated Xeon 2600")
                     .with("NumberOfCores", Math.max(1, perSocket / 2))

@@ -91,8 +91,12 @@ final class SystemParts {
                         "WinRM",
                         "Windows Remote Management (WS-Management)",
                         "C:\\Windows\\System32\\svchost.exe -k NetworkService -p")));
-        if (host.misbehaviours().has(Misbehaviour.CLUSTER_SERVICE)) {
-            all.add(service(type, "ClusSvc", "Cluster Service", "C:\\Windows\\Cluster\\clussvc.exe -s"));
+        CimObject cluster = service(type, "ClusSvc", "Cluster Service", "C:\\Windows\\Cluster\\clussvc.exe -s");
+        if (host.misbehaviours().has(Misbehaviour.CLUSTER_SERVICE)
+                || host.site().cluster().has(host)) {
+            all.add(cluster);
+        } else if (host.misbehaviours().has(Misbehaviour.CLUSTER_FEATURE)) {
+            all.add(cluster.with("StartMode", "Disabled").with("Started", false).with("State", "Stopped"));
         }
         return all;
     }

@@ -22,6 +22,18 @@ public final class Vm {
     /** The IDs of the checkpoints whose files an import has not found. */
     final List<String> missingCheckpoints = new ArrayList<>();
 
+    /** The guardians that can open its TPM, its owner first. */
+    final List<String> guardians = new ArrayList<>();
+
+    /** Whether its configuration says that it is a role of a Windows cluster. */
+    boolean isMarkedClustered;
+
+    /** 0 for none, 1 for a primary, 2 for a replica and 3 for a test of one. */
+    long replicationMode;
+
+    /** Since when its storage has not answered. */
+    Optional<Instant> stalledSince = Optional.empty();
+
     boolean isPlanned;
     EnabledState state = EnabledState.OFF;
     Instant stateSince = Instant.EPOCH;
@@ -73,10 +85,14 @@ public final class Vm {
                 .toList();
     }
 
-    /** Returns the virtual hard disks. */
+    static boolean isShared(CimObject disk) {
+        return disk.truth("PersistentReservationsSupported");
+    }
+
+    /** Returns the virtual hard disks that no other VM has. */
     List<CimObject> disks() {
         return resources("Msvm_StorageAllocationSettingData").stream()
-                .filter(each -> each.text("ResourceSubType").equals(DISK))
+                .filter(each -> each.text("ResourceSubType").equals(DISK) && !isShared(each))
                 .toList();
     }
 
@@ -103,8 +119,16 @@ public final class Vm {
         return importedFrom.isEmpty() ? configuration() : importedFrom;
     }
 
-    /** Returns the startup memory in MiB. */
+    boolean hasDynamicMemory() {
+        return resources("Msvm_MemorySettingData").stream().anyMatch(each -> each.truth("DynamicMemoryEnabled"));
+    }
+
+    /** Returns the MiB that it takes now, or starts with. */
     long memory() {
+        return guest.map(each -> each.assigned).filter(mib -> mib > 0).orElseGet(this::startupMemory);
+    }
+
+    private long startupMemory() {
         return resources("Msvm_MemorySettingData").stream()
                 .mapToLong(each -> each.number("VirtualQuantity"))
                 .sum();
@@ -114,6 +138,12 @@ public final class Vm {
         return resources("Msvm_ProcessorSettingData").stream()
                 .mapToLong(each -> each.number("VirtualQuantity"))
                 .sum();
+    }
+
+    /** Takes over what another VM's configuration has beside its objects. */
+    void inherit(Vm other) {
+        guardians.addAll(other.guardians);
+        isMarkedClustered = other.isMarkedClustered;
     }
 
     void become(EnabledState next, Instant now) {

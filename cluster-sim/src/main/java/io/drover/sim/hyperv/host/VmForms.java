@@ -55,6 +55,8 @@ final class VmForms {
         return object("Msvm_VirtualSystemSettingData", UNIT + spec.id())
                 .with("AllowFullSCSICommandSet", false)
                 .with("AllowReducedFcRedundancy", false)
+                .with("AutomaticCriticalErrorAction", 1L)
+                .with("AutomaticCriticalErrorActionTimeout", Duration.ofMinutes(30))
                 .with("AutomaticRecoveryAction", 2L)
                 .with("AutomaticShutdownAction", 3L)
                 .with("AutomaticStartupAction", 2L)
@@ -201,7 +203,7 @@ final class VmForms {
                         part,
                         10,
                         "Microsoft:Hyper-V:Synthetic Ethernet Port")
-                .with("Address", "00155D" + part.substring(part.length() - 6))
+                .with("Address", "000000000000")
                 .with("StaticMacAddress", false)
                 .with("VirtualSystemIdentifiers", List.of("{" + part + "}"));
         CimObject connection = resource(

@@ -16,6 +16,7 @@ final class VmObjects {
     static final long HEARTBEAT_PAUSED = 15;
     static final Instant NEVER = Instant.parse("1601-01-01T00:00:00Z");
     private static final long OK = 5;
+    private static final long IN_SERVICE = 11;
     private static final long CRITICAL = 25;
     private static final long MAJOR_FAILURE = 20;
     private static final long CRITICAL_IO = 32795;
@@ -27,7 +28,9 @@ final class VmObjects {
     }
 
     static boolean isStorageGone(EmulatedHost host, Vm vm) {
-        return vm.isBroken || host.misbehaviours().has(Misbehaviour.STORAGE_GONE);
+        return vm.isBroken
+                || vm.stalledSince.isPresent()
+                || host.misbehaviours().has(Misbehaviour.STORAGE_GONE);
     }
 
     private static boolean isOther(EmulatedHost host) {
@@ -52,8 +55,9 @@ final class VmObjects {
     /** The first value is the VM's condition, and the second the operation in progress. */
     static List<Object> operationalStatus(EmulatedHost host, Vm vm) {
         List<Object> status = new ArrayList<>();
-        status.add(isStorageGone(host, vm) ? 3L : 2L);
-        if (host.misbehaviours().has(Misbehaviour.CRITICAL_IO)) {
+        long condition = Backups.isInterruptible(host, vm) || !Backups.isAtWork(vm) ? 2 : IN_SERVICE;
+        status.add(isStorageGone(host, vm) ? 3L : condition);
+        if (host.misbehaviours().has(Misbehaviour.CRITICAL_IO) || vm.stalledSince.isPresent()) {
             status.add(CRITICAL_IO);
         } else if (vm.operation != 0) {
             status.add((long) vm.operation);
@@ -130,9 +134,9 @@ final class VmObjects {
                 .with("NumberOfNumaNodes", 1L)
                 .with("OnTimeInMilliseconds", onTime(vm))
                 .with("OperationalStatus", operationalStatus(host, vm))
-                .with("ReplicationHealth", 0L)
-                .with("ReplicationMode", 0L)
-                .with("ReplicationState", 0L)
+                .with("ReplicationHealth", vm.replicationMode == 0 ? 0L : 1L)
+                .with("ReplicationMode", vm.replicationMode)
+                .with("ReplicationState", vm.replicationMode == 0 ? 0L : 3L)
                 .with("RequestedState", 12L)
                 .with("ResetCapability", 1L)
                 .with("StatusDescriptions", List.of(statusText(host, vm)))

@@ -12,6 +12,8 @@ import java.util.Optional;
  */
 final class VmcxFile {
     private static final String HEAD = "emulated vmcx 1";
+    private static final String GUARDIAN = "guardian ";
+    private static final String CLUSTERED = "clustered";
 
     private VmcxFile() {}
 
@@ -27,7 +29,8 @@ final class VmcxFile {
         text.append('\n').append(line(vm.settings));
         vm.resources.forEach(each -> text.append(line(each)));
         vm.checkpoints.forEach(each -> text.append(line(each)));
-        return text.toString();
+        vm.guardians.forEach(each -> text.append(GUARDIAN).append(each).append('\n'));
+        return text.append(vm.isMarkedClustered ? CLUSTERED + "\n" : "").toString();
     }
 
     private static String line(CimObject object) {
@@ -44,8 +47,13 @@ final class VmcxFile {
         Vm vm = new Vm(settings.text("VirtualSystemIdentifier"), settings);
         lines.stream()
                 .skip(3)
+                .filter(each -> each.startsWith("<"))
                 .map(each -> object(schema, each))
                 .forEach(each -> (each.type().equals(settings.type()) ? vm.checkpoints : vm.resources).add(each));
+        lines.stream()
+                .filter(each -> each.startsWith(GUARDIAN))
+                .forEach(each -> vm.guardians.add(each.substring(GUARDIAN.length())));
+        vm.isMarkedClustered = lines.contains(CLUSTERED);
         String[] guest = lines.get(1).split(" ", -1);
         if (guest.length == 4) {
             GuestMemory saved = new GuestMemory(Long.parseLong(guest[1]), java.time.Instant.parse(guest[3]));

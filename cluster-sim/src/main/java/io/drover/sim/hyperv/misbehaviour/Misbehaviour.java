@@ -91,7 +91,33 @@ public enum Misbehaviour {
     /** The host is in no domain. */
     WORKGROUP,
     /** The host runs Windows Server 2025 and the cluster service, whose certificates authenticate migrations in a workgroup. */
-    CLUSTER_SERVICE;
+    CLUSTER_SERVICE,
+    /** A VM cannot be paused during a backup or a merge either. */
+    BUSY_VMS_DO_NOT_PAUSE,
+    /** Guardians whose certificates were copied to the host are not listed, although they open TPMs. */
+    COPIED_KEYS_UNLISTED,
+    /** The check before a migration does not try the key of a TPM, so that only the migration fails. */
+    CHECK_IGNORES_KEYS,
+    /** A key protector that cannot be unwrapped is reported with the general error of .NET. */
+    KEY_ERROR_IS_GENERAL,
+    /** The host lacks the namespace of the guardians. */
+    NO_GUARDIAN_PROVIDER,
+    /** A file that a dead host has left open fails an import as not available, instead of as in use. */
+    KEPT_FILES_NOT_AVAILABLE,
+    /** The host has the cluster feature, and its provider fails as long as it is in no cluster. */
+    CLUSTER_FEATURE,
+    /** The cluster provider fails, as it does for a while after a boot. */
+    CLUSTER_SILENT,
+    /** The cluster provider answers queries, and refuses every method that changes something. */
+    CLUSTER_REFUSES,
+    /** The resources of the cluster come without their private properties. */
+    CLUSTER_HIDES_PROPERTIES,
+    /** The GUID of a role is in the property VmId and in lower case, instead of in VmID. */
+    CLUSTER_SPELLS_OTHERWISE,
+    /** A VM keeps the mark of a clustered VM after its role is removed. */
+    CLUSTER_MARK_STAYS,
+    /** Hyper-V migrates a role for a caller other than its cluster. */
+    ROLES_MIGRATE;
 
     /** Returns the command-line name: lower case, with dashes. */
     public String commandName() {

@@ -14,6 +14,15 @@ public final class Schema {
     /** The namespace of the system. */
     public static final String CIMV2 = "root/cimv2";
 
+    /** The namespace of a Windows failover cluster. */
+    public static final String CLUSTER = "root/MSCluster";
+
+    /** The namespace of the guardians of virtual TPMs. */
+    public static final String GUARDIANS = "root/Microsoft/Windows/Hgs";
+
+    /** The namespace of a file server. */
+    public static final String SMB = "root/Microsoft/Windows/SMB";
+
     private final Map<String, Map<String, SchemaClass>> namespaces = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
     Schema(Collection<SchemaClass> classes) {

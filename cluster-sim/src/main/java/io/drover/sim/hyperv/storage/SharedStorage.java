@@ -9,7 +9,9 @@ import java.nio.file.StandardCopyOption;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * A folder that stands in for a file server and the hosts' local drives. {@code \\server\share\x} maps to
@@ -17,8 +19,11 @@ import java.util.TreeMap;
  * thread-safe.
  */
 public final class SharedStorage {
+    private static final String VOLUMES = "C:\\ClusterStorage\\";
+
     private final Path root;
     private final Map<Path, String> holders = new TreeMap<>();
+    private final Set<String> withVolumes = new TreeSet<>();
 
     /** Creates the root folder if it is missing. */
     public SharedStorage(Path root) {
@@ -43,6 +48,9 @@ public final class SharedStorage {
         if (slashed.startsWith("//")) {
             base = root.resolve("smb");
             rest = slashed.substring(2);
+        } else if (isOnVolume(path) && withVolumes.contains(host)) {
+            base = root.resolve("csv");
+            rest = slashed.substring(VOLUMES.length());
         } else if (slashed.matches("[A-Za-z]:/.*")) {
             base = root.resolve("hosts")
                     .resolve(host)
@@ -60,7 +68,23 @@ public final class SharedStorage {
 
     /** Returns whether all hosts see the same file at this path. */
     public static boolean isShared(String path) {
-        return path.startsWith("\\\\");
+        return path.startsWith("\\\\") || isOnVolume(path);
+    }
+
+    private static boolean isOnVolume(String path) {
+        return path.regionMatches(true, 0, VOLUMES, 0, VOLUMES.length());
+    }
+
+    /** Gives a host the Cluster Shared Volumes. For any other host, their paths are on its own drive. */
+    public void mountVolumes(String host) {
+        withVolumes.add(host);
+    }
+
+    /** Returns the files that are open on file servers, each with its host. */
+    public Map<Path, String> openOnServers() {
+        Map<Path, String> open = new TreeMap<>(holders);
+        open.keySet().removeIf(file -> !file.startsWith(root.resolve("smb")));
+        return open;
     }
 
     /** Opens a file exclusively and returns whether that succeeded. The holder may lock it again. */

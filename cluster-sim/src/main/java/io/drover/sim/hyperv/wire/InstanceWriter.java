@@ -67,6 +67,13 @@ final class InstanceWriter {
     }
 
     static void value(StringBuilder xml, String name, Object value, String cimPrefix) {
+        if (value instanceof CimObject object) {
+            // A prefix of its own, because the element itself is in the namespace of the object around it.
+            String own = "n" + name.substring(0, Math.max(0, name.indexOf(':')));
+            xml.append("<" + name + " xmlns:" + own + "=\"" + object.type().uri() + "\" xsi:type=\"" + own + ":"
+                    + object.type().name() + "_Type\">" + properties(object, own + ":") + "</" + name + ">");
+            return;
+        }
         xml.append('<').append(name).append('>');
         if (value instanceof Ref ref) {
             xml.append(reference(ref));

@@ -1,5 +1,6 @@
 package io.drover.sim.hyperv.wire;
 
+import io.drover.sim.hyperv.repository.ProviderFault;
 import java.util.Map;
 
 /**
@@ -88,6 +89,14 @@ public final class WsmanFault extends RuntimeException {
     /** The caller has no rights in the namespace. */
     static WsmanFault accessDenied() {
         return new WsmanFault("w:InternalError", false, 2150858819L, 0x80041003L, "Access denied");
+    }
+
+    /** A provider has failed. */
+    static WsmanFault of(ProviderFault fault) {
+        String message = String.valueOf(fault.getMessage());
+        return fault.code() == ProviderFault.INVALID_NAMESPACE
+                ? noClass(message, false)
+                : new WsmanFault("w:InternalError", false, 0, fault.code(), message);
     }
 
     /** No such object. */

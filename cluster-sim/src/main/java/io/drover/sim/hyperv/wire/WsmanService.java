@@ -4,6 +4,7 @@ import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviours;
 import io.drover.sim.hyperv.repository.CimObject;
 import io.drover.sim.hyperv.repository.Methods;
+import io.drover.sim.hyperv.repository.ProviderFault;
 import io.drover.sim.hyperv.repository.Repository;
 import io.drover.sim.hyperv.repository.Xml;
 import io.drover.sim.hyperv.schema.Method;
@@ -111,6 +112,8 @@ public final class WsmanService {
             return now(response);
         } catch (WsmanFault fault) {
             return now(refusal(fault, messageId));
+        } catch (ProviderFault fault) {
+            return now(refusal(WsmanFault.of(fault), messageId));
         } catch (RuntimeException | StackOverflowError e) {
             LOG.log(Level.ERROR, "an emulated host failed to answer", e);
             WsmanFault fault = new WsmanFault("w:InternalError", false, 2150858819L, 0, "The emulation failed: " + e);
@@ -205,7 +208,8 @@ public final class WsmanService {
                         2150858755L,
                         0x80041055L,
                         type.name() + " has no method " + name + "."));
-        CimObject target = Resources.object(repository, type, request.selectors());
+        boolean isStatic = type.keys().isEmpty() && request.selectors().isEmpty();
+        CimObject target = isStatic ? new CimObject(type) : Resources.object(repository, type, request.selectors());
         Element body = request.body().orElseThrow(() -> WsmanFault.schema("There is nothing in the body."));
         Parameters parameters = new Parameters(schema());
         Map<String, Object> outputs = methods.invoke(target, method, parameters.read(type, method, body));

@@ -1,0 +1,170 @@
+package io.drover.sim.hyperv;
+
+import io.drover.sim.hyperv.host.Backups;
+import io.drover.sim.hyperv.host.EmulatedCluster;
+import io.drover.sim.hyperv.host.EmulatedHost;
+import io.drover.sim.hyperv.host.EnabledState;
+import io.drover.sim.hyperv.host.Equipment;
+import io.drover.sim.hyperv.host.Fitting;
+import io.drover.sim.hyperv.host.OtherHands;
+import io.drover.sim.hyperv.host.RolePolicy;
+import io.drover.sim.hyperv.host.Vm;
+import io.drover.sim.hyperv.host.VmTemplate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * The requests of the {@link ControlEndpoint} that equip hosts and VMs, and do to them what people, backup programs and
+ * a Windows cluster do. docs/design/hyperv.md lists their parameters.
+ */
+final class EstateControls {
+    private final EmulatedHosts hosts;
+
+    /** A VM with the host that has it. */
+    private record Found(EmulatedHost host, Vm vm) {}
+
+    EstateControls(EmulatedHosts hosts) {
+        this.hosts = hosts;
+    }
+
+    /** Returns the requests by their paths. */
+    Map<String, Consumer<ControlQuery>> requests() {
+        Map<String, Consumer<ControlQuery>> all = new TreeMap<>();
+        all.put("/host", this::equip);
+        all.put("/file-server", query -> hosts.site().fileServer().keepHandles(query.seconds()));
+        all.put("/vm/create", this::create);
+        all.put(
+                "/vm/state",
+                query -> hands(query).request(ControlQuery.choice("state", query.text("to"), EnabledState.values())));
+        all.put("/vm/move", query -> hands(query).moveTo(hosts.host(query.text("to"))));
+        all.put("/vm/memory", query -> hands(query).setMemory(Long.parseLong(query.text("mib"))));
+        all.put("/vm/report", query -> hands(query).report(query.text("item"), query.text("data")));
+        all.put("/vm/branch", query -> hands(query).branchDisks(query.text("folder")));
+        all.put("/vm/copy", this::copy);
+        all.put("/vm/stall", this::stall);
+        all.put("/vm/backup", this::backUp);
+        all.put("/vm/restore", query -> backups(query).restore(query.seconds()));
+        all.put("/cluster", this::cluster);
+        all.put("/cluster/role", this::addRole);
+        all.put("/cluster/drain", query -> hosts.site().cluster().pause(host(query), true));
+        all.put(
+                "/cluster/resume",
+                query -> hosts.site()
+                        .cluster()
+                        .resume(host(query), query.flag("failback").orElse(false) ? 1 : 0));
+        return all;
+    }
+
+    private EmulatedHost host(ControlQuery query) {
+        return hosts.host(query.text("host"));
+    }
+
+    private void equip(ControlQuery query) {
+        Equipment equipment = host(query).equipment();
+        query.find("windows")
+                .map(year -> ControlQuery.choice("release", "server-" + year, Equipment.Release.values()))
+                .ifPresent(equipment::install);
+        query.find("processor").ifPresent(equipment::setProcessorMaker);
+        query.flag("gpu").ifPresent(equipment::setGpu);
+        query.flag("fibre-channel").ifPresent(equipment::setFibreChannel);
+        query.list("keys-of").forEach(other -> equipment.copyKeysOf(hosts.host(other)));
+    }
+
+    private void create(ControlQuery query) {
+        EmulatedHost host = host(query);
+        VmTemplate usual = EmulatedHosts.spec(query.text("vm"));
+        String version = query.find("version").orElse("9.0");
+        if (!host.isUp() || host.vm(usual.id()).isPresent() || !version.matches("\\d{1,2}\\.\\d")) {
+            throw new IllegalArgumentException(
+                    usual.name() + " (expected: a new VM on a host that is up, with a version such as 9.0)");
+        }
+        VmTemplate spec = new VmTemplate(
+                usual.id(),
+                usual.name(),
+                query.number("mib").orElse(usual.memoryMib()),
+                usual.processors(),
+                query.find("folder").orElse(usual.folder()),
+                usual.switchName(),
+                true);
+        List<Fitting> fittings = query.list("with").stream()
+                .map(word -> ControlQuery.choice("fitting", word, Fitting.values()))
+                .toList();
+        Vm vm = host.create(spec, version, fittings);
+        if (query.flag("on").orElse(true)) {
+            host.startNow(vm);
+        }
+    }
+
+    private void copy(ControlQuery query) {
+        OtherHands.Copy kind = ControlQuery.choice("copy", query.text("as"), OtherHands.Copy.values());
+        String folder = query.find("folder").orElse("D:\\" + query.text("as") + "\\" + query.text("vm"));
+        hands(query).copyTo(hosts.host(query.text("to")), kind, folder);
+    }
+
+    private void stall(ControlQuery query) {
+        OtherHands hands = hands(query);
+        query.find("seconds").ifPresent(unused -> hands.setCriticalErrorTimeout(query.seconds()));
+        if (query.flag("on").orElse(true)) {
+            hands.stallStorage();
+        } else {
+            hands.returnStorage();
+        }
+    }
+
+    private void backUp(ControlQuery query) {
+        if (query.find("step").isPresent()) {
+            backups(query).goTo(ControlQuery.choice("step", query.text("step"), Backups.Step.values()));
+        } else if (query.flag("saved-state").orElse(false)) {
+            backups(query).bySavedState(query.seconds());
+        } else {
+            backups(query).byCheckpoint(query.seconds());
+        }
+    }
+
+    private void cluster(ControlQuery query) {
+        EmulatedCluster cluster = hosts.site().cluster();
+        query.list("nodes").stream().map(hosts::host).toList().forEach(cluster::join);
+        query.number("pace").ifPresent(cluster::setPace);
+        query.flag("enforced").ifPresent(cluster::setAntiAffinityEnforced);
+    }
+
+    private void addRole(ControlQuery query) {
+        Found found = find(query);
+        RolePolicy policy = new RolePolicy(
+                query.number("priority").orElse(RolePolicy.USUAL.priority()),
+                query.list("preferred"),
+                query.list("possible"),
+                query.list("apart"),
+                query.flag("failback").orElse(false));
+        hosts.site().cluster().addRole(query.find("name").orElse(found.vm().name()), found.host(), found.vm(), policy);
+    }
+
+    private OtherHands hands(ControlQuery query) {
+        Found found = find(query);
+        return new OtherHands(found.host(), found.vm());
+    }
+
+    private Backups backups(ControlQuery query) {
+        Found found = find(query);
+        return new Backups(found.host(), found.vm());
+    }
+
+    /** Of several registrations with one name, a request means the one in memory, unless it names a host. */
+    private Found find(ControlQuery query) {
+        String name = query.text("vm");
+        List<EmulatedHost> where = query.find("host").isPresent()
+                ? List.of(host(query))
+                : hosts.site().hosts();
+        return where.stream()
+                .filter(EmulatedHost::isUp)
+                .flatMap(host -> host.vms().stream()
+                        .filter(vm -> vm.name().equals(name))
+                        .flatMap(vm -> host.vm(vm.id()).stream())
+                        .map(vm -> new Found(host, vm)))
+                .min(Comparator.comparing(found -> found.vm().state() == EnabledState.OFF))
+                .orElseThrow(() -> new IllegalArgumentException("no VM '" + name + "'"));
+    }
+}

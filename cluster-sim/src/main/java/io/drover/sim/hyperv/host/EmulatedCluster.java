@@ -1,0 +1,194 @@
+package io.drover.sim.hyperv.host;
+
+import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The Windows failover cluster of a site. It drains, balances and fails over its roles by itself, as long as most of its
+ * nodes are up. Its public methods take the site lock.
+ */
+public final class EmulatedCluster {
+    static final String NAME = "WINCLUSTER";
+    static final String VOLUME = "C:\\ClusterStorage\\Volume1";
+
+    private static final Duration BALANCE_EVERY = Duration.ofMinutes(30);
+    /** How long a node that has fallen silent keeps its roles. */
+    private static final Duration RESILIENCY = Duration.ofSeconds(240);
+
+    private final Site site;
+    private final Map<String, ClusterNode> nodes = new TreeMap<>();
+    private final List<ClusterRole> roles = new ArrayList<>();
+    private final RoleMoves moves = new RoleMoves(this);
+    private long pace = 1;
+    private boolean enforcesAntiAffinity;
+    private Instant balancedAt = Instant.EPOCH;
+    private long halfHours;
+
+    EmulatedCluster(Site site) {
+        this.site = site;
+    }
+
+    /** Makes a host a node, with the cluster's shared volume. */
+    public void join(EmulatedHost host) {
+        synchronized (site.lock()) {
+            nodes.putIfAbsent(host.hostName(), new ClusterNode(host));
+            site.storage().mountVolumes(host.hostName());
+            balancedAt = host.now();
+        }
+    }
+
+    /** Has the cluster's own timers run so many times as fast as the hosts' clock, so that its day takes minutes. */
+    public void setPace(long times) {
+        if (times < 1) {
+            throw new IllegalArgumentException("pace: " + times + " (expected: >= 1)");
+        }
+        synchronized (site.lock()) {
+            pace = times;
+        }
+    }
+
+    public void setAntiAffinityEnforced(boolean isEnforced) {
+        synchronized (site.lock()) {
+            enforcesAntiAffinity = isEnforced;
+        }
+    }
+
+    /** Makes a VM a role, as Add-ClusterVirtualMachineRole does. */
+    public void addRole(String name, EmulatedHost host, Vm vm, RolePolicy policy) {
+        synchronized (site.lock()) {
+            if (!has(host)
+                    || roles.stream().anyMatch(role -> role.name.equalsIgnoreCase(name) || role.vmId.equals(vm.id()))) {
+                throw new IllegalArgumentException(
+                        "role '" + name + "' (expected: a new one, on a node of the cluster)");
+            }
+            roles.add(new ClusterRole(name, vm.id(), policy, host));
+            vm.isMarkedClustered = true;
+            host.save(vm);
+        }
+    }
+
+    /** Pauses a node, and drains it if asked to. */
+    public void pause(EmulatedHost host, boolean drains) {
+        synchronized (site.lock()) {
+            ClusterNode node = node(host);
+            node.isPaused = true;
+            node.drain = drains ? ClusterNode.Drain.UNDER_WAY : node.drain;
+        }
+    }
+
+    /**
+     * Resumes a node.
+     *
+     * @param failback which of the roles that its drain has moved come back: 0 none, 1 all, 2 those whose policy says so
+     */
+    public void resume(EmulatedHost host, long failback) {
+        synchronized (site.lock()) {
+            ClusterNode node = node(host);
+            node.isPaused = false;
+            node.drain = ClusterNode.Drain.NONE;
+            for (ClusterRole role : roles) {
+                if (role.drainedFrom.equals(Optional.of(host))) {
+                    role.drainedFrom = Optional.empty();
+                    boolean returns = failback == 1 || (failback == 2 && role.policy.failsBack());
+                    if (role.move.isEmpty()) {
+                        role.target = Optional.of(host).filter(unused -> returns && role.owner != host);
+                    }
+                }
+            }
+        }
+    }
+
+    /** Returns the name of each role's owner, by the role's name. */
+    public Map<String, String> owners() {
+        synchronized (site.lock()) {
+            Map<String, String> owners = new TreeMap<>();
+            roles.forEach(role -> owners.put(role.name, role.owner.hostName()));
+            return owners;
+        }
+    }
+
+    /** Returns how often it has looked whether its nodes are balanced. */
+    public long halfHours() {
+        synchronized (site.lock()) {
+            return halfHours;
+        }
+    }
+
+    boolean has(EmulatedHost host) {
+        return nodes.containsKey(host.hostName());
+    }
+
+    boolean hasQuorum() {
+        return nodes.values().stream().filter(node -> node.host.isUp()).count() * 2 > nodes.size();
+    }
+
+    boolean enforcesAntiAffinity() {
+        return enforcesAntiAffinity;
+    }
+
+    ClusterNode node(EmulatedHost host) {
+        return Optional.ofNullable(nodes.get(host.hostName()))
+                .orElseThrow(() -> new IllegalArgumentException(host.hostName() + " is no node of the cluster"));
+    }
+
+    List<ClusterNode> nodes() {
+        return List.copyOf(nodes.values());
+    }
+
+    List<ClusterRole> roles() {
+        return List.copyOf(roles);
+    }
+
+    Optional<ClusterRole> role(EmulatedHost host, Vm vm) {
+        return roles.stream()
+                .filter(role -> role.owner == host && role.vmId.equals(vm.id()))
+                .findFirst();
+    }
+
+    /** Removes a role, and leaves its VM as it is. */
+    void remove(ClusterRole role) {
+        roles.remove(role);
+        role.vm().ifPresent(vm -> {
+            vm.isMarkedClustered = role.owner.misbehaviours().has(Misbehaviour.CLUSTER_MARK_STAYS);
+            role.owner.save(vm);
+        });
+    }
+
+    /** Notes that a host has lost its power. */
+    void lose(EmulatedHost host) {
+        if (has(host)) {
+            node(host).lostAt = Optional.of(host.now());
+        }
+    }
+
+    void tick() {
+        if (!hasQuorum()) {
+            return;
+        }
+        for (ClusterNode node : nodes.values()) {
+            if (node.lostAt
+                    .filter(at -> node.host.isUp() || hasPassed(RESILIENCY, at))
+                    .isPresent()) {
+                node.lostAt = moves.failOver(node) ? Optional.empty() : node.lostAt;
+            } else if (node.drain == ClusterNode.Drain.UNDER_WAY && node.host.isUp()) {
+                moves.drain(node);
+            }
+        }
+        if (hasPassed(BALANCE_EVERY, balancedAt)) {
+            balancedAt = site.timeline().instant();
+            halfHours++;
+            moves.balance();
+        }
+        roles.forEach(moves::advance);
+    }
+
+    private boolean hasPassed(Duration length, Instant since) {
+        return !site.timeline().instant().isBefore(since.plus(length.dividedBy(pace)));
+    }
+}

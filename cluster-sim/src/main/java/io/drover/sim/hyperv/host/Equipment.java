@@ -1,0 +1,88 @@
+package io.drover.sim.hyperv.host;
+
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** What a host has beyond its {@link HostShape}, and an administrator may change. Thread-safe. */
+public final class Equipment {
+    /** A release of Windows Server, with the configuration versions that it runs. */
+    public enum Release {
+        SERVER_2016(14393, 5, 8),
+        SERVER_2019(17763, 5, 9),
+        SERVER_2022(20348, 8, 10),
+        SERVER_2025(26100, 8, 12);
+
+        private final int build;
+        private final int oldest;
+        private final int newest;
+
+        Release(int build, int oldest, int newest) {
+            this.build = build;
+            this.oldest = oldest;
+            this.newest = newest;
+        }
+
+        String build() {
+            return Integer.toString(build);
+        }
+
+        boolean runs(String version) {
+            double number = Double.parseDouble(version);
+            return number >= oldest && number <= newest;
+        }
+    }
+
+    private final Set<String> keys = ConcurrentHashMap.newKeySet();
+    private volatile Release release = Release.SERVER_2022;
+    private volatile String processorMaker = "GenuineIntel";
+    private volatile boolean hasGpu;
+    private volatile boolean hasFibreChannel;
+
+    /** A guardian is named after the host that made it, and every host has made one. */
+    Equipment(String host) {
+        keys.add(host);
+    }
+
+    public void install(Release wanted) {
+        release = wanted;
+    }
+
+    public void setProcessorMaker(String maker) {
+        processorMaker = maker;
+    }
+
+    public void setGpu(boolean isThere) {
+        hasGpu = isThere;
+    }
+
+    public void setFibreChannel(boolean isThere) {
+        hasFibreChannel = isThere;
+    }
+
+    /** Copies the certificates of another host's guardians here, with their private keys. */
+    public void copyKeysOf(EmulatedHost other) {
+        keys.addAll(other.equipment().keys);
+    }
+
+    Release release() {
+        return release;
+    }
+
+    String processorMaker() {
+        return processorMaker;
+    }
+
+    boolean hasGpu() {
+        return hasGpu;
+    }
+
+    boolean hasFibreChannel() {
+        return hasFibreChannel;
+    }
+
+    /** Returns the guardians whose private keys the host has. */
+    Set<String> keys() {
+        return new TreeSet<>(keys);
+    }
+}

@@ -1,0 +1,130 @@
+package io.drover.sim.hyperv.host;
+
+import io.drover.sim.hyperv.repository.CimObject;
+import io.drover.sim.hyperv.repository.Methods;
+import io.drover.sim.hyperv.repository.Repository;
+import io.drover.sim.hyperv.schema.Method;
+import io.drover.sim.hyperv.schema.Schema;
+import io.drover.sim.hyperv.schema.SchemaClass;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/**
+ * The file server of a site, with the handles that it keeps for dead hosts. Callers of the {@link Repository} and {@link
+ * Methods} interfaces must hold the site lock.
+ */
+public final class FileServer implements Repository, Methods {
+    /** The folders above a path in a share: that of all servers, the server's and the share's. */
+    private static final int DEPTH_OF_SHARE = 3;
+
+    private final Site site;
+    private final Map<Path, Instant> keptUntil = new TreeMap<>();
+    private Duration keptFor = Duration.ZERO;
+
+    FileServer(Site site) {
+        this.site = site;
+    }
+
+    /** Sets how long the handles of a host that dies from now on are kept. At first they are closed at once. */
+    public void keepHandles(Duration length) {
+        synchronized (site.lock()) {
+            keptFor = length;
+        }
+    }
+
+    /** Closes the files of a dead host, now or when their time is over. */
+    void lose(String host) {
+        Map<Path, String> open = site.storage().openOnServers();
+        site.storage().unlockAll(host);
+        if (!keptFor.isZero()) {
+            open.values().removeIf(holder -> !holder.equals(host));
+            for (Path file : open.keySet()) {
+                site.storage().handOver(file, host);
+                keptUntil.put(file, site.timeline().instant().plus(keptFor));
+            }
+        }
+    }
+
+    /** Closes the handles whose time is over. */
+    void tick() {
+        Instant now = site.timeline().instant();
+        Map.copyOf(keptUntil).forEach((file, until) -> {
+            if (!now.isBefore(until)) {
+                close(file);
+            }
+        });
+    }
+
+    /** Closes what a host had open before it died, as its new session does. */
+    void welcome(String host) {
+        List.copyOf(keptUntil.keySet()).stream()
+                .filter(file -> site.storage().isFree(host, file))
+                .forEach(this::close);
+    }
+
+    boolean isKept(Path file) {
+        return keptUntil.containsKey(file);
+    }
+
+    /** Closes a file by force, whoever has it open. */
+    void close(Path file) {
+        keptUntil.remove(file);
+        site.storage().holder(file).ifPresent(host -> site.storage().unlock(host, file));
+    }
+
+    @Override
+    public Schema schema() {
+        return site.schema();
+    }
+
+    @Override
+    public String hostName() {
+        return "FS";
+    }
+
+    @Override
+    public List<CimObject> objectsOf(SchemaClass type) {
+        List<CimObject> all = new ArrayList<>();
+        if (type.namespace().equals(Schema.SMB)) {
+            site.storage().openOnServers().forEach((file, host) -> all.add(openFile(type, file, host)));
+        }
+        return all;
+    }
+
+    private CimObject openFile(SchemaClass type, Path file, String host) {
+        Path relative = site.storage().root().relativize(file);
+        String inShare = relative.subpath(DEPTH_OF_SHARE, relative.getNameCount())
+                .toString()
+                .replace('/', '\\');
+        return new CimObject(type)
+                .with(
+                        "ClientComputerName",
+                        site.find(host).orElseThrow().shape().migrationAddress())
+                .with("ClientUserName", "DROVER\\" + host + "$")
+                .with("ClusterNodeName", "")
+                .with("FileId", number(file.toString()))
+                .with("Path", "D:\\" + relative.getName(DEPTH_OF_SHARE - 1) + "\\" + inShare)
+                .with("ScopeName", "*")
+                .with("SessionId", number(host))
+                .with("ShareRelativePath", inShare);
+    }
+
+    private static long number(String text) {
+        return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).getLeastSignificantBits() >>> 1;
+    }
+
+    @Override
+    public Map<String, Object> invoke(CimObject target, Method method, Map<String, Object> inputs) {
+        site.storage().openOnServers().keySet().stream()
+                .filter(file -> number(file.toString()) == target.number("FileId"))
+                .forEach(this::close);
+        return MethodResult.of(ReturnCode.DONE);
+    }
+}

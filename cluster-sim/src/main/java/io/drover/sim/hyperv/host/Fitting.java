@@ -1,0 +1,15 @@
+package io.drover.sim.hyperv.host;
+
+/** Something that a VM can be given beyond a disk and a network adapter. */
+public enum Fitting {
+    DYNAMIC_MEMORY,
+    /** Its key protector names the guardian of the host on which it is made. */
+    TPM,
+    PASS_THROUGH_DISK,
+    /** A PCI Express device of its host. */
+    DDA,
+    GPU_PARTITION,
+    FIBRE_CHANNEL,
+    /** A VHD set beside the VM's folder, which other VMs there have too. */
+    SHARED_DISK
+}

@@ -1,0 +1,148 @@
+package io.drover.sim.hyperv.host;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.drover.sim.hyperv.repository.Methods;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * What people, the guest and its storage do to a VM. Methods throw {@link IllegalArgumentException} where Hyper-V
+ * refuses. Thread-safe.
+ */
+public final class OtherHands {
+    static final long REPLICA = 2;
+
+    private static final long PRIMARY = 1;
+    private static final long TEST_REPLICA = 3;
+
+    /** A second registration of a VM, with files of its own. */
+    public enum Copy {
+        /** It has the same GUID, and can be started. */
+        RESTORED,
+        /** It has the same GUID, and refuses to start. */
+        REPLICA,
+        /** It has a new GUID, and another name. */
+        TEST_REPLICA
+    }
+
+    private final EmulatedHost host;
+    private final Vm vm;
+
+    public OtherHands(EmulatedHost host, Vm vm) {
+        this.host = host;
+        this.vm = vm;
+    }
+
+    /** Begins to start, pause, save or turn off the VM. */
+    public void request(EnabledState state) {
+        synchronized (host.site().lock()) {
+            Object code =
+                    new PowerMethods(host).request(vm, state.enabledState()).get(Methods.RETURN_VALUE);
+            require(Objects.equals(code, ReturnCode.JOB_STARTED), "is " + vm.state + ", and the host returns " + code);
+        }
+    }
+
+    /** Begins a migration, as Move-VM does. */
+    public void moveTo(EmulatedHost target) {
+        synchronized (host.site().lock()) {
+            require(vm.state.isSettled() && vm.operation == 0, "is busy");
+            MigrationRequest request = MigrationRequest.live(vm, target);
+            List<MsvmError> problems = MigrationChecks.of(host, request);
+            require(
+                    problems.isEmpty(),
+                    "cannot move: " + problems.stream().map(MsvmError::message).toList());
+            var unused = Migration.begin(host, request);
+        }
+    }
+
+    /** Changes what a running guest with dynamic memory takes, and otherwise the VM's configured memory. */
+    public void setMemory(long mib) {
+        synchronized (host.site().lock()) {
+            require(
+                    mib > 0 && (!vm.state.isInMemory() || mib - vm.memory() <= host.freeMemory()),
+                    "cannot have " + mib + " MiB");
+            if (vm.hasDynamicMemory() && vm.guest.isPresent()) {
+                vm.guest.get().assigned = mib;
+            } else {
+                vm.resources("Msvm_MemorySettingData").forEach(memory -> memory.with("VirtualQuantity", mib));
+                host.save(vm);
+            }
+        }
+    }
+
+    /** Has the guest report a key-value item, such as FullyQualifiedDomainName, until it stops. */
+    public void report(String item, String data) {
+        synchronized (host.site().lock()) {
+            require(vm.guest.isPresent(), "is off");
+            vm.guest.get().items.put(item, data);
+        }
+    }
+
+    /** Puts the VM on differencing disks in a folder, whose parents stay where they are. */
+    public void branchDisks(String folder) {
+        synchronized (host.site().lock()) {
+            DiskChains.grow(host, vm, Optional.of(folder));
+        }
+    }
+
+    /** Registers a copy that is off on a host, with its files in a folder. Its disks are empty. */
+    @CanIgnoreReturnValue
+    public Vm copyTo(EmulatedHost target, Copy kind, String folder) {
+        synchronized (host.site().lock()) {
+            boolean isTest = kind == Copy.TEST_REPLICA;
+            require(isTest || target.vm(vm.id()).isEmpty(), "is on " + target.hostName() + " already");
+            String id = isTest ? VmForms.newGuid() : vm.id();
+            String name = isTest ? vm.name() + " - Test" : vm.name();
+            Vm copy = target.create(new VmTemplate(id, name, vm.memory(), (int) vm.processors(), folder, "", true));
+            if (kind != Copy.RESTORED) {
+                vm.replicationMode = PRIMARY;
+                copy.replicationMode = isTest ? TEST_REPLICA : REPLICA;
+            }
+            return copy;
+        }
+    }
+
+    /** Sets how long the VM stays paused without its storage before Hyper-V turns it off. */
+    public void setCriticalErrorTimeout(Duration timeout) {
+        synchronized (host.site().lock()) {
+            vm.settings.with("AutomaticCriticalErrorActionTimeout", timeout);
+        }
+    }
+
+    /** Has the VM's storage stop answering. Hyper-V pauses the VM, and turns it off when its timeout ends. */
+    public void stallStorage() {
+        synchronized (host.site().lock()) {
+            Optional<Instant> since = Optional.of(host.now());
+            vm.stalledSince = since;
+            if (vm.state == EnabledState.RUNNING) {
+                vm.become(EnabledState.PAUSED, host.now());
+            }
+            Duration timeout = (Duration)
+                    vm.settings.value("AutomaticCriticalErrorActionTimeout").orElse(Duration.ZERO);
+            host.timeline().after(timeout, () -> {
+                if (vm.stalledSince.equals(since) && vm.state.isInMemory()) {
+                    new PowerMethods(host).settle(vm, EnabledState.OFF);
+                }
+            });
+        }
+    }
+
+    /** Brings the VM's storage back. A VM that is still paused goes on. */
+    public void returnStorage() {
+        synchronized (host.site().lock()) {
+            if (vm.stalledSince.isPresent() && vm.state == EnabledState.PAUSED) {
+                vm.become(EnabledState.RUNNING, host.now());
+            }
+            vm.stalledSince = Optional.empty();
+        }
+    }
+
+    private void require(boolean condition, String otherwise) {
+        if (!condition) {
+            throw new IllegalArgumentException(vm.name() + " " + otherwise);
+        }
+    }
+}
