@@ -89,7 +89,7 @@ final class WindowsNode {
                 membership = found.map(cluster -> new WindowsMembership(withLeaving(cluster), obeyed, refusal));
                 lastRoles = found.map(WindowsCluster::roles).orElse(List.of());
             }
-            loop.after(membership.isPresent() ? AS_MEMBER : AS_OUTSIDER, this::next);
+            loop.lookAfter(membership.isPresent() ? AS_MEMBER : AS_OUTSIDER, this::next);
         });
     }
 

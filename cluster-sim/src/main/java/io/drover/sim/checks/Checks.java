@@ -1,5 +1,7 @@
 package io.drover.sim.checks;
 
+import io.drover.coordination.Change;
+
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.sim.shell.SimCluster;
@@ -31,6 +33,8 @@ public final class Checks implements Truth, Ensemble.Observer {
         invariants.add(new OnlyWithLease(cluster, executions, report));
         invariants.add(new StoppedForAReason(cluster, executions, report));
         invariants.add(new NoHarm(cluster, report));
+        invariants.add(new CareIsKept(cluster, executions, report));
+        invariants.add(new OthersAreFollowed(cluster, executions, report));
         invariants.add(new FencedStandsStill(cluster, executions, report));
         invariants.add(new FencedHoldsNoLease(cluster, report));
         invariants.add(new OneEpoch(cluster, report));
@@ -80,6 +84,11 @@ public final class Checks implements Truth, Ensemble.Observer {
     @Override
     public void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isLate) {
         invariants.forEach(each -> each.executes(vm, host, isExecuting, why, isLate));
+    }
+
+    @Override
+    public void changes(Change change) {
+        invariants.forEach(each -> each.changes(change));
     }
 
     @Override

@@ -38,7 +38,7 @@ final class DrainedIsEmpty extends Invariant {
                         && !(change.before() instanceof Operation before && before.state() == OperationState.COMPLETED);
                 // A node that has rejoined may receive VMs again before the end of its drain is stored.
                 if (ends && since == incarnation(node)) {
-                    completed(node);
+                    completed(node, drain);
                 }
             }
         }
@@ -52,10 +52,12 @@ final class DrainedIsEmpty extends Invariant {
                 .orElse(0L);
     }
 
-    private void completed(NodeId drained) {
+    private void completed(NodeId drained, Operation drain) {
         cluster.world().ensemble().truth(RecordKind.VMS).stream()
                 .filter(vm -> vm.phase().nodes().contains(drained) && isThere(vm.id(), drained))
-                .forEach(vm -> broken(drained + " is drained, and " + vm.id() + " is " + vm.phase()));
+                // A host that shuts down takes along the VMs that may not leave it.
+.filter(vm -> !drain.isForShutdown() || vm.spec().isProtected())
+.forEach(vm -> broken(drained + " is drained, and " + vm.id() + " is " + vm.phase()));
     }
 
     /** Asks the hypervisor, because the operation may be stored before the record of a VM that has finished moving. */

@@ -37,7 +37,7 @@ final class FencedStandsStill extends Invariant {
                     Executions.Execution execution = hosts.get(node.id());
                     if (execution != null
                             && !execution.isLate()
-                            && executions.record(vm).isPresent()) {
+                            && executions.isLeased(vm)) {
                         broken(node.id() + " is written down as " + node.fencing() + " (" + node.fencingProof()
                                 + ") while it executes " + vm);
                     }
@@ -48,7 +48,7 @@ final class FencedStandsStill extends Invariant {
 
     @Override
     void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isLate) {
-        if (!isExecuting || isLate || executions.record(vm).isEmpty()) {
+        if (!isExecuting || isLate || !executions.isLeased(vm)) {
             return;
         }
         Optional<NodeRecord> node = cluster.world().ensemble().truth(RecordKey.of(host));

@@ -1,5 +1,7 @@
 package io.drover.sim.checks;
 
+import io.drover.sim.world.Truth;
+
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.sim.shell.SimCluster;
@@ -32,6 +34,9 @@ abstract class Invariant {
 
     /** Called when a guest starts or stops running. */
     void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isLate) {}
+
+    /** Called on every change of a guest's state. */
+    void changes(Truth.Change change) {}
 
     /** Called when a guest could not run because another host has its disks open. */
     void refusedByLock(VmId vm, NodeId host, NodeId holder, String what, boolean isLate) {}

@@ -50,7 +50,7 @@ final class OneNameOneHost extends Invariant {
             Executions.Execution execution = hosts.get(node.id());
             if (execution != null
                     && !execution.isLate()
-                    && executions.record(vm).isPresent()) {
+                    && executions.isLeased(vm)) {
                 broken(node.home().folder() + " joins under the name of " + node.id() + ", which executes " + vm);
             }
         });

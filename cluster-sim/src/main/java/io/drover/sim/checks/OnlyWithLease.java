@@ -1,5 +1,7 @@
 package io.drover.sim.checks;
 
+import io.drover.sim.world.Outsider;
+
 import io.drover.engine.guard.Deadlines;
 import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
@@ -44,7 +46,7 @@ final class OnlyWithLease extends Invariant {
 
     @Override
     void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isLate) {
-        if (isExecuting && !isLate && executions.record(vm).isPresent()) {
+        if (isExecuting && !isLate && executions.isLeased(vm)) {
             long over = Math.min(over(host), promisesOver(host));
             if (over > killTime) {
                 broken(vm + " begins on " + host + " (" + why + "), whose lease ended " + over / 1_000_000 + " ms ago");
@@ -89,10 +91,16 @@ final class OnlyWithLease extends Invariant {
                     Long over = overdue.get(host);
                     if (over != null
                             && now - execution.since() > allowed(host, execution)
-                            && executions.record(vm).isPresent()) {
+ && !isOutOfReach(vm, host, execution)
+                            && executions.isLeased(vm)) {
                         broken(vm + " executes on " + host + ", whose lease ended " + over / 1_000_000 + " ms ago");
                     }
                 }));
+    }
+
+    /** What somebody starts by hand is under a lease only once it is found, on a host that has had one since it booted. */
+    private boolean isOutOfReach(VmId vm, NodeId host, Executions.Execution execution) {
+        return executions.isStray(vm, host) || (Outsider.isCause(execution.why()) && cluster.machine(host).page().read().isEmpty());
     }
 
     /**

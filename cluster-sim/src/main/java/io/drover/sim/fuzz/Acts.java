@@ -47,6 +47,7 @@ final class Acts {
     private final Commands commands;
     private final MembershipChanges belonging;
     private final LeaseLengths lengths;
+ private final Meddling meddling;
     private final Dice dice;
     private final List<NodeId> nodes;
     private boolean isWiped;
@@ -56,7 +57,8 @@ final class Acts {
         this.commands = new Commands(chance);
         this.belonging = new MembershipChanges(chance, commands);
         this.lengths = new LeaseLengths(chance, commands);
-        this.dice = chance.dice();
+        this.meddling = new Meddling(chance);
+ this.dice = chance.dice();
         this.nodes = chance.nodes();
     }
 
@@ -106,6 +108,8 @@ final class Acts {
             case FORCE -> belonging.force(node, at);
             case REINSTALL -> reinstall(node, at);
             case LEASE_LENGTH -> leaseLength(node, at);
+            case OUTSIDER -> outsider(node, at);
+            case CARE -> careChange(at);
             default -> commands.of(trouble, node, at);
         };
     }
@@ -119,6 +123,27 @@ final class Acts {
             case EXPIRE_SESSION -> List.of(at(at, new Act.ExpireSession(node)));
             default -> throw new AssertionError("not a fault of ZooKeeper: " + trouble);
         };
+    }
+
+    /** Often adds a fault or a move of the same VM, because the hard cases last only a second or two. */
+    private List<Scenario.Moment> outsider(NodeId node, long at) {
+        VmId vm = chance.vm();
+        List<Scenario.Moment> all = new ArrayList<>(meddling.of(vm, node, at));
+        long near = at + dice.between(-3 * SECOND, 6 * SECOND);
+        if (dice.chance(0.3)) {
+            all.addAll(of(IN_WAIT[dice.below(IN_WAIT.length)], dice.chance(0.5) ? node : chance.node(), near));
+        } else if (dice.chance(0.2)) {
+            all.addAll(commands.migrate(vm, chance.node(), near));
+        }
+        return all;
+    }
+
+    private List<Scenario.Moment> careChange(long at) {
+        List<Scenario.Moment> all = new ArrayList<>(List.of(at(at, meddling.changeOfCare())));
+        if (dice.chance(0.4)) {
+            all.addAll(of(IN_WAIT[dice.below(IN_WAIT.length)], at + dice.between(-SECOND, SECOND)));
+        }
+        return all;
     }
 
     private Act freezeBefore(NodeId node) {

@@ -1,5 +1,7 @@
 package io.drover.sim.fuzz;
 
+import io.drover.model.Care;
+
 import io.drover.model.ClusterSettings;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.FailoverPolicyBuilder;
@@ -95,6 +97,9 @@ final class HistoryGenerator {
                 Trouble trouble = momentary.get(dice.below(momentary.size()));
                 moments.addAll(acts.of(trouble, dice.between(5 * SECOND, end)));
             }
+            for (long left = profile == Profile.OUTSIDER ? dice.between(1, 12) : 0; left > 0; left--) {
+                moments.addAll(acts.of(dice.chance(0.8) ? Trouble.OUTSIDER : Trouble.CARE, dice.between(5 * SECOND, end)));
+            }
         }
         if (profile == Profile.STORAGE) {
             moments.replaceAll(HistoryGenerator::withStorage);
@@ -103,7 +108,8 @@ final class HistoryGenerator {
             guestFaults();
         }
         Dice crowding = dice.of("crowding");
-        ClusterPlan sized = crowding.chance(0.2) ? Crowding.of(plan, crowding) : plan;
+        // An outsider who enlarges VMs would leave a crowded cluster without room for all.
+ ClusterPlan sized = profile != Profile.OUTSIDER && crowding.chance(0.2) ? Crowding.of(plan, crowding) : plan;
         Duration replaceAfter = Duration.ofSeconds(dice.of("servers").between(1, 30));
         return history(
                 profile == Profile.REPLACEMENTS ? sized.replacingServersAfter(replaceAfter) : sized,
@@ -180,7 +186,7 @@ final class HistoryGenerator {
             vms.add(vm);
             guests.add(new ClusterPlan.Vm(vm, Optional.of(nodes.get(dice.below(count))), dice.chance(0.9)));
         }
-        boolean hasRegistrations = dice.of("registrations").chance(0.3);
+        boolean hasRegistrations = profile == Profile.OUTSIDER || dice.of("registrations").chance(0.3);
         return new ClusterPlan(
                 all,
                 guests,
@@ -189,7 +195,7 @@ final class HistoryGenerator {
                 DRIFT_PPM,
                 hasRegistrations,
                 Optional.empty(),
-                dice.of("switch-over").chance(0.5),
+                profile == Profile.OUTSIDER || dice.of("switch-over").chance(0.5),
                 dice.of("networks").chance(0.15));
     }
 
@@ -197,7 +203,8 @@ final class HistoryGenerator {
         // Limits are tested elsewhere. Here, giving up on a VM would hide whether it could have run.
         return VmSpec.of(vm, dice.between(1, 4) * GIB)
                 .withLiveMigratable(dice.chance(0.9))
-                .withLimits(15, 15);
+                .withLimits(15, 15)
+.withCare(profile == Profile.OUTSIDER ? Meddling.care(dice) : Care.PROTECTED);
     }
 
     private ClusterSettings settings() {
@@ -212,7 +219,7 @@ final class HistoryGenerator {
         boolean isPatient = dice.of("lease").chance(profile == Profile.HARM ? 0.7 : 0.2);
         ClusterSettings settings =
                 (isPatient ? ClusterSettings.DEFAULTS : ClusterSettings.UNSTORED).withFailover(policy);
-        boolean isUpgrading = dice.of("feature level").chance(0.1);
+        boolean isUpgrading = profile != Profile.OUTSIDER && dice.of("feature level").chance(0.1);
         return isUpgrading ? settings : settings.withFeatureLevel(FeatureLevel.NEWEST);
     }
 

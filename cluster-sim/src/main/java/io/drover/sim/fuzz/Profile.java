@@ -8,8 +8,8 @@ import java.util.Set;
  * a history without that fault.
  */
 public enum Profile {
-    /** Everything. */
-    SWARM(EnumSet.allOf(Trouble.class)),
+    /** Everything but the outsider and degrees of care. */
+    SWARM(EnumSet.complementOf(EnumSet.of(Trouble.OUTSIDER, Trouble.CARE))),
 
     /** Hosts and processes that die. */
     CRASHES(EnumSet.of(
@@ -201,8 +201,8 @@ public enum Profile {
             Trouble.BAD_ZOOKEEPER,
             Trouble.MIGRATE)),
 
-    /** Everything, while the agents replace the ZooKeeper servers of nodes that are down. */
-    REPLACEMENTS(EnumSet.allOf(Trouble.class)),
+    /** As the swarm, while the agents replace the ZooKeeper servers of nodes that are down. */
+    REPLACEMENTS(EnumSet.complementOf(EnumSet.of(Trouble.OUTSIDER, Trouble.CARE))),
 
     /** Live migrations that take the VM's disks along, and are disturbed at every point. */
     STORAGE(EnumSet.of(
@@ -214,7 +214,9 @@ public enum Profile {
             Trouble.FREEZE,
             Trouble.BAD_HYPERVISOR,
             Trouble.BAD_ZOOKEEPER,
-            Trouble.STORE_LINK));
+            Trouble.STORE_LINK)),
+    /** Everything, with VMs of all degrees of care and an outsider in every history. */
+    OUTSIDER(EnumSet.allOf(Trouble.class));
 
     @SuppressWarnings("ImmutableEnumChecker") // never modified, and only copies are returned
     private final EnumSet<Trouble> troubles;

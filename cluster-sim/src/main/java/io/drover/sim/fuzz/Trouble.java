@@ -109,5 +109,9 @@ enum Trouble {
     /** Hypervisor calls fail or hang. */
     BAD_HYPERVISOR,
     /** ZooKeeper servers lag. */
-    BAD_ZOOKEEPER
+    BAD_ZOOKEEPER,
+    /** Somebody handles a VM in the hypervisor, often at a delicate moment. */
+    OUTSIDER,
+    /** An operator changes a VM's degree of care. */
+    CARE
 }

@@ -1,5 +1,7 @@
 package io.drover.sim.scenario;
 
+import io.drover.sim.world.Outsider;
+
 import io.drover.model.AffinityRule;
 import io.drover.model.FailbackMode;
 import io.drover.model.MoveKind;
@@ -125,6 +127,29 @@ public sealed interface Act {
 
     /** A guest is shut down from inside. */
     record GuestShutdown(VmId vm) implements Act {}
+
+    /** Something that is done to a VM in the hypervisor, without Drover. */
+    sealed interface Outside extends Act {
+        VmId vm();
+    }
+
+    /** Somebody starts, turns off, pauses or saves a VM. */
+    record Press(VmId vm, Outsider.Button button) implements Outside {}
+
+    /** Somebody moves a VM. */
+    record MoveByHand(VmId vm, NodeId to) implements Outside {}
+
+    /** Somebody changes a running VM's memory, in bytes. */
+    record Resize(VmId vm, long memory) implements Outside {}
+
+    /** A VM is backed up for a while, running or saved. */
+    record Backup(VmId vm, Duration length, boolean saves) implements Outside {}
+
+    /** Somebody registers a replica or a restored backup of a VM on another host. */
+    record Copy(VmId vm, NodeId node, boolean isReplica) implements Outside {}
+
+    /** Somebody gives a VM a disk of its host, or takes that away. */
+    record PassThrough(VmId vm, boolean isAttached) implements Outside {}
 
     /** A host shuts down cleanly and stays off. */
     record Shutdown(NodeId node) implements Act {}

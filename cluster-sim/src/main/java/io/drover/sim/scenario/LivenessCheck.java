@@ -1,5 +1,8 @@
 package io.drover.sim.scenario;
 
+import io.drover.model.FeatureLevel;
+import io.drover.model.text.Words;
+
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.engine.coordinator.status.VmStates;
@@ -123,9 +126,10 @@ public final class LivenessCheck {
         return Optional.empty();
     }
 
-    /** Returns whether the status shows that a VM meant to be off is running. An operator must then decide. */
+    /** Returns whether the status shows that a VM meant to be off is running. An operator must then decide, unless the cluster follows others. */
     private static boolean isTold(SimCluster cluster, VmRecord vm) {
-        return cluster.coordinator()
+        boolean follows = cluster.world().hasRegistrations() && cluster.plan().settings().featureLevel() >= FeatureLevel.CARE;
+        return !follows && cluster.coordinator()
                 .flatMap(agent -> agent.node().seat().view())
                 .filter(view -> VmStates.of(vm, view).state() == VmState.RUNNING)
                 .isPresent();
@@ -134,7 +138,7 @@ public final class LivenessCheck {
     private static Optional<String> vm(SimCluster cluster, VmRecord vm) {
         Set<NodeId> hosts = cluster.ledger().account(vm.id()).hosts();
         if (vm.phase() instanceof Phase.Stopped) {
-            boolean runs = vm.desired() == DesiredState.RUNNING && !vm.failed();
+            boolean runs = vm.desired() == DesiredState.RUNNING && !vm.failed() && !vm.spec().isWatched();
             return runs
                     ? Optional.of(vm.id() + " should run and is " + vm.phase() + ", failures " + vm.failures())
                     : hosts.isEmpty() || isTold(cluster, vm)
@@ -143,9 +147,19 @@ public final class LivenessCheck {
         }
         boolean isThere = vm.phase() instanceof Phase.Placed placed && hosts.equals(Set.of(placed.owner()));
         if (isThere && vm.desired() == DesiredState.RUNNING && vm.stopRequest().isEmpty()) {
-            return Optional.empty();
+            return care(cluster, vm);
         }
         return Optional.of(vm.id() + " is " + vm.phase() + ", wanted " + vm.desired() + ", executes on " + hosts
                 + vm.stopRequest().map(request -> ", is to stop").orElse(""));
+    }
+
+    /** A VM that runs must be under its host's lease exactly if it is protected. */
+    private static Optional<String> care(SimCluster cluster, VmRecord vm) {
+        boolean isListed = cluster.machine(vm.phase().node().orElseThrow()).disk().clustered().map(vms -> vms.contains(vm.id())).orElse(true);
+        boolean isProtected = vm.spec().isProtected();
+        return isListed == isProtected && vm.spec().isUnleased() != isProtected && vm.outsideAct().isEmpty()
+                ? Optional.empty()
+                : Optional.of(vm.id() + " is " + Words.of(vm.spec().degree()) + ", listed " + isListed + ", unleased "
+                        + vm.spec().isUnleased() + ", outside act " + vm.outsideAct());
     }
 }

@@ -1,5 +1,9 @@
 package io.drover.sim.scenario;
 
+import io.drover.model.GuestState;
+import io.drover.model.OutsideAct;
+import io.drover.sim.world.Outsider;
+
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.engine.coordinator.status.VmStates;
@@ -45,6 +49,7 @@ public final class Play {
     private final Kernel kernel;
     private final Checks checks;
     private final Stage stage;
+ private final boolean hasOutsider;
     private final Set<NodeId> fenced = new TreeSet<>();
 
     /**
@@ -58,6 +63,7 @@ public final class Play {
         this.kernel = cluster.world().kernel();
         this.checks = Checks.of(cluster);
         this.stage = new Stage(cluster);
+ this.hasOutsider = scenario.timeline().stream().flatMap(moment -> moment.acts().stream()).anyMatch(Act.Outside.class::isInstance);
         cluster.world().ensemble().writes().observe((writer, epoch, changed) -> changed.forEach(this::changed));
     }
 
@@ -145,8 +151,27 @@ public final class Play {
         cluster.namesakes().ended().forEach(node -> stage.perform(new Act.ConfirmDead(node, false)));
         LivenessCheck.missing(cluster).forEach(vm -> {
             cluster.resumeByHand(vm.id());
-            stage.perform(new Act.Add(vm, Optional.empty(), true, false));
+            stage.perform(new Act.Add(vm, Optional.empty(), !vm.isWatched() || runs(vm.id()), false));
         });
+        if (hasOutsider) {
+            cluster.world().ensemble().truth(RecordKind.VMS).stream().filter(vm -> !runs(vm.id())).forEach(this::takeUp);
+        }
+    }
+
+    private boolean runs(VmId vm) {
+        return !cluster.ledger().account(vm).hosts().isEmpty();
+    }
+
+    /** Starts a VM that the cluster rightly leaves to others, or says that it waits for an operator. */
+    private void takeUp(VmRecord vm) {
+        boolean isPausedByHand = vm.phase().node()
+                .flatMap(owner -> cluster.machine(owner).hypervisor().state(vm.id()))
+                .equals(Optional.of(GuestState.PAUSED));
+        if (vm.desired() == DesiredState.RUNNING && (vm.spec().isWatched() || isPausedByHand)) {
+            stage.perform(new Act.Press(vm.id(), Outsider.Button.START));
+        } else if (vm.has(OutsideAct.Kind.SAVED) || vm.has(OutsideAct.Kind.TAKEN_AWAY)) {
+            stage.perform(new Act.Start(vm.id()));
+        }
     }
 
     private void changed(Ensemble.Changed change) {

@@ -84,10 +84,11 @@ public final class ScenarioReader {
                 .isPresent()) {
             root.reject("repairAt", "the timeline goes on after it", "a time after the last step");
         }
-        Scenario scenario = new Scenario(
+        List<ClusterPlan.Vm> guests = all(vms, number -> cluster.vm());
+ Scenario scenario = new Scenario(
                 root.optional("name", ValueKind.TEXT, String.valueOf(file.getFileName())),
                 root.optional("seed", ScenarioValues.SEED, 1L),
-                plan(all(vms, number -> cluster.vm()), settings(cluster)),
+                plan(guests, settings(cluster, needsCare(guests, timeline))),
                 root.section("faultRates").flatMap(FAULT_RATES::readWhole).orElse(FaultRates.FAIR),
                 faults(cluster.vm, cluster.node),
                 timeline,
@@ -130,7 +131,12 @@ public final class ScenarioReader {
                 root.optional("secondNetwork", ValueKind.TRUTH, false));
     }
 
-    private ClusterSettings settings(ClusterFields cluster) {
+    private static boolean needsCare(List<ClusterPlan.Vm> vms, List<Scenario.Moment> timeline) {
+        return vms.stream().anyMatch(vm -> !vm.spec().isProtected())
+                || timeline.stream().flatMap(moment -> moment.acts().stream()).anyMatch(Act.Outside.class::isInstance);
+    }
+
+    private ClusterSettings settings(ClusterFields cluster, boolean needsCare) {
         ClusterSettings settings = root.section("settings")
                 .flatMap(ClusterFields.settings()::readWhole)
                 .orElse(ClusterSettings.UNSTORED);
@@ -143,7 +149,9 @@ public final class ScenarioReader {
         List<AffinityRule> rules = all(root.sections("rules"), number -> cluster.rule("rule" + number));
         // As in an upgraded cluster, the level is the lowest that can store the scenario's start.
         int needed = FeatureLevel.FIRST;
-        if (rules.stream().anyMatch(rule -> rule.scope() != RuleScope.HOST)) {
+        if (needsCare) {
+            needed = FeatureLevel.CARE;
+        } else if (rules.stream().anyMatch(rule -> rule.scope() != RuleScope.HOST)) {
             needed = FeatureLevel.RULE_SCOPES;
         } else if (!knownVms.stream().allMatch(VmId::isPlain)) {
             needed = FeatureLevel.FREE_NAMES;

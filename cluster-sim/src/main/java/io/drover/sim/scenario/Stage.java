@@ -1,5 +1,8 @@
 package io.drover.sim.scenario;
 
+import io.drover.sim.world.Outsider;
+import io.drover.model.VmSpec;
+
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.model.NodeId;
@@ -51,7 +54,9 @@ public final class Stage {
     public void perform(Act act) {
         world.journal().note("* " + act);
         if (act instanceof Act.Command command) {
-            command(command);
+            command(command instanceof Act.Add add ? described(add) : command);
+        } else if (act instanceof Act.Outside outside) {
+            performOutside(outside);
         } else if (act instanceof Act.Power power) {
             power(power);
         } else if (act instanceof Act.Shutdown shutdown) {
@@ -64,6 +69,33 @@ public final class Stage {
             repairAll();
         } else if (!performOnNetwork(act)) {
             performOnPart(act);
+        }
+    }
+
+    /** Asks the host that had a VM last what it is, as an agent does before it adds one. */
+    private Act.Add described(Act.Add add) {
+        VmSpec vm = world.storage()
+                .lastWriter(add.spec().id())
+                .filter(host -> world.hasRegistrations())
+                .map(host -> machine(host).hypervisor().definitions().described(add.spec()))
+                .orElse(add.spec());
+        return new Act.Add(vm, add.node(), add.isRunning(), add.isConfirmedOff());
+    }
+
+    private void performOutside(Act.Outside act) {
+        Outsider outsider = world.outsider();
+        if (act instanceof Act.Press press) {
+            outsider.press(act.vm(), press.button());
+        } else if (act instanceof Act.MoveByHand move) {
+            outsider.move(act.vm(), move.to());
+        } else if (act instanceof Act.Resize resize) {
+            outsider.resize(act.vm(), resize.memory());
+        } else if (act instanceof Act.Backup backup) {
+            outsider.backUp(act.vm(), backup.length().toNanos(), backup.saves());
+        } else if (act instanceof Act.Copy copy) {
+            outsider.copy(act.vm(), copy.node(), copy.isReplica());
+        } else if (act instanceof Act.PassThrough disk) {
+            outsider.passThrough(act.vm(), disk.isAttached());
         }
     }
 
@@ -240,6 +272,7 @@ public final class Stage {
         cluster.namesakes().endAll();
         world.faultRates(FaultRates.FAIR);
         world.faults().clear();
+ world.outsider().tidyUp();
         world.network().heal();
         world.ensemble().run(true);
         world.ensemble().writes().makeReadable();

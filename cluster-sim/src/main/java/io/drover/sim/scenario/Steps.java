@@ -1,5 +1,7 @@
 package io.drover.sim.scenario;
 
+import io.drover.sim.world.Outsider;
+
 import io.drover.config.Section;
 import io.drover.config.ValueKind;
 import io.drover.model.FailbackMode;
@@ -43,7 +45,8 @@ final class Steps {
         faultsOfNetworks();
         faultsOfHosts();
         otherFaults();
-        commandsAboutNodes();
+ actsOfOthers();
+ commandsAboutNodes();
         commandsAboutVms();
         commandsAboutTheCluster();
     }
@@ -119,6 +122,15 @@ final class Steps {
                 (moments, out) -> out.put("then", written(moments)));
         add("ambush", Act.Ambush.class, Field.required("when", ScenarioValues.constant(Act.Point.values())), then);
         add("repairAll", Act.RepairAll.class);
+    }
+
+    private void actsOfOthers() {
+        add("byHand", Act.Press.class, vm, Field.required("action", ScenarioValues.constant(Outsider.Button.values())));
+        add("moveByHand", Act.MoveByHand.class, vm, Field.required("to", cluster.node));
+        add("resizeByHand", Act.Resize.class, vm, Field.required("memory", ScenarioValues.MEMORY));
+        add("backup", Act.Backup.class, vm, time("for"), Field.flag("saves"));
+        add("copy", Act.Copy.class, vm, node, Field.flag("replica"));
+        add("passThrough", Act.PassThrough.class, vm, Field.required("attached", ValueKind.TRUTH));
     }
 
     private void commandsAboutNodes() {

@@ -1,5 +1,10 @@
 package io.drover.sim.shell;
 
+import io.drover.node.port.Management;
+import io.drover.model.Survey;
+import io.drover.model.WindowsCluster;
+import io.drover.model.WindowsOrder;
+
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
 import io.drover.hypervisor.HypervisorException;
@@ -144,6 +149,36 @@ final class AgentGuests implements Guests, GuestMoves {
     @Override
     public CompletionStage<Void> forget(VmId vm) {
         return call(done -> hypervisor.forget(program, vm, done));
+    }
+
+    @Override
+    public Optional<Management> management() {
+        return hasRegistrations() ? Optional.of(new Managed()) : Optional.empty();
+    }
+
+    /** A host that describes its VMs. It is in no Windows cluster, and its storage keeps no handles. */
+    private final class Managed implements Management {
+        @Override
+        public CompletionStage<Survey> survey() {
+            CompletableFuture<Survey> found = new CompletableFuture<>();
+            hypervisor.listings().survey(program, found::complete);
+            return found;
+        }
+
+        @Override
+        public CompletionStage<Integer> closeHandles(VmSpec vm) {
+            return CompletableFuture.completedStage(0);
+        }
+
+        @Override
+        public CompletionStage<Optional<WindowsCluster>> windowsCluster() {
+            return CompletableFuture.completedStage(Optional.empty());
+        }
+
+        @Override
+        public CompletionStage<Void> obey(WindowsOrder order) {
+            return CompletableFuture.failedStage(new IllegalStateException(machine.id() + " is in no Windows cluster"));
+        }
     }
 
     @Override

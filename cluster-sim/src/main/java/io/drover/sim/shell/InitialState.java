@@ -1,5 +1,8 @@
 package io.drover.sim.shell;
 
+import io.drover.model.FeatureLevel;
+import io.drover.model.VmSpec;
+
 import io.drover.coordination.RecordKey;
 import io.drover.engine.guard.Deadlines;
 import io.drover.engine.lease.VoterMemory;
@@ -66,7 +69,7 @@ final class InitialState {
     }
 
     private void seed(ClusterPlan.Vm vm) {
-        VmRecord record = VmRecord.added(vm.spec(), vm.isRunning() ? DesiredState.RUNNING : DesiredState.OFF);
+        VmRecord record = VmRecord.added(recorded(vm), vm.isRunning() ? DesiredState.RUNNING : DesiredState.OFF);
         Optional<Machine> host = vm.owner().map(cluster::machine).filter(Machine::isPowered);
         if (vm.isRunning() && host.isPresent()) {
             NodeId owner = host.get().id();
@@ -79,6 +82,15 @@ final class InitialState {
             world.ensemble().seed(RecordKey.of(record.id()), record);
         }
         cluster.ledger().added(record.id(), vm.isRunning());
+    }
+
+    private VmSpec recorded(ClusterPlan.Vm vm) {
+        VmSpec spec = vm.spec().withUnleased(!vm.spec().isProtected());
+        boolean isDescribed = world.hasRegistrations() && cluster.plan().settings().featureLevel() >= FeatureLevel.CARE;
+        return vm.owner()
+                .filter(owner -> isDescribed)
+                .map(owner -> cluster.machine(owner).hypervisor().definitions().described(spec))
+                .orElse(spec);
     }
 
     private NodeHome home(NodeId node) {

@@ -1,5 +1,7 @@
 package io.drover.sim.shell;
 
+import io.drover.coordination.Change;
+
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.sim.world.Truth;
@@ -132,6 +134,11 @@ public final class Ledger implements Truth {
             }
         }
         others.forEach(other -> other.executes(vm, host, isExecuting, why, isLate));
+    }
+
+    @Override
+    public void changes(Change change) {
+        others.forEach(other -> other.changes(change));
     }
 
     @Override

@@ -178,7 +178,7 @@ public final class SimAgent {
     }
 
     /** Returns whether the agent has no work in progress. */
-    boolean isAtRest() {
+    public boolean isAtRest() {
         return node.isAtRest()
                 && lease.localVoter().isIdle()
                 && server.map(AgentServer::isAtRest).orElse(true);

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A guest on a simulated host. */
 final class Guest {
-    final VmSpec spec;
+    VmSpec spec;
     GuestState state;
 
     @Nullable
@@ -24,12 +24,23 @@ final class Guest {
     /** How many of those opens were by hosts that were no longer allowed to run it. */
     int intrusionsThen;
 
+    /** What somebody else is doing with it; empty if nothing. */
+    String busyWith = "";
+
     /** Incremented on each change, so that pending actions can detect one. */
     int changes;
 
     Guest(VmSpec spec, GuestState state) {
         this.spec = spec;
         this.state = state;
+    }
+
+    /** Returns the guest as another host takes it over. */
+    Guest copy() {
+        Guest copy = new Guest(spec, state);
+        copy.savedAfter = savedAfter;
+        copy.intrusionsThen = intrusionsThen;
+        return copy;
     }
 
     boolean hasMemory() {

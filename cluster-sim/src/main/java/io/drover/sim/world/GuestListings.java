@@ -1,5 +1,8 @@
 package io.drover.sim.world;
 
+import java.util.function.Supplier;
+import io.drover.model.Survey;
+
 import io.drover.sim.kernel.Program;
 import java.util.List;
 import java.util.function.Consumer;
@@ -17,10 +20,19 @@ public final class GuestListings {
 
     /** Lists the guests for a caller. */
     public void look(Program caller, Consumer<GuestList> found) {
+        answer(caller, this::listing, found);
+    }
+
+    /** Describes the guests for a caller. */
+    public void survey(Program caller, Consumer<Survey> found) {
+        answer(caller, host.definitions()::survey, found);
+    }
+
+    private <T> void answer(Program caller, Supplier<T> question, Consumer<T> found) {
         int life = caller.life();
         calls.after(calls.quickTime(), () -> {
             if (host.machine.isUp()) {
-                GuestList seen = listing();
+                T seen = question.get();
                 caller.run(life, () -> found.accept(seen));
             }
         });

@@ -55,7 +55,7 @@ public final class GuestTransfers {
             if (guest == null || target.hypervisor().guest(vm) != null) {
                 return Optional.empty();
             }
-            if (!isRegistered(vm)) {
+            if (!isRegistered(vm) || !guest.busyWith.isEmpty()) {
                 return SimHypervisor.failure(
                         Kind.REFUSED, "cannot hand VM '" + vm + "' over from " + host.self + ": it is " + guest.state);
             }
@@ -63,9 +63,11 @@ public final class GuestTransfers {
                 return SimHypervisor.failure(
                         Kind.UNREACHABLE, "cannot hand VM '" + vm + "' over: " + target.id() + " is down");
             }
-            Guest arrived = new Guest(guest.spec, guest.state);
-            arrived.savedAfter = guest.savedAfter;
-            arrived.intrusionsThen = guest.intrusionsThen;
+            Optional<String> obstacle = host.world.outsider().obstacle(vm, target.hypervisor());
+            if (obstacle.isPresent()) {
+                return SimHypervisor.failure(Kind.REFUSED, obstacle.get());
+            }
+            Guest arrived = guest.copy();
             host.remove(guest, "is handed over to " + target.id());
             target.hypervisor().transfers().register(arrived);
             return Optional.empty();
@@ -113,6 +115,10 @@ public final class GuestTransfers {
             if (present != null && present.state != GuestState.OFF) {
                 return SimHypervisor.failure(Kind.REFUSED, "cannot receive VM '" + vm.id() + "': it is here already");
             }
+            Optional<String> obstacle = host.world.outsider().obstacle(vm.id(), host);
+            if (obstacle.isPresent()) {
+                return SimHypervisor.failure(Kind.REFUSED, obstacle.get());
+            }
             if (host.memoryFree() < vm.memory()) {
                 return SimHypervisor.failure(Kind.OUT_OF_MEMORY, "no room for VM '" + vm.id() + "' on " + host.self);
             }
@@ -127,7 +133,7 @@ public final class GuestTransfers {
     public void send(Program caller, VmId vm, Machine target, SendOptions options, SendListener listener, Done done) {
         calls.callOn(vm, caller, calls.quickTime(), done, () -> {
             Guest guest = host.guests.get(vm);
-            if (guest == null || !guest.holdsDisks() || guest.sending != null) {
+            if (guest == null || !guest.holdsDisks() || guest.sending != null || !guest.busyWith.isEmpty()) {
                 return SimHypervisor.failure(Kind.REFUSED, "cannot send VM '" + vm + "' from " + host.self);
             }
             guest.sending = new SimMigration(host, guest, target, options, caller, listener);

@@ -23,17 +23,21 @@ public final class SavedGuests {
     public void save(Program caller, VmId vm, long decidedAt, Done done) {
         calls.callOn(vm, caller, calls.startTime(), done, () -> {
             Guest guest = host.guests.get(vm);
-            if (guest == null || !guest.holdsDisks() || guest.sending != null) {
+            if (guest == null || !guest.holdsDisks() || guest.sending != null || !guest.busyWith.isEmpty()) {
                 return SimHypervisor.failure(Kind.REFUSED, "cannot save VM '" + vm + "' on " + host.self);
             }
             if (host.world.faults().isDue(vm, GuestFaults.Act.STOP, host.self)) {
                 return SimHypervisor.failure(Kind.FAILED, "VM '" + vm + "' is not saved");
             }
-            guest.savedAfter = host.world.storage().openings(vm);
-            guest.intrusionsThen = host.world.storage().intrusions(vm);
-            host.become(guest, GuestState.SAVED, "is saved", calls.isLate(decidedAt));
+            saveNow(guest, "is saved", calls.isLate(decidedAt));
             return Optional.empty();
         });
+    }
+
+    void saveNow(Guest guest, String why, boolean isLate) {
+        guest.savedAfter = host.world.storage().openings(guest.spec.id());
+        guest.intrusionsThen = host.world.storage().intrusions(guest.spec.id());
+        host.become(guest, GuestState.SAVED, why, isLate);
     }
 
     /**

@@ -41,6 +41,7 @@ public final class SimHypervisor {
     private final GuestTransfers transfers = new GuestTransfers(this, calls);
     private final SavedGuests saved = new SavedGuests(this, calls);
     private final GuestListings listings = new GuestListings(this, calls);
+ private final Definitions definitions = new Definitions(this);
 
     SimHypervisor(Kernel kernel, Dice dice, Machine machine, World world) {
         this.kernel = kernel;
@@ -70,20 +71,33 @@ public final class SimHypervisor {
         return saved;
     }
 
-    /** Returns the true status of every guest, sorted by name. */
+    public Definitions definitions() {
+        return definitions;
+    }
+
+    /** Returns the true status of every guest, sorted by name, and then of the copies. */
     public List<GuestStatus> guests() {
         List<GuestStatus> all = new ArrayList<>(guests.size());
+        guests.values().forEach(guest -> all.add(status(guest)));
+        all.addAll(definitions.copies());
+        return all;
+    }
+
+    GuestStatus status(Guest guest) {
+        VmId vm = guest.spec.id();
         boolean isKnown = world.hasRegistrations(); // Such hypervisors have identifiers and definitions.
-        guests.forEach((vm, guest) -> all.add(new GuestStatus(
+        return new GuestStatus(
                 vm,
                 guest.state,
                 guest.hasMemory() ? guest.spec.memory() : 0,
                 guest.sending != null,
                 "",
-                isKnown ? "id of " + vm : "",
-                isKnown && guest.hasMemory() ? "definition of " + vm : "",
-                guest.isShutDown)));
-        return all;
+                isKnown ? Definitions.identifierOf(vm) : "",
+                isKnown ? Definitions.pathOf(vm) : "",
+                guest.isShutDown,
+                Optional.empty(),
+                guest.busyWith,
+                false);
     }
 
     /** Returns a guest's state; empty if there is no such guest. */
@@ -139,6 +153,10 @@ public final class SimHypervisor {
         }
         if (world.faults().isDue(vm.id(), GuestFaults.Act.START, self)) {
             return failure(Kind.FAILED, "VM '" + vm.id() + "' does not start");
+        }
+        Optional<String> obstacle = world.outsider().obstacle(vm.id(), this);
+        if (obstacle.isPresent()) {
+            return failure(Kind.FAILED, obstacle.get());
         }
         if (memoryFree() < vm.memory()) {
             return failure(Kind.OUT_OF_MEMORY, "no room for VM '" + vm.id() + "' on " + self);
@@ -318,10 +336,14 @@ public final class SimHypervisor {
         }
     }
 
-    /** Kills all guests at once. Saved guests survive the reboot. */
+    /** Kills all guests at once. Saved guests survive the reboot, and so do registrations. */
     void powerLost() {
         for (Guest guest : List.copyOf(guests.values())) {
-            if (guest.state != GuestState.SAVED) {
+            guest.busyWith = "";
+ boolean isRegistered = world.hasRegistrations() && (guest.holdsDisks() || guest.state == GuestState.OFF);
+            if (isRegistered) {
+                become(guest, GuestState.OFF, "loses its host");
+            } else if (guest.state != GuestState.SAVED) {
                 remove(guest, "loses its host");
             }
         }
@@ -356,6 +378,7 @@ public final class SimHypervisor {
 
     void become(Guest guest, GuestState next, String why, boolean isLate) {
         boolean executed = guest.state.isExecuting() && guest.changes > 0;
+ GuestState before = guest.state;
         guest.state = next;
         guest.isShutDown = false;
         if (guest.sending != null && !guest.hasMemory()) {
@@ -366,7 +389,8 @@ public final class SimHypervisor {
         if (!guest.holdsDisks()) {
             world.storage().close(vm, self);
         }
-        if (executed != next.isExecuting()) {
+        world.truth().changes(new Truth.Change(vm, self, before, next, why, isExcused(isLate)));
+ if (executed != next.isExecuting()) {
             world.truth().executes(vm, self, next.isExecuting(), why, isExcused(isLate));
         }
         world.guestIs(self, next);

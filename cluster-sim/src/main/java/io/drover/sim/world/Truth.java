@@ -1,5 +1,7 @@
 package io.drover.sim.world;
 
+import io.drover.model.GuestState;
+
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 
@@ -12,6 +14,16 @@ public interface Truth {
      *     between; no lease rule can prevent that
      */
     void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isLate);
+
+    /**
+     * A change of a guest's state.
+     *
+     * @param isLate see {@link #executes}
+     */
+    record Change(VmId vm, NodeId host, GuestState before, GuestState after, String why, boolean isLate) {}
+
+    /** Called on every change of a guest, before {@link #executes}. */
+    default void changes(Change change) {}
 
     /** Called when a guest cannot run because another host has its disks open. */
     void refusedByLock(VmId vm, NodeId host, NodeId holder, String what, boolean isLate);

@@ -49,6 +49,11 @@ class FuzzTest {
         play(Profile.STORAGE, FRESH, FRESH_SEEDS / 2);
     }
 
+    @Test
+    void noPromiseIsBrokenWhileOthersHandleTheVms() {
+        play(Profile.OUTSIDER, FRESH, FRESH_SEEDS);
+    }
+
     private static void play(long first, long seeds) {
         play(Profile.SWARM, first, seeds);
     }

@@ -130,6 +130,9 @@ final class OutsideActs {
                 && record.storageMove().isEmpty()) {
             return LEAVE_ALONE;
         }
+        if (record.has(Kind.SAVED) && !vm.is(GuestState.SAVED)) {
+            return store(record.withoutOutsideAct(), "is no longer saved");
+        }
         return record.spec().isWatched() ? watch(vm, record) : saved(vm, record);
     }
 
@@ -147,9 +150,6 @@ final class OutsideActs {
     private Optional<Duty> saved(TrackedVm vm, VmRecord record) {
         if (record.has(Kind.SAVED)) {
             vm.isSavedByOthers = false;
-            if (!vm.is(GuestState.SAVED)) {
-                return store(record.withoutOutsideAct(), "is no longer saved");
-            }
             return Duties.isToRun(record) ? LEAVE_ALONE : Optional.empty();
         }
         return vm.isSavedByOthers && core.followsOthers() && Duties.isToRun(record)

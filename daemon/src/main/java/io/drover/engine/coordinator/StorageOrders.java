@@ -1,5 +1,7 @@
 package io.drover.engine.coordinator;
 
+import java.util.function.Supplier;
+
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.VmIndex;
 import io.drover.model.FencingState;
@@ -36,11 +38,21 @@ public final class StorageOrders {
         return byShare.values().stream().flatMap(List::stream).toList();
     }
 
-    /** Returns the VMs that wait for their files on a node, and were failed over from one that is still fenced. */
-    public static List<VmId> orphans(ClusterView view, NodeReport report) {
-        return report.guests().stream()
+    /**
+     * Returns the VMs that wait for their files on a node, and were failed over from one that is still fenced.
+     *
+     * @param cluster asked only if a VM waits
+     */
+    public static List<VmId> orphans(Supplier<ClusterView> cluster, NodeReport report) {
+        List<VmId> waiting = report.guests().stream()
                 .filter(guest -> !guest.isInMemory() && !guest.waitsFor().isEmpty())
                 .map(GuestReport::vm)
+                .toList();
+        if (waiting.isEmpty()) {
+            return waiting;
+        }
+        ClusterView view = cluster.get();
+        return waiting.stream()
                 .filter(vm -> view.vm(vm)
                         .flatMap(VmRecord::lastFailover)
                         .flatMap(failover -> view.node(failover.node()))

@@ -256,13 +256,14 @@ public final class CoordinatorSeat implements Election.Listener {
     private NodeOrders orders(NodeReport report) {
         List<Request> waiting = requests.aside();
         NodeId node = report.node();
-        Optional<ClusterView> managed = report.abilities().computer().isEmpty() ? Optional.empty() : view();
+        // Most reports need no view, and one is costly to make.
+        Supplier<ClusterView> view = () -> view().orElseThrow();
         return new NodeOrders(
                 mirror.records().cancellations(node),
-                waiting.isEmpty() ? new TreeSet<>() : AwaitedReports.listings(view().orElseThrow(), waiting, node),
-                managed.map(samples::of).orElse(List.of()),
-                managed.map(view -> StorageOrders.orphans(view, report)).orElse(List.of()),
-                managed.flatMap(view -> WindowsDrains.order(view, node)));
+                waiting.isEmpty() ? new TreeSet<>() : AwaitedReports.listings(view.get(), waiting, node),
+                report.abilities().computer().isEmpty() ? List.of() : samples.at(instant(), view),
+                StorageOrders.orphans(view, report),
+                report.windows().flatMap(unused -> WindowsDrains.order(view.get(), node)));
     }
 
     /** Re-evaluates everything, starting with deferred requests. */

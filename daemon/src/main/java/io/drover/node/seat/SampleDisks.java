@@ -1,5 +1,7 @@
 package io.drover.node.seat;
 
+import java.util.function.Supplier;
+
 import io.drover.engine.coordinator.StorageOrders;
 import io.drover.engine.coordinator.view.ClusterView;
 import java.time.Duration;
@@ -13,10 +15,10 @@ final class SampleDisks {
     private List<String> disks = List.of();
     private Instant until = Instant.MIN;
 
-    List<String> of(ClusterView view) {
-        if (!view.now().isBefore(until)) {
-            disks = StorageOrders.sampleDisks(view.vms());
-            until = view.now().plus(KEPT);
+    List<String> at(Instant now, Supplier<ClusterView> view) {
+        if (!now.isBefore(until)) {
+            disks = StorageOrders.sampleDisks(view.get().vms());
+            until = now.plus(KEPT);
         }
         return disks;
     }

@@ -1,5 +1,8 @@
 package io.drover.coordination.codec;
 
+import io.drover.model.Need;
+import io.drover.model.Tie;
+
 import io.drover.coordination.Epoch;
 import io.drover.model.AffinityRule;
 import io.drover.model.Assignments;
@@ -101,9 +104,9 @@ final class Samples {
                 Duration.ofSeconds(30),
                 Optional.of(MachineSpec.of(
                         "pc-q35-7.2", "EPYC", "uefi", "ide", List.of("52:54:00:00:00:01", "52:54:00:00:00:02"))),
-                Care.PROTECTED,
-                VmTraits.UNKNOWN,
-                false);
+                Care.MOVED,
+ new VmTraits("HV1", 1L << 30, List.of(Tie.SHARED_DISK), List.of(new Need(Need.Kind.VERSION, List.of("9.0")))),
+ true);
     }
 
     static VmRecord vm(Phase phase) {
@@ -176,8 +179,8 @@ final class Samples {
                 new NodeHome("5f0c", new TreeSet<>(List.of("3cecef0012ab", "3cecef0012ac")), "10.0.0.1:7071"),
                 Optional.of(AT.plusSeconds(90)),
                 true,
-                0,
-                Optional.empty());
+ 3,
+ Optional.of(OPERATION));
     }
 
     static LiveNode live() {

@@ -139,7 +139,7 @@ class NodeCoreTest extends NodeCoreFixture {
         world.change(world.added(VM).assignedTo(SELF));
         world.settle();
         world.pass(Duration.ofSeconds(60));
-        assertThat(world.core.trouble(VM)).startsWith("waiting: its storage is still held by another host");
+        assertThat(world.core.trouble(VM)).startsWith("waiting for another host to release its storage");
         assertThat(record().failures()).isEmpty();
         assertThat(world.told.stream().filter(each -> each.toString().contains("waits for its storage")))
                 .hasSize(1);

@@ -1,0 +1,94 @@
+package io.drover.sim.checks;
+
+import java.util.function.BiConsumer;
+import io.drover.model.Care;
+import io.drover.sim.world.Ensemble;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import io.drover.model.NodeId;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import io.drover.sim.world.Outsider;
+import java.util.Set;
+import io.drover.sim.shell.SimCluster;
+import io.drover.sim.world.Truth;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.text.Words;
+
+/** Only a protected VM is stopped for a lease, and Drover does nothing at all to a VM that is only watched. */
+final class CareIsKept extends Invariant {
+    private static final Set<String> BY_LEASE =
+            Set.of("is paused", "is paused by the guard", "is ended by the guard", "is ended with its lease");
+    private static final Set<String> NOT_BY_DROVER = Set.of("loses its host", "crashes", "is shut down by its user");
+
+    /** How long a call that was made under the earlier degree may hang. */
+    private static final long AFTERMATH = 90_000_000_000L;
+
+    private static final long LOOK_EVERY = 1_000_000_000L;
+
+    private final Executions executions;
+
+    /** When a host last had reason to believe that a VM has a higher degree. */
+    private final Map<Belief, Long> believedAt = new HashMap<>();
+
+    /** The hosts that may not know yet that a VM's degree was lowered. */
+    private final Set<Belief> untold = new HashSet<>();
+
+    private long lookedAt;
+
+    private record Belief(VmId vm, NodeId host) {}
+
+    CareIsKept(SimCluster cluster, Executions executions, BiConsumer<String, String> report) {
+        super("care is kept", cluster, report);
+        this.executions = executions;
+    }
+
+    @Override
+    void committed(NodeId writer, Optional<Long> epoch, List<Ensemble.Changed> changed) {
+        for (Ensemble.Changed change : changed) {
+            if (change.after() instanceof VmRecord vm && isLowered(change.before(), vm)) {
+                cluster.world().machines().forEach(host -> untold.add(new Belief(vm.id(), host.id())));
+            }
+        }
+    }
+
+    /** A VM that is added may have had any degree before it was removed. */
+    private static boolean isLowered(@Nullable Object before, VmRecord after) {
+        return !(before instanceof VmRecord earlier) || after.spec().degree().compareTo(earlier.spec().degree()) < 0;
+    }
+
+    @Override
+    void look(long now) {
+        if (now - lookedAt >= LOOK_EVERY) {
+            lookedAt = now;
+            untold.forEach(belief -> believedAt.put(belief, now));
+            untold.removeIf(belief -> !isListed(belief) && cluster.agent(belief.host).filter(agent -> agent.store().canConnect() && agent.machine().agent().isResponsive()).isPresent());
+        }
+    }
+
+    /** A host that has lost its list takes every guest for protected. */
+    private boolean isListed(Belief belief) {
+        return cluster.machine(belief.host).disk().clustered().map(vms -> vms.contains(belief.vm)).orElse(true);
+    }
+
+    @Override
+    void changes(Truth.Change change) {
+        Care degree = executions.record(change.vm()).map(vm -> vm.spec().degree()).orElse(Care.PROTECTED);
+        boolean isForbidden = degree == Care.WATCHED
+                ? !NOT_BY_DROVER.contains(change.why()) && !Outsider.isCause(change.why())
+                : degree == Care.MOVED && BY_LEASE.contains(change.why());
+        if (isForbidden && !isExcused(new Belief(change.vm(), change.host()))) {
+            broken(change.vm() + " on " + change.host() + " " + change.why() + ", although it is only " + Words.of(degree));
+        }
+    }
+
+    private boolean isExcused(Belief belief) {
+        long now = cluster.world().kernel().now();
+        return untold.contains(belief)
+                || now - believedAt.getOrDefault(belief, -AFTERMATH) < AFTERMATH
+                || cluster.machine(belief.host).disk().clustered().isEmpty();
+    }
+}

@@ -1,0 +1,69 @@
+package io.drover.sim.checks;
+
+import java.util.function.BiConsumer;
+import io.drover.sim.world.Ensemble;
+import io.drover.model.GuestState;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import io.drover.model.NodeId;
+import java.util.Optional;
+import io.drover.sim.world.Outsider;
+import io.drover.model.Phase;
+import java.util.Set;
+import io.drover.sim.shell.SimCluster;
+import io.drover.sim.world.Truth;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+
+/**
+ * A guest that somebody has moved or started by hand is not turned off while it is its VM's only copy in memory, unless
+ * an operator asks for that or its host has lost its lease.
+ */
+final class OthersAreFollowed extends Invariant {
+    private static final Set<String> BY_DROVER = Set.of("is turned off", "shuts down");
+
+    /** How long a request or the loss of a lease can have effects. */
+    private static final long AFTERMATH = 90_000_000_000L;
+
+    private final Executions executions;
+    private final Map<VmId, NodeId> broughtTo = new HashMap<>();
+    private final Map<VmId, Long> askedAt = new HashMap<>();
+
+    OthersAreFollowed(SimCluster cluster, Executions executions, BiConsumer<String, String> report) {
+        super("others are followed", cluster, report);
+        this.executions = executions;
+    }
+
+    @Override
+    void committed(NodeId writer, Optional<Long> epoch, List<Ensemble.Changed> changed) {
+        for (Ensemble.Changed change : changed) {
+            if (change.before() instanceof VmRecord before && before.stopRequest().isPresent()) {
+                askedAt.put(before.id(), cluster.world().kernel().now());
+            }
+        }
+    }
+
+    @Override
+    void changes(Truth.Change change) {
+        VmId vm = change.vm();
+        if (Outsider.isCause(change.why()) && change.after().isInMemory()) {
+            broughtTo.put(vm, change.host());
+        } else if (!change.after().isInMemory() && broughtTo.remove(vm, change.host())) {
+            ended(change);
+        }
+    }
+
+    private void ended(Truth.Change change) {
+        VmId vm = change.vm();
+        boolean isAsked = executions.record(vm).flatMap(VmRecord::stopRequest).isPresent()
+                || cluster.world().kernel().now() - askedAt.getOrDefault(vm, -AFTERMATH) < AFTERMATH;
+        boolean isOnlyCopy = cluster.world().machines().stream()
+                .noneMatch(host -> host.hypervisor().state(vm).filter(GuestState::isInMemory).isPresent());
+        boolean isByLease = cluster.machine(change.host()).page().isHeld();
+        if (BY_DROVER.contains(change.why()) && isOnlyCopy && !isAsked && !isByLease && !change.isLate()) {
+            broken("the only copy of " + vm + " " + change.why() + " on " + change.host() + "; its record says "
+                    + executions.record(vm).map(VmRecord::phase).map(Phase::toString).orElse("nothing"));
+        }
+    }
+}

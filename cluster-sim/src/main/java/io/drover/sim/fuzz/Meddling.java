@@ -1,0 +1,54 @@
+package io.drover.sim.fuzz;
+
+import io.drover.sim.scenario.Act;
+import io.drover.model.Care;
+import io.drover.sim.kernel.Dice;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import io.drover.model.NodeId;
+import io.drover.sim.world.Outsider;
+import io.drover.sim.scenario.Scenario;
+import java.util.TreeMap;
+import io.drover.model.VmId;
+import io.drover.model.text.Words;
+
+import static io.drover.sim.fuzz.Chance.at;
+
+/** Generates what others do to VMs, and changes of care. */
+final class Meddling {
+    private static final long GIB = 1L << 30;
+
+    private final Chance chance;
+    private final Dice dice;
+
+    Meddling(Chance chance) {
+        this.chance = chance;
+        this.dice = chance.dice();
+    }
+
+    static Care care(Dice dice) {
+        return dice.chance(0.6) ? Care.PROTECTED : dice.chance(0.6) ? Care.MOVED : Care.WATCHED;
+    }
+
+    Act changeOfCare() {
+        return new Act.SetVm(chance.vm(), new TreeMap<>(Map.of("care", Words.of(care(dice)))));
+    }
+
+    /** Returns one deed, and what usually follows it. */
+    List<Scenario.Moment> of(VmId vm, NodeId node, long at) {
+        Act start = new Act.Press(vm, Outsider.Button.START);
+        return switch (dice.below(12)) {
+            case 0 -> chance.pair(at, new Act.Press(vm, Outsider.Button.TURN_OFF), start);
+            case 1 -> chance.pair(at, new Act.Press(vm, Outsider.Button.SAVE), start);
+            case 2 -> chance.pair(at, new Act.Press(vm, Outsider.Button.PAUSE), start);
+            case 3 -> List.of(at(at, start));
+            case 4 -> List.of(at(at, new Act.Resize(vm, dice.between(1, 4) * GIB)));
+            case 5 -> List.of(at(at, new Act.Backup(vm, Duration.ofNanos(chance.length()), dice.chance(0.4))));
+            case 6 -> List.of(at(at, new Act.Copy(vm, node, dice.chance(0.5))));
+            case 7 -> chance.pair(at, new Act.PassThrough(vm, true), new Act.PassThrough(vm, false));
+            case 8 -> chance.pair(at, new Act.MoveByHand(vm, node), new Act.MoveByHand(vm, chance.node()));
+            default -> List.of(at(at, new Act.MoveByHand(vm, node)));
+        };
+    }
+}

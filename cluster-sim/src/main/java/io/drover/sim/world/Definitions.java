@@ -1,0 +1,83 @@
+package io.drover.sim.world;
+
+import java.util.ArrayList;
+import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
+import io.drover.model.HostAbilities;
+import io.drover.model.HostedVm;
+import io.drover.model.HostedVmBuilder;
+import java.util.List;
+import java.util.Map;
+import io.drover.model.Survey;
+import io.drover.model.Tie;
+import java.util.TreeMap;
+import io.drover.model.VmId;
+import io.drover.model.VmSpec;
+import io.drover.model.VmTraits;
+
+/** What a simulated hypervisor with registrations knows about its VMs, besides their states. */
+public final class Definitions {
+    private final SimHypervisor host;
+
+    /** The copies of VMs that are registered here, and whether each is a replica. */
+    private final Map<VmId, Boolean> copies = new TreeMap<>();
+
+    Definitions(SimHypervisor host) {
+        this.host = host;
+    }
+
+    static String identifierOf(VmId vm) {
+        return "id of " + vm;
+    }
+
+    static String pathOf(VmId vm) {
+        return "definition of " + vm;
+    }
+
+    void addCopy(VmId vm, boolean isReplica) {
+        copies.put(vm, isReplica);
+    }
+
+    boolean hasCopy(VmId vm) {
+        return copies.containsKey(vm);
+    }
+
+    void removeCopies() {
+        copies.clear();
+    }
+
+    /** Returns the copies. They have the names and identifiers of their VMs, and files of their own. */
+    List<GuestStatus> copies() {
+        List<GuestStatus> all = new ArrayList<>();
+        copies.forEach((vm, isReplica) -> all.add(
+                new GuestStatus(vm, GuestState.OFF, 0, false, "", identifierOf(vm), "copy on " + host.self, false)
+                        .withIsReplica(isReplica)));
+        return all;
+    }
+
+    /** Returns a VM with what its host says about it, as it is recorded when it is added. */
+    public VmSpec described(VmSpec vm) {
+        return vm.knownAs(identifierOf(vm.id()), pathOf(vm.id())).withTraits(traits(vm.id()));
+    }
+
+    public Survey survey() {
+        List<HostedVm> vms = host.guests.values().stream().map(this::hosted).toList();
+        return new Survey(vms, HostAbilities.UNKNOWN.withComputer(host.self.value()));
+    }
+
+    private HostedVm hosted(Guest guest) {
+        VmSpec vm = guest.spec;
+        return HostedVmBuilder.builder(HostedVm.of(host.status(guest)))
+                .memory(vm.memory())
+                .cpus(vm.cpus())
+                .disks(vm.disks())
+                .networks(vm.networks())
+                .traits(traits(vm.id()))
+                .build();
+    }
+
+    private VmTraits traits(VmId vm) {
+        List<Tie> ties = host.world.outsider().hasDevice(vm) ? List.of(Tie.PASS_THROUGH_DISK) : List.of();
+        return new VmTraits(host.self.value(), 0, ties, List.of());
+    }
+}

@@ -1,0 +1,203 @@
+package io.drover.sim.world;
+
+import java.util.function.BiConsumer;
+import io.drover.sim.kernel.Dice;
+import io.drover.model.GuestState;
+import java.util.HashMap;
+import java.util.Map;
+import io.drover.model.NodeId;
+import java.util.Optional;
+import io.drover.model.VmId;
+
+/**
+ * People and programs that handle VMs in the hypervisor, without Drover. They go by what the hosts show, and give up
+ * when a host refuses. Times are in nanoseconds.
+ */
+public final class Outsider {
+    /** Ends the reason for every change that the outsider makes. */
+    private static final String BY_HAND = " by hand";
+
+    private static final long MOVE_FASTEST = 200_000_000L;
+    private static final long MOVE_SLOWEST = 5_000_000_000L;
+
+    private final World world;
+    private final Dice dice;
+
+    /** The host whose disk a VM has been given. */
+    private final Map<VmId, NodeId> devices = new HashMap<>();
+
+    /** The buttons of a hypervisor's own console. */
+    public enum Button {
+        /** Starts a guest that is off, restores one that is saved, or resumes one that is paused. */
+        START,
+        TURN_OFF,
+        PAUSE,
+        SAVE
+    }
+
+    Outsider(World world, Dice dice) {
+        this.world = world;
+        this.dice = dice;
+    }
+
+    /** Returns whether a guest has changed for this reason because the outsider changed it. */
+    public static boolean isCause(String why) {
+        return why.endsWith(BY_HAND);
+    }
+
+    public void press(VmId vm, Button button) {
+        withIdleGuest(vm, (host, guest) -> press(host, guest, button));
+    }
+
+    private void press(SimHypervisor host, Guest guest, Button button) {
+        if (button == Button.START) {
+            start(host, guest);
+        } else if (button == Button.TURN_OFF && guest.holdsDisks()) {
+            host.become(guest, GuestState.OFF, "is turned off" + BY_HAND);
+            guest.isShutDown = true;
+        } else if (button == Button.PAUSE && guest.state == GuestState.RUNNING) {
+            host.become(guest, GuestState.PAUSED, "is paused" + BY_HAND);
+        } else if (button == Button.SAVE && guest.holdsDisks()) {
+            host.saved().saveNow(guest, "is saved" + BY_HAND, false);
+        }
+    }
+
+    private void start(SimHypervisor host, Guest guest) {
+        boolean isAtRest = guest.state == GuestState.OFF || guest.state == GuestState.SAVED;
+        if (guest.state == GuestState.PAUSED || (isAtRest && host.memoryFree() >= guest.spec.memory())) {
+            // Drover has not decided this, so no lease can prevent it: the same excuse as for a late call.
+            var unused = host.execute(guest.spec, guest, "is started" + BY_HAND, true);
+        }
+    }
+
+    /** Moves a VM to another host in whatever state it is, as {@code Move-VM} does. */
+    public void move(VmId vm, NodeId to) {
+        withIdleGuest(vm, (host, guest) -> {
+            GuestState before = guest.state;
+            keepBusy(host, guest, "a migration that somebody else began", dice.between(MOVE_FASTEST, MOVE_SLOWEST), () -> {
+                if (guest.state == before && takes(world.machine(to), host, guest)) {
+                    arrive(world.machine(to).hypervisor(), host, guest);
+                }
+            });
+        });
+    }
+
+    private boolean takes(Machine target, SimHypervisor source, Guest guest) {
+        VmId vm = guest.spec.id();
+        return target.isAwake()
+                && target.reachesStorage()
+                && world.network().links(source.machine.number(), target.number())
+                && target.hypervisor().guest(vm) == null
+                && target.hypervisor().memoryFree() >= guest.spec.memory()
+                && obstacle(vm, target.hypervisor()).isEmpty();
+    }
+
+    private void arrive(SimHypervisor target, SimHypervisor source, Guest guest) {
+        Guest moved = guest.copy();
+        source.remove(guest, "is moved away" + BY_HAND);
+        VmId vm = guest.spec.id();
+        target.guests.put(vm, moved);
+        world.storage().register(vm, target.self);
+        GuestState state = moved.state;
+        moved.state = GuestState.OFF;
+        if (state.isInMemory()) {
+            world.storage().open(vm, target.self);
+        }
+        target.become(moved, state, "is moved here" + BY_HAND, true);
+    }
+
+    /**
+     * Backs a VM up. It cannot be moved or saved meanwhile.
+     *
+     * @param saves whether the guest is saved for that time instead, as one without integration services is
+     */
+    public void backUp(VmId vm, long length, boolean saves) {
+        withIdleGuest(vm, (host, guest) -> {
+            if (!saves) {
+                keepBusy(host, guest, "a backup", length, () -> {});
+            } else if (guest.state == GuestState.RUNNING) {
+                press(host, guest, Button.SAVE);
+                int changes = guest.changes;
+                host.calls().after(length, () -> {
+                    if (guest.changes == changes && find(vm).equals(Optional.of(host))) {
+                        start(host, guest);
+                    }
+                });
+            }
+        });
+    }
+
+    /** Gives a running guest another amount of memory, in bytes. */
+    public void resize(VmId vm, long memory) {
+        withIdleGuest(vm, (host, guest) -> {
+            if (guest.state == GuestState.RUNNING && memory - guest.spec.memory() <= host.memoryFree()) {
+                guest.spec = guest.spec.withMemory(memory);
+            }
+        });
+    }
+
+    /** Gives a VM a disk of its host, or takes that away. */
+    public void passThrough(VmId vm, boolean isAttached) {
+        if (isAttached) {
+            withIdleGuest(vm, (host, guest) -> devices.put(vm, host.self));
+        } else {
+            devices.remove(vm);
+        }
+    }
+
+    boolean hasDevice(VmId vm) {
+        return devices.containsKey(vm);
+    }
+
+    /** Registers a replica or a restored backup of a VM on a host that does not have the VM. It stays off. */
+    public void copy(VmId vm, NodeId node, boolean isReplica) {
+        SimHypervisor host = world.machine(node).hypervisor();
+        if (host.machine.isAwake() && host.guest(vm) == null) {
+            host.definitions().addCopy(vm, isReplica);
+        }
+    }
+
+    /** Removes all copies and passed-through disks. */
+    public void tidyUp() {
+        devices.clear();
+        world.machines().forEach(machine -> machine.hypervisor().definitions().removeCopies());
+    }
+
+    /** Returns why a host cannot have a VM, because of what the outsider has done. */
+    Optional<String> obstacle(VmId vm, SimHypervisor host) {
+        if (host.definitions().hasCopy(vm)) {
+            return Optional.of(host.self + " has a copy of VM '" + vm + "'");
+        }
+        return Optional.ofNullable(devices.get(vm))
+                .filter(owner -> !owner.equals(host.self))
+                .map(owner -> "VM '" + vm + "' has a disk of " + owner);
+    }
+
+    private void keepBusy(SimHypervisor host, Guest guest, String what, long length, Runnable then) {
+        guest.busyWith = what;
+        host.calls().after(length, () -> {
+            guest.busyWith = "";
+            if (host.machine.isUp() && find(guest.spec.id()).equals(Optional.of(host)) && host.guest(guest.spec.id()) == guest) {
+                then.run();
+            }
+        });
+    }
+
+    private void withIdleGuest(VmId vm, BiConsumer<SimHypervisor, Guest> deed) {
+        find(vm).filter(host -> host.machine.isAwake()).ifPresent(host -> {
+            Guest guest = host.guest(vm);
+            boolean isIdle = guest != null && guest.sending == null && guest.busyWith.isEmpty();
+            if (guest != null && isIdle && (guest.holdsDisks() || !guest.hasMemory())) {
+                deed.accept(host, guest);
+            }
+        });
+    }
+
+    /** Returns the host that has a VM's disks open, or else the one that had it last. */
+    private Optional<SimHypervisor> find(VmId vm) {
+        return world.storage()
+                .holder(vm)
+                .or(() -> world.storage().lastWriter(vm))
+                .map(node -> world.machine(node).hypervisor());
+    }
+}
