@@ -11,6 +11,7 @@ import io.drover.model.Limits;
 import io.drover.model.SettingTable;
 import io.drover.model.VmSpec;
 import io.drover.proto.v1.CertificateStatus;
+import io.drover.proto.v1.DiscoveredVm;
 import io.drover.proto.v1.DrainNodeResponse;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.ExplainVmResponse;
@@ -89,6 +90,7 @@ class DocumentsTest {
                 RuleStatus.getDescriptor(),
                 ExplainVmResponse.getDescriptor(),
                 GetCapacityResponse.getDescriptor(),
+                DiscoveredVm.getDescriptor(),
                 CertificateStatus.getDescriptor(),
                 HostState.getDescriptor(),
                 HostFinding.getDescriptor(),

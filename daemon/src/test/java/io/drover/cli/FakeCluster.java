@@ -20,6 +20,8 @@ import io.drover.proto.v1.ConfirmNodeDeadRequest;
 import io.drover.proto.v1.ConfirmNodeDeadResponse;
 import io.drover.proto.v1.DisarmRequest;
 import io.drover.proto.v1.DisarmResponse;
+import io.drover.proto.v1.DiscoverVmsRequest;
+import io.drover.proto.v1.DiscoverVmsResponse;
 import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.DrainNodeResponse;
 import io.drover.proto.v1.EvacuateNodeRequest;
@@ -101,6 +103,7 @@ public final class FakeCluster extends ClusterServiceGrpc.ClusterServiceImplBase
     private Optional<CompatibilityReport> report = Optional.empty();
     private List<WatchOperationResponse> pictures = List.of();
     private List<Event> events = List.of();
+    private DiscoverVmsResponse discovered = DiscoverVmsResponse.getDefaultInstance();
     private boolean breakWatch;
     private boolean holdWatch;
 
@@ -254,6 +257,18 @@ public final class FakeCluster extends ClusterServiceGrpc.ClusterServiceImplBase
             status = status.toBuilder().addVms(vm).build();
             return AddVmResponse.newBuilder().setVm(vm).build();
         });
+    }
+
+    /** The VMs that the hosts have. */
+    synchronized FakeCluster discovered(DiscoverVmsResponse discovered) {
+        this.discovered = discovered;
+        return this;
+    }
+
+    @Override
+    public synchronized void discoverVms(DiscoverVmsRequest request, StreamObserver<DiscoverVmsResponse> observer) {
+        observer.onNext(discovered);
+        observer.onCompleted();
     }
 
     @Override

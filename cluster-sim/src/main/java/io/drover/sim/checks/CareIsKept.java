@@ -1,22 +1,22 @@
 package io.drover.sim.checks;
 
-import java.util.function.BiConsumer;
 import io.drover.model.Care;
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.text.Words;
+import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
+import io.drover.sim.world.Outsider;
+import io.drover.sim.world.Truth;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import io.drover.model.NodeId;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import io.drover.sim.world.Outsider;
 import java.util.Set;
-import io.drover.sim.shell.SimCluster;
-import io.drover.sim.world.Truth;
-import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.text.Words;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Only a protected VM is stopped for a lease, and Drover does nothing at all to a VM that is only watched. */
 final class CareIsKept extends Invariant {
@@ -57,7 +57,8 @@ final class CareIsKept extends Invariant {
 
     /** A VM that is added may have had any degree before it was removed. */
     private static boolean isLowered(@Nullable Object before, VmRecord after) {
-        return !(before instanceof VmRecord earlier) || after.spec().degree().compareTo(earlier.spec().degree()) < 0;
+        return !(before instanceof VmRecord earlier)
+                || after.spec().degree().compareTo(earlier.spec().degree()) < 0;
     }
 
     @Override
@@ -65,23 +66,33 @@ final class CareIsKept extends Invariant {
         if (now - lookedAt >= LOOK_EVERY) {
             lookedAt = now;
             untold.forEach(belief -> believedAt.put(belief, now));
-            untold.removeIf(belief -> !isListed(belief) && cluster.agent(belief.host).filter(agent -> agent.store().canConnect() && agent.machine().agent().isResponsive()).isPresent());
+            untold.removeIf(belief -> !isListed(belief)
+                    && cluster.agent(belief.host)
+                            .filter(agent -> agent.store().canConnect()
+                                    && agent.machine().agent().isResponsive())
+                            .isPresent());
         }
     }
 
     /** A host that has lost its list takes every guest for protected. */
     private boolean isListed(Belief belief) {
-        return cluster.machine(belief.host).disk().clustered().map(vms -> vms.contains(belief.vm)).orElse(true);
+        return cluster.machine(belief.host)
+                .disk()
+                .clustered()
+                .map(vms -> vms.contains(belief.vm))
+                .orElse(true);
     }
 
     @Override
     void changes(Truth.Change change) {
-        Care degree = executions.record(change.vm()).map(vm -> vm.spec().degree()).orElse(Care.PROTECTED);
+        Care degree =
+                executions.record(change.vm()).map(vm -> vm.spec().degree()).orElse(Care.PROTECTED);
         boolean isForbidden = degree == Care.WATCHED
                 ? !NOT_BY_DROVER.contains(change.why()) && !Outsider.isCause(change.why())
                 : degree == Care.MOVED && BY_LEASE.contains(change.why());
         if (isForbidden && !isExcused(new Belief(change.vm(), change.host()))) {
-            broken(change.vm() + " on " + change.host() + " " + change.why() + ", although it is only " + Words.of(degree));
+            broken(change.vm() + " on " + change.host() + " " + change.why() + ", although it is only "
+                    + Words.of(degree));
         }
     }
 

@@ -56,8 +56,8 @@ final class DrainedIsEmpty extends Invariant {
         cluster.world().ensemble().truth(RecordKind.VMS).stream()
                 .filter(vm -> vm.phase().nodes().contains(drained) && isThere(vm.id(), drained))
                 // A host that shuts down takes along the VMs that may not leave it.
-.filter(vm -> !drain.isForShutdown() || vm.spec().isProtected())
-.forEach(vm -> broken(drained + " is drained, and " + vm.id() + " is " + vm.phase()));
+                .filter(vm -> !drain.isForShutdown() || vm.spec().isProtected())
+                .forEach(vm -> broken(drained + " is drained, and " + vm.id() + " is " + vm.phase()));
     }
 
     /** Asks the hypervisor, because the operation may be stored before the record of a VM that has finished moving. */

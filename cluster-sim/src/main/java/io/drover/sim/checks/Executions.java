@@ -1,15 +1,17 @@
 package io.drover.sim.checks;
 
-import io.drover.model.LeaseState;
-import io.drover.sim.world.Outsider;
-import io.drover.model.Phase;
-
 import io.drover.coordination.RecordKey;
+import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
+import io.drover.model.Phase;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.sim.shell.SimCluster;
+import io.drover.sim.world.Outsider;
+import io.drover.sim.world.Truth;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -18,7 +20,10 @@ import java.util.TreeMap;
 final class Executions extends Invariant {
     private static final long NOTICED = 5_000_000_000L;
 
- private final Map<VmId, SortedMap<NodeId, Execution>> all = new TreeMap<>();
+    private final Map<VmId, SortedMap<NodeId, Execution>> all = new TreeMap<>();
+
+    /** Where the outsider has begun a VM that the cluster does not answer for yet. */
+    private final Map<VmId, NodeId> byHand = new TreeMap<>();
 
     /**
      * A VM running on one host.
@@ -42,9 +47,18 @@ final class Executions extends Invariant {
     }
 
     @Override
+    void changes(Truth.Change change) {
+        if (change.after().isExecuting() && Outsider.isCause(change.why())) {
+            byHand.put(change.vm(), change.host());
+        } else {
+            byHand.remove(change.vm(), change.host());
+        }
+    }
+
+    @Override
     void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isLate) {
         if (isExecuting) {
-            of(vm).put(host, new Execution(cluster.world().kernel().now(), why, isLate));
+            of(vm).put(host, new Execution(cluster.world().kernel().now(), why, isLate || isByHand(vm, host)));
         } else {
             of(vm).remove(host);
         }
@@ -53,15 +67,26 @@ final class Executions extends Invariant {
     /** The cluster answers for what the outsider began, once the owner on record has had time to see it. */
     @Override
     void look(long now) {
-        all.forEach((vm, hosts) -> hosts.replaceAll((host, execution) ->
-                Outsider.isCause(execution.why()) && now - execution.since() > NOTICED && isOwnerInTouch(vm, host)
-                        ? new Execution(execution.since(), "runs", false)
-                        : execution));
+        for (VmId vm : List.copyOf(byHand.keySet())) {
+            NodeId host = Objects.requireNonNull(byHand.get(vm));
+            Execution execution = of(vm).get(host);
+            if (execution != null && now - execution.since() > NOTICED && isOwnerInTouch(vm, host)) {
+                byHand.remove(vm);
+                of(vm).put(host, new Execution(execution.since(), execution.why(), false));
+            }
+        }
     }
 
     private boolean isOwnerInTouch(VmId vm, NodeId host) {
-        return record(vm).filter(record -> record.phase() instanceof Phase.Placed placed && placed.owner().equals(host)).isPresent()
-                && cluster.agent(host).filter(agent -> agent.isAtRest() && agent.leaseState() == LeaseState.HELD && agent.machine().agent().isResponsive()).isPresent();
+        return record(vm)
+                        .filter(record -> record.phase() instanceof Phase.Placed placed
+                                && placed.owner().equals(host))
+                        .isPresent()
+                && cluster.agent(host)
+                        .filter(agent -> agent.isAtRest()
+                                && agent.leaseState() == LeaseState.HELD
+                                && agent.machine().agent().isResponsive())
+                        .isPresent();
     }
 
     /** Returns whether a VM is clustered, and its record relies on the lease of the host that runs it. */
@@ -69,12 +94,9 @@ final class Executions extends Invariant {
         return record(vm).filter(record -> !record.spec().isUnleased()).isPresent();
     }
 
-    /** Returns whether a host's guest is one that the outsider began there, and that no record places there. */
-    boolean isStray(VmId vm, NodeId host) {
-        Execution execution = hosts(vm).get(host);
-        return execution != null
-                && Outsider.isCause(execution.why())
-                && record(vm).filter(record -> record.phase().nodes().contains(host)).isEmpty();
+    /** Returns whether the outsider has begun a guest, and its host's agent may not know that yet. */
+    boolean isByHand(VmId vm, NodeId host) {
+        return host.equals(byHand.get(vm));
     }
 
     /** Returns the hosts that are running a VM. */

@@ -35,9 +35,7 @@ final class FencedStandsStill extends Invariant {
             if (becomes && change.after() instanceof NodeRecord node) {
                 executions.all().forEach((vm, hosts) -> {
                     Executions.Execution execution = hosts.get(node.id());
-                    if (execution != null
-                            && !execution.isLate()
-                            && executions.isLeased(vm)) {
+                    if (execution != null && !execution.isLate() && executions.isLeased(vm)) {
                         broken(node.id() + " is written down as " + node.fencing() + " (" + node.fencingProof()
                                 + ") while it executes " + vm);
                     }

@@ -1,11 +1,10 @@
 package io.drover.sim.checks;
 
-import io.drover.sim.world.Truth;
-
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
+import io.drover.sim.world.Truth;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;

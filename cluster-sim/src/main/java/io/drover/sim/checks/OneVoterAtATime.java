@@ -85,10 +85,14 @@ final class OneVoterAtATime extends Invariant {
         same.retainAll(after.members());
         different.removeAll(same);
         long rested = cluster.world().kernel().now() - knownSince;
-        boolean growsSafely = after.members().size() > before.members().size()
-                && cluster.agents().stream().noneMatch(agent -> reliesOnEarlier(agent, before));
+        List<NodeId> behind = cluster.agents().stream()
+                .filter(agent -> reliesOnEarlier(agent, before))
+                .map(agent -> agent.machine().id())
+                .toList();
+        boolean growsSafely = after.members().size() > before.members().size() && behind.isEmpty();
         if (knownSince != Long.MIN_VALUE && rested < longestPromise() && !growsSafely) {
-            broken(before + " becomes " + after + " only " + rested / 1_000_000 + " ms after it was known");
+            broken(before + " becomes " + after + " only " + rested / 1_000_000
+                    + " ms after it was known; relying on earlier voters: " + behind);
         }
         if (different.size() > 1 || !before.known() || after.version() != before.version() + 1) {
             broken(before + " becomes " + after);

@@ -1,7 +1,5 @@
 package io.drover.sim.checks;
 
-import io.drover.sim.world.Outsider;
-
 import io.drover.engine.guard.Deadlines;
 import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
@@ -91,16 +89,21 @@ final class OnlyWithLease extends Invariant {
                     Long over = overdue.get(host);
                     if (over != null
                             && now - execution.since() > allowed(host, execution)
- && !isOutOfReach(vm, host, execution)
+                            && !isOutOfReach(vm, host)
                             && executions.isLeased(vm)) {
                         broken(vm + " executes on " + host + ", whose lease ended " + over / 1_000_000 + " ms ago");
                     }
                 }));
     }
 
-    /** What somebody starts by hand is under a lease only once it is found, on a host that has had one since it booted. */
-    private boolean isOutOfReach(VmId vm, NodeId host, Executions.Execution execution) {
-        return executions.isStray(vm, host) || (Outsider.isCause(execution.why()) && cluster.machine(host).page().read().isEmpty());
+    /** What somebody starts by hand is under a lease only on its owner, and if that has had one since it booted. */
+    private boolean isOutOfReach(VmId vm, NodeId host) {
+        boolean isOwner = executions
+                .record(vm)
+                .filter(record -> record.phase().nodes().contains(host))
+                .isPresent();
+        return executions.isByHand(vm, host)
+                && (!isOwner || cluster.machine(host).page().read().isEmpty());
     }
 
     /**

@@ -1,20 +1,20 @@
 package io.drover.sim.checks;
 
-import java.util.function.BiConsumer;
-import io.drover.sim.world.Ensemble;
 import io.drover.model.GuestState;
+import io.drover.model.NodeId;
+import io.drover.model.Phase;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.sim.shell.SimCluster;
+import io.drover.sim.world.Ensemble;
+import io.drover.sim.world.Outsider;
+import io.drover.sim.world.Truth;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import io.drover.model.NodeId;
 import java.util.Optional;
-import io.drover.sim.world.Outsider;
-import io.drover.model.Phase;
 import java.util.Set;
-import io.drover.sim.shell.SimCluster;
-import io.drover.sim.world.Truth;
-import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import java.util.function.BiConsumer;
 
 /**
  * A guest that somebody has moved or started by hand is not turned off while it is its VM's only copy in memory, unless
@@ -38,7 +38,8 @@ final class OthersAreFollowed extends Invariant {
     @Override
     void committed(NodeId writer, Optional<Long> epoch, List<Ensemble.Changed> changed) {
         for (Ensemble.Changed change : changed) {
-            if (change.before() instanceof VmRecord before && before.stopRequest().isPresent()) {
+            if (change.before() instanceof VmRecord before
+                    && before.stopRequest().isPresent()) {
                 askedAt.put(before.id(), cluster.world().kernel().now());
             }
         }
@@ -59,11 +60,18 @@ final class OthersAreFollowed extends Invariant {
         boolean isAsked = executions.record(vm).flatMap(VmRecord::stopRequest).isPresent()
                 || cluster.world().kernel().now() - askedAt.getOrDefault(vm, -AFTERMATH) < AFTERMATH;
         boolean isOnlyCopy = cluster.world().machines().stream()
-                .noneMatch(host -> host.hypervisor().state(vm).filter(GuestState::isInMemory).isPresent());
+                .noneMatch(host -> host.hypervisor()
+                        .state(vm)
+                        .filter(GuestState::isInMemory)
+                        .isPresent());
         boolean isByLease = cluster.machine(change.host()).page().isHeld();
         if (BY_DROVER.contains(change.why()) && isOnlyCopy && !isAsked && !isByLease && !change.isLate()) {
             broken("the only copy of " + vm + " " + change.why() + " on " + change.host() + "; its record says "
-                    + executions.record(vm).map(VmRecord::phase).map(Phase::toString).orElse("nothing"));
+                    + executions
+                            .record(vm)
+                            .map(VmRecord::phase)
+                            .map(Phase::toString)
+                            .orElse("nothing"));
         }
     }
 }

@@ -47,7 +47,7 @@ final class Acts {
     private final Commands commands;
     private final MembershipChanges belonging;
     private final LeaseLengths lengths;
- private final Meddling meddling;
+    private final Meddling meddling;
     private final Dice dice;
     private final List<NodeId> nodes;
     private boolean isWiped;
@@ -58,7 +58,7 @@ final class Acts {
         this.belonging = new MembershipChanges(chance, commands);
         this.lengths = new LeaseLengths(chance, commands);
         this.meddling = new Meddling(chance);
- this.dice = chance.dice();
+        this.dice = chance.dice();
         this.nodes = chance.nodes();
     }
 

@@ -1,7 +1,6 @@
 package io.drover.sim.fuzz;
 
 import io.drover.model.Care;
-
 import io.drover.model.ClusterSettings;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.FailoverPolicyBuilder;
@@ -98,7 +97,8 @@ final class HistoryGenerator {
                 moments.addAll(acts.of(trouble, dice.between(5 * SECOND, end)));
             }
             for (long left = profile == Profile.OUTSIDER ? dice.between(1, 12) : 0; left > 0; left--) {
-                moments.addAll(acts.of(dice.chance(0.8) ? Trouble.OUTSIDER : Trouble.CARE, dice.between(5 * SECOND, end)));
+                moments.addAll(
+                        acts.of(dice.chance(0.8) ? Trouble.OUTSIDER : Trouble.CARE, dice.between(5 * SECOND, end)));
             }
         }
         if (profile == Profile.STORAGE) {
@@ -109,7 +109,7 @@ final class HistoryGenerator {
         }
         Dice crowding = dice.of("crowding");
         // An outsider who enlarges VMs would leave a crowded cluster without room for all.
- ClusterPlan sized = profile != Profile.OUTSIDER && crowding.chance(0.2) ? Crowding.of(plan, crowding) : plan;
+        ClusterPlan sized = profile != Profile.OUTSIDER && crowding.chance(0.2) ? Crowding.of(plan, crowding) : plan;
         Duration replaceAfter = Duration.ofSeconds(dice.of("servers").between(1, 30));
         return history(
                 profile == Profile.REPLACEMENTS ? sized.replacingServersAfter(replaceAfter) : sized,
@@ -186,7 +186,8 @@ final class HistoryGenerator {
             vms.add(vm);
             guests.add(new ClusterPlan.Vm(vm, Optional.of(nodes.get(dice.below(count))), dice.chance(0.9)));
         }
-        boolean hasRegistrations = profile == Profile.OUTSIDER || dice.of("registrations").chance(0.3);
+        boolean hasRegistrations =
+                profile == Profile.OUTSIDER || dice.of("registrations").chance(0.3);
         return new ClusterPlan(
                 all,
                 guests,
@@ -204,7 +205,7 @@ final class HistoryGenerator {
         return VmSpec.of(vm, dice.between(1, 4) * GIB)
                 .withLiveMigratable(dice.chance(0.9))
                 .withLimits(15, 15)
-.withCare(profile == Profile.OUTSIDER ? Meddling.care(dice) : Care.PROTECTED);
+                .withCare(profile == Profile.OUTSIDER ? Meddling.care(dice) : Care.PROTECTED);
     }
 
     private ClusterSettings settings() {
@@ -219,7 +220,8 @@ final class HistoryGenerator {
         boolean isPatient = dice.of("lease").chance(profile == Profile.HARM ? 0.7 : 0.2);
         ClusterSettings settings =
                 (isPatient ? ClusterSettings.DEFAULTS : ClusterSettings.UNSTORED).withFailover(policy);
-        boolean isUpgrading = profile != Profile.OUTSIDER && dice.of("feature level").chance(0.1);
+        boolean isUpgrading =
+                profile != Profile.OUTSIDER && dice.of("feature level").chance(0.1);
         return isUpgrading ? settings : settings.withFeatureLevel(FeatureLevel.NEWEST);
     }
 

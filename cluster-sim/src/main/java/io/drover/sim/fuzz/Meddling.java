@@ -1,19 +1,19 @@
 package io.drover.sim.fuzz;
 
-import io.drover.sim.scenario.Act;
+import static io.drover.sim.fuzz.Chance.at;
+
 import io.drover.model.Care;
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.model.text.Words;
 import io.drover.sim.kernel.Dice;
+import io.drover.sim.scenario.Act;
+import io.drover.sim.scenario.Scenario;
+import io.drover.sim.world.Outsider;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import io.drover.model.NodeId;
-import io.drover.sim.world.Outsider;
-import io.drover.sim.scenario.Scenario;
 import java.util.TreeMap;
-import io.drover.model.VmId;
-import io.drover.model.text.Words;
-
-import static io.drover.sim.fuzz.Chance.at;
 
 /** Generates what others do to VMs, and changes of care. */
 final class Meddling {

@@ -1,7 +1,5 @@
 package io.drover.sim.scenario;
 
-import io.drover.sim.world.Outsider;
-
 import io.drover.model.AffinityRule;
 import io.drover.model.FailbackMode;
 import io.drover.model.MoveKind;
@@ -13,6 +11,7 @@ import io.drover.model.VmSpec;
 import io.drover.sim.world.Baseboard;
 import io.drover.sim.world.GuestList;
 import io.drover.sim.world.Machine;
+import io.drover.sim.world.Outsider;
 import io.drover.sim.world.SimDisk;
 import java.time.Duration;
 import java.util.List;

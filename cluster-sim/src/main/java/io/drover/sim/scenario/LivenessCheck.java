@@ -1,13 +1,11 @@
 package io.drover.sim.scenario;
 
-import io.drover.model.FeatureLevel;
-import io.drover.model.text.Words;
-
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.engine.coordinator.status.VmStates;
 import io.drover.engine.ensemble.ServerChoice;
 import io.drover.model.DesiredState;
+import io.drover.model.FeatureLevel;
 import io.drover.model.FencingState;
 import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
@@ -18,6 +16,7 @@ import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
 import io.drover.model.VmState;
 import io.drover.model.VoterSet;
+import io.drover.model.text.Words;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.shell.SimAgent;
 import io.drover.sim.shell.SimCluster;
@@ -128,17 +127,21 @@ public final class LivenessCheck {
 
     /** Returns whether the status shows that a VM meant to be off is running. An operator must then decide, unless the cluster follows others. */
     private static boolean isTold(SimCluster cluster, VmRecord vm) {
-        boolean follows = cluster.world().hasRegistrations() && cluster.plan().settings().featureLevel() >= FeatureLevel.CARE;
-        return !follows && cluster.coordinator()
-                .flatMap(agent -> agent.node().seat().view())
-                .filter(view -> VmStates.of(vm, view).state() == VmState.RUNNING)
-                .isPresent();
+        boolean follows =
+                cluster.world().hasRegistrations() && cluster.plan().settings().featureLevel() >= FeatureLevel.CARE;
+        return !follows
+                && cluster.coordinator()
+                        .flatMap(agent -> agent.node().seat().view())
+                        .filter(view -> VmStates.of(vm, view).state() == VmState.RUNNING)
+                        .isPresent();
     }
 
     private static Optional<String> vm(SimCluster cluster, VmRecord vm) {
         Set<NodeId> hosts = cluster.ledger().account(vm.id()).hosts();
         if (vm.phase() instanceof Phase.Stopped) {
-            boolean runs = vm.desired() == DesiredState.RUNNING && !vm.failed() && !vm.spec().isWatched();
+            boolean runs = vm.desired() == DesiredState.RUNNING
+                    && !vm.failed()
+                    && !vm.spec().isWatched();
             return runs
                     ? Optional.of(vm.id() + " should run and is " + vm.phase() + ", failures " + vm.failures())
                     : hosts.isEmpty() || isTold(cluster, vm)
@@ -155,9 +158,15 @@ public final class LivenessCheck {
 
     /** A VM that runs must be under its host's lease exactly if it is protected. */
     private static Optional<String> care(SimCluster cluster, VmRecord vm) {
-        boolean isListed = cluster.machine(vm.phase().node().orElseThrow()).disk().clustered().map(vms -> vms.contains(vm.id())).orElse(true);
+        boolean isListed = cluster.machine(vm.phase().node().orElseThrow())
+                .disk()
+                .clustered()
+                .map(vms -> vms.contains(vm.id()))
+                .orElse(true);
         boolean isProtected = vm.spec().isProtected();
-        return isListed == isProtected && vm.spec().isUnleased() != isProtected && vm.outsideAct().isEmpty()
+        return isListed == isProtected
+                        && vm.spec().isUnleased() != isProtected
+                        && vm.outsideAct().isEmpty()
                 ? Optional.empty()
                 : Optional.of(vm.id() + " is " + Words.of(vm.spec().degree()) + ", listed " + isListed + ", unleased "
                         + vm.spec().isUnleased() + ", outside act " + vm.outsideAct());

@@ -1,9 +1,5 @@
 package io.drover.sim.scenario;
 
-import io.drover.model.GuestState;
-import io.drover.model.OutsideAct;
-import io.drover.sim.world.Outsider;
-
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.engine.coordinator.status.VmStates;
@@ -12,8 +8,10 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.DesiredState;
 import io.drover.model.FencingState;
+import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
+import io.drover.model.OutsideAct;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmState;
@@ -27,6 +25,7 @@ import io.drover.sim.shell.Ledger;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.Machine;
+import io.drover.sim.world.Outsider;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +48,7 @@ public final class Play {
     private final Kernel kernel;
     private final Checks checks;
     private final Stage stage;
- private final boolean hasOutsider;
+    private final boolean hasOutsider;
     private final Set<NodeId> fenced = new TreeSet<>();
 
     /**
@@ -63,7 +62,9 @@ public final class Play {
         this.kernel = cluster.world().kernel();
         this.checks = Checks.of(cluster);
         this.stage = new Stage(cluster);
- this.hasOutsider = scenario.timeline().stream().flatMap(moment -> moment.acts().stream()).anyMatch(Act.Outside.class::isInstance);
+        this.hasOutsider = scenario.timeline().stream()
+                .flatMap(moment -> moment.acts().stream())
+                .anyMatch(Act.Outside.class::isInstance);
         cluster.world().ensemble().writes().observe((writer, epoch, changed) -> changed.forEach(this::changed));
     }
 
@@ -154,7 +155,9 @@ public final class Play {
             stage.perform(new Act.Add(vm, Optional.empty(), !vm.isWatched() || runs(vm.id()), false));
         });
         if (hasOutsider) {
-            cluster.world().ensemble().truth(RecordKind.VMS).stream().filter(vm -> !runs(vm.id())).forEach(this::takeUp);
+            cluster.world().ensemble().truth(RecordKind.VMS).stream()
+                    .filter(vm -> !runs(vm.id()))
+                    .forEach(this::takeUp);
         }
     }
 
@@ -164,7 +167,8 @@ public final class Play {
 
     /** Starts a VM that the cluster rightly leaves to others, or says that it waits for an operator. */
     private void takeUp(VmRecord vm) {
-        boolean isPausedByHand = vm.phase().node()
+        boolean isPausedByHand = vm.phase()
+                .node()
                 .flatMap(owner -> cluster.machine(owner).hypervisor().state(vm.id()))
                 .equals(Optional.of(GuestState.PAUSED));
         if (vm.desired() == DesiredState.RUNNING && (vm.spec().isWatched() || isPausedByHand)) {

@@ -85,7 +85,7 @@ public final class ScenarioReader {
             root.reject("repairAt", "the timeline goes on after it", "a time after the last step");
         }
         List<ClusterPlan.Vm> guests = all(vms, number -> cluster.vm());
- Scenario scenario = new Scenario(
+        Scenario scenario = new Scenario(
                 root.optional("name", ValueKind.TEXT, String.valueOf(file.getFileName())),
                 root.optional("seed", ScenarioValues.SEED, 1L),
                 plan(guests, settings(cluster, needsCare(guests, timeline))),

@@ -1,12 +1,10 @@
 package io.drover.sim.scenario;
 
-import io.drover.sim.world.Outsider;
-import io.drover.model.VmSpec;
-
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.model.NodeId;
 import io.drover.model.ProblemException;
+import io.drover.model.VmSpec;
 import io.drover.proto.v1.RequestContext;
 import io.drover.sim.kernel.Journal;
 import io.drover.sim.shell.HostTroubles;
@@ -15,6 +13,7 @@ import io.drover.sim.world.Baseboard;
 import io.drover.sim.world.FaultRates;
 import io.drover.sim.world.GuestList;
 import io.drover.sim.world.Machine;
+import io.drover.sim.world.Outsider;
 import io.drover.sim.world.SimDisk;
 import io.drover.sim.world.World;
 import java.util.ArrayList;
@@ -272,7 +271,7 @@ public final class Stage {
         cluster.namesakes().endAll();
         world.faultRates(FaultRates.FAIR);
         world.faults().clear();
- world.outsider().tidyUp();
+        world.outsider().tidyUp();
         world.network().heal();
         world.ensemble().run(true);
         world.ensemble().writes().makeReadable();

@@ -1,7 +1,5 @@
 package io.drover.sim.scenario;
 
-import io.drover.sim.world.Outsider;
-
 import io.drover.config.Section;
 import io.drover.config.ValueKind;
 import io.drover.model.FailbackMode;
@@ -13,6 +11,7 @@ import io.drover.model.text.Words;
 import io.drover.sim.world.Baseboard;
 import io.drover.sim.world.GuestList;
 import io.drover.sim.world.Machine;
+import io.drover.sim.world.Outsider;
 import io.drover.sim.world.SimDisk;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,8 +44,8 @@ final class Steps {
         faultsOfNetworks();
         faultsOfHosts();
         otherFaults();
- actsOfOthers();
- commandsAboutNodes();
+        actsOfOthers();
+        commandsAboutNodes();
         commandsAboutVms();
         commandsAboutTheCluster();
     }

@@ -1,10 +1,5 @@
 package io.drover.sim.shell;
 
-import io.drover.node.port.Management;
-import io.drover.model.Survey;
-import io.drover.model.WindowsCluster;
-import io.drover.model.WindowsOrder;
-
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
 import io.drover.hypervisor.HypervisorException;
@@ -17,10 +12,14 @@ import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
 import io.drover.model.StoragePlan;
+import io.drover.model.Survey;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
+import io.drover.model.WindowsCluster;
+import io.drover.model.WindowsOrder;
 import io.drover.node.port.GuestMoves;
 import io.drover.node.port.Guests;
+import io.drover.node.port.Management;
 import io.drover.node.port.Permit;
 import io.drover.sim.kernel.Kernel;
 import io.drover.sim.kernel.Program;

@@ -1,18 +1,17 @@
 package io.drover.sim.shell;
 
-import io.drover.model.FeatureLevel;
-import io.drover.model.VmSpec;
-
 import io.drover.coordination.RecordKey;
 import io.drover.engine.guard.Deadlines;
 import io.drover.engine.lease.VoterMemory;
 import io.drover.model.DesiredState;
+import io.drover.model.FeatureLevel;
 import io.drover.model.FencingState;
 import io.drover.model.NodeHome;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.NodeRecordBuilder;
 import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
 import io.drover.model.VoterSet;
 import io.drover.node.port.Disk;
 import io.drover.sim.world.Machine;
@@ -86,7 +85,8 @@ final class InitialState {
 
     private VmSpec recorded(ClusterPlan.Vm vm) {
         VmSpec spec = vm.spec().withUnleased(!vm.spec().isProtected());
-        boolean isDescribed = world.hasRegistrations() && cluster.plan().settings().featureLevel() >= FeatureLevel.CARE;
+        boolean isDescribed =
+                world.hasRegistrations() && cluster.plan().settings().featureLevel() >= FeatureLevel.CARE;
         return vm.owner()
                 .filter(owner -> isDescribed)
                 .map(owner -> cluster.machine(owner).hypervisor().definitions().described(spec))

@@ -1,7 +1,6 @@
 package io.drover.sim.shell;
 
 import io.drover.coordination.Change;
-
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.sim.world.Truth;

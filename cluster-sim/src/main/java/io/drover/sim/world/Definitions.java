@@ -1,19 +1,19 @@
 package io.drover.sim.world;
 
-import java.util.ArrayList;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.HostAbilities;
 import io.drover.model.HostedVm;
 import io.drover.model.HostedVmBuilder;
-import java.util.List;
-import java.util.Map;
 import io.drover.model.Survey;
 import io.drover.model.Tie;
-import java.util.TreeMap;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import io.drover.model.VmTraits;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** What a simulated hypervisor with registrations knows about its VMs, besides their states. */
 public final class Definitions {

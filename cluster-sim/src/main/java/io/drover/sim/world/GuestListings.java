@@ -1,11 +1,10 @@
 package io.drover.sim.world;
 
-import java.util.function.Supplier;
 import io.drover.model.Survey;
-
 import io.drover.sim.kernel.Program;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Lists the guests of a simulated hypervisor, truthfully or only in part. */
 public final class GuestListings {

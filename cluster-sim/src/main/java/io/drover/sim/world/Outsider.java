@@ -1,13 +1,13 @@
 package io.drover.sim.world;
 
-import java.util.function.BiConsumer;
-import io.drover.sim.kernel.Dice;
 import io.drover.model.GuestState;
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.sim.kernel.Dice;
 import java.util.HashMap;
 import java.util.Map;
-import io.drover.model.NodeId;
 import java.util.Optional;
-import io.drover.model.VmId;
+import java.util.function.BiConsumer;
 
 /**
  * People and programs that handle VMs in the hypervisor, without Drover. They go by what the hosts show, and give up
@@ -74,11 +74,16 @@ public final class Outsider {
     public void move(VmId vm, NodeId to) {
         withIdleGuest(vm, (host, guest) -> {
             GuestState before = guest.state;
-            keepBusy(host, guest, "a migration that somebody else began", dice.between(MOVE_FASTEST, MOVE_SLOWEST), () -> {
-                if (guest.state == before && takes(world.machine(to), host, guest)) {
-                    arrive(world.machine(to).hypervisor(), host, guest);
-                }
-            });
+            keepBusy(
+                    host,
+                    guest,
+                    "a migration that somebody else began",
+                    dice.between(MOVE_FASTEST, MOVE_SLOWEST),
+                    () -> {
+                        if (guest.state == before && takes(world.machine(to), host, guest)) {
+                            arrive(world.machine(to).hypervisor(), host, guest);
+                        }
+                    });
         });
     }
 
@@ -119,7 +124,7 @@ public final class Outsider {
                 press(host, guest, Button.SAVE);
                 int changes = guest.changes;
                 host.calls().after(length, () -> {
-                    if (guest.changes == changes && find(vm).equals(Optional.of(host))) {
+                    if (host.machine.isUp() && guest.changes == changes && find(vm).equals(Optional.of(host))) {
                         start(host, guest);
                     }
                 });
@@ -177,7 +182,9 @@ public final class Outsider {
         guest.busyWith = what;
         host.calls().after(length, () -> {
             guest.busyWith = "";
-            if (host.machine.isUp() && find(guest.spec.id()).equals(Optional.of(host)) && host.guest(guest.spec.id()) == guest) {
+            if (host.machine.isUp()
+                    && find(guest.spec.id()).equals(Optional.of(host))
+                    && host.guest(guest.spec.id()) == guest) {
                 then.run();
             }
         });

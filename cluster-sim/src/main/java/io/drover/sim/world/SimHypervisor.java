@@ -41,7 +41,7 @@ public final class SimHypervisor {
     private final GuestTransfers transfers = new GuestTransfers(this, calls);
     private final SavedGuests saved = new SavedGuests(this, calls);
     private final GuestListings listings = new GuestListings(this, calls);
- private final Definitions definitions = new Definitions(this);
+    private final Definitions definitions = new Definitions(this);
 
     SimHypervisor(Kernel kernel, Dice dice, Machine machine, World world) {
         this.kernel = kernel;
@@ -340,7 +340,7 @@ public final class SimHypervisor {
     void powerLost() {
         for (Guest guest : List.copyOf(guests.values())) {
             guest.busyWith = "";
- boolean isRegistered = world.hasRegistrations() && (guest.holdsDisks() || guest.state == GuestState.OFF);
+            boolean isRegistered = world.hasRegistrations() && (guest.holdsDisks() || guest.state == GuestState.OFF);
             if (isRegistered) {
                 become(guest, GuestState.OFF, "loses its host");
             } else if (guest.state != GuestState.SAVED) {
@@ -378,7 +378,7 @@ public final class SimHypervisor {
 
     void become(Guest guest, GuestState next, String why, boolean isLate) {
         boolean executed = guest.state.isExecuting() && guest.changes > 0;
- GuestState before = guest.state;
+        GuestState before = guest.state;
         guest.state = next;
         guest.isShutDown = false;
         if (guest.sending != null && !guest.hasMemory()) {
@@ -390,7 +390,7 @@ public final class SimHypervisor {
             world.storage().close(vm, self);
         }
         world.truth().changes(new Truth.Change(vm, self, before, next, why, isExcused(isLate)));
- if (executed != next.isExecuting()) {
+        if (executed != next.isExecuting()) {
             world.truth().executes(vm, self, next.isExecuting(), why, isExcused(isLate));
         }
         world.guestIs(self, next);

@@ -1,7 +1,6 @@
 package io.drover.sim.world;
 
 import io.drover.model.GuestState;
-
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 

@@ -29,7 +29,7 @@ public final class World {
     private final List<Machine> inOrder = new ArrayList<>();
     private final Ensemble ensemble;
     private final Truth truth;
- private final Outsider outsider;
+    private final Outsider outsider;
     private SharedLinks links;
     private boolean isFair = true;
     private boolean hasRegistrations;
@@ -56,7 +56,7 @@ public final class World {
         this.secondNetwork = new Network(kernel, dice.of("second network"), sizes.size());
         this.links = new SharedLinks(kernel, PlacementPolicy.DEFAULTS);
         this.truth = truth;
- this.outsider = new Outsider(this, dice.of("outsider"));
+        this.outsider = new Outsider(this, dice.of("outsider"));
         Dice clockDice = dice.of("clocks");
         sizes.forEach((id, size) -> {
             int ppm = (int) clockDice.between(-clocks.driftPpm(), clocks.driftPpm());

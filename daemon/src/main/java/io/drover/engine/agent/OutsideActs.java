@@ -30,9 +30,11 @@ final class OutsideActs {
     private static final Duration READ_EVERY = Duration.ofSeconds(1);
 
     private final CoreState core;
+    private final SelfFencing selfFencing;
 
-    OutsideActs(CoreState core) {
+    OutsideActs(CoreState core, SelfFencing selfFencing) {
         this.core = core;
+        this.selfFencing = selfFencing;
     }
 
     /** Notes what a poll shows of others' acts. Drover's own calls have changed {@code before} already. */
@@ -47,8 +49,10 @@ final class OutsideActs {
         } else if (before == null) {
             vm.origin = isFirstPoll ? Origin.UNKNOWN : Origin.ARRIVED;
             vm.isRegisteredAnew = !isFirstPoll;
+            vm.appearedAt = isFirstPoll ? 0 : core.lastId();
         } else if (!before.state().isInMemory() && now.state().isInMemory()) {
             vm.origin = vm.origin == Origin.ARRIVED ? Origin.ARRIVED : Origin.UNKNOWN;
+            vm.appearedAt = core.lastId();
         }
         if (before == null || now == null || before.state() != now.state()) {
             vm.changedAt = core.lastId();
@@ -63,9 +67,11 @@ final class OutsideActs {
         if (!core.followsOthers() || vm.record == null || vm.origin == Origin.OWN || vm.isAmbiguous) {
             return false;
         }
-        // Memory that is not executing may be older than the disks, unless it has just come with the VM.
+        // Memory that was saved, or paused for a lease, may be older than the disks, unless it has just come with the
+        // VM.
         boolean hasJustCome = vm.origin == Origin.ARRIVED && (vm.is(GuestState.PAUSED) || vm.is(GuestState.SAVED));
-        return (vm.is(GuestState.RUNNING) || hasJustCome)
+        boolean isPausedByHand = vm.is(GuestState.PAUSED) && !selfFencing.isHeldHere(vm);
+        return (vm.is(GuestState.RUNNING) || hasJustCome || isPausedByHand)
                 && !vm.record.record().phase().nodes().contains(core.self);
     }
 
@@ -79,8 +85,8 @@ final class OutsideActs {
         Phase phase = record.phase();
         boolean isReceived =
                 phase instanceof Phase.Migrating move && move.target().equals(core.self);
-        if (vm.seen != null && (core.isPlacedHere(seen) || isReceived)) {
-            vm.origin = Origin.OWN;
+        if (vm.seen != null && vm.origin != Origin.OWN && (core.isPlacedHere(seen) || isReceived)) {
+            acknowledge(vm);
         }
         if (phase.nodes().contains(core.self) && !(phase instanceof Phase.Placed)) {
             vm.hasVanished = false; // The cluster is bringing the VM here, so it knows that it is not.
@@ -97,7 +103,16 @@ final class OutsideActs {
                     : Optional.empty();
         }
         boolean isBusy = vm.isOff() && !vm.waitsFor().isEmpty();
-        return record.spec().isWatched() || isBusy ? LEAVE_ALONE : Optional.empty();
+        return record.spec().isWatched() || record.has(Kind.TAKEN_AWAY) || isBusy ? LEAVE_ALONE : Optional.empty();
+    }
+
+    /** A record from before the guest appeared may be outdated: the VM may have been given up, and brought back. */
+    private void acknowledge(TrackedVm vm) {
+        if (vm.recordFrom > vm.appearedAt) {
+            vm.origin = Origin.OWN;
+        } else if (core.followsOthers()) {
+            vm.readAt = TimeOrder.earlier(vm.readAt, core.in(READ_EVERY));
+        }
     }
 
     private Optional<Duty> asFinder(TrackedVm vm, VmRecord record) {

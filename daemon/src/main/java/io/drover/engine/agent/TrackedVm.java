@@ -64,6 +64,9 @@ final class TrackedVm {
 
     Origin origin = Origin.UNKNOWN;
 
+    /** Only reads with a higher id began after a poll found the guest registered or started. */
+    long appearedAt;
+
     /** The guest has gone from this host since it was last seen, and Drover has not moved it. */
     boolean hasVanished;
 

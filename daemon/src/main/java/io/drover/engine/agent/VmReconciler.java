@@ -35,7 +35,7 @@ final class VmReconciler {
         this.results = results;
         this.selfFencing = selfFencing;
         this.starts = starts;
-        this.outsideActs = new OutsideActs(core);
+        this.outsideActs = new OutsideActs(core, selfFencing);
         this.surveys = surveys;
     }
 

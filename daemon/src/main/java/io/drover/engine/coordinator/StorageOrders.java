@@ -1,7 +1,5 @@
 package io.drover.engine.coordinator;
 
-import java.util.function.Supplier;
-
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.VmIndex;
 import io.drover.model.FencingState;
@@ -16,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** Derives the {@link NodeOrders} that concern shared storage. */
 public final class StorageOrders {

@@ -205,7 +205,9 @@ public final class LeaseHolder {
             endsAt = ends[known - needed];
             votersVersion = voters.version();
         }
-        if (hasEarlier && (!hasDeadline || earlierEndsAt - endsAt > 0)) {
+        // The coordinator may change the voters again once it hears that the earlier ones are no longer relied on.
+        hasEarlier &= !hasDeadline || earlierEndsAt - endsAt > 0;
+        if (hasEarlier) {
             hasDeadline = true;
             endsAt = earlierEndsAt;
             votersVersion = earlierVersion;

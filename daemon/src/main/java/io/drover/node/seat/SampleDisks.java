@@ -1,12 +1,11 @@
 package io.drover.node.seat;
 
-import java.util.function.Supplier;
-
 import io.drover.engine.coordinator.StorageOrders;
 import io.drover.engine.coordinator.view.ClusterView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Keeps {@link StorageOrders#sampleDisks} for a while, because choosing them goes through all VMs. */
 final class SampleDisks {

@@ -9,6 +9,7 @@ import io.drover.proto.client.DroverClient;
 import io.drover.proto.v1.AccessServiceGrpc;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.HostServiceGrpc;
+import io.drover.proto.v1.InventoryServiceGrpc;
 import io.drover.proto.v1.LeaseServiceGrpc;
 import io.drover.proto.v1.MigrationServiceGrpc;
 import io.drover.proto.v1.ReportRequest;
@@ -65,6 +66,7 @@ class AuthorizationTest {
             HostServiceGrpc.getServiceDescriptor(),
             ReportServiceGrpc.getServiceDescriptor(),
             LeaseServiceGrpc.getServiceDescriptor(),
+            InventoryServiceGrpc.getServiceDescriptor(),
             MigrationServiceGrpc.getServiceDescriptor());
 
     private final List<Object> received = new CopyOnWriteArrayList<>();
@@ -166,14 +168,15 @@ class AuthorizationTest {
         List<String> all = methods().map(MethodDescriptor::getBareMethodName).toList();
         List<String> viewer = words(
                 "Join GetStatus GetQuorum GetConfig GetCapacity ExplainVm ListOperations GetOperation WatchOperation ListEvents"
-                        + " WatchEvents");
+                        + " WatchEvents DiscoverVms");
         List<String> operator = new ArrayList<>(viewer);
         operator.addAll(
                 words(
                         "DrainNode ResumeNode EvacuateNode Balance SetMaintenance ClearQuarantine StartVm StopVm MigrateVm CancelVm CancelOperation"));
         List<String> administrator = new ArrayList<>(all);
         administrator.removeAll(
-                words("Report Renew Revoke Announce Migrate CheckMigration CheckReception CheckGuest ExchangeLedger"));
+                words("Report Renew Revoke Announce Migrate CheckMigration CheckReception CheckGuest ExchangeLedger"
+                        + " ListHostVms GetRoleOwners RemoveRole"));
 
         assertThat(allowed(as(AccessRole.VIEWER))).hasSameElementsAs(viewer);
         assertThat(allowed(as(AccessRole.OPERATOR))).hasSameElementsAs(operator);

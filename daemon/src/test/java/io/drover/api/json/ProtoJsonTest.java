@@ -21,7 +21,7 @@ class ProtoJsonTest {
                         + "\"memoryAvailable\":0,\"cpuLoad\":0.0,\"cpus\":0,\"message\":\"\",\"grpcAddress\":\"\","
                         + "\"httpAddress\":\"\",\"version\":\"\",\"drainOperation\":\"\",\"migrationsRunning\":0,"
                         + "\"reason\":\"\",\"actor\":\"\",\"voter\":false,\"witness\":false,\"fencingProof\":\"\","
-                        + "\"departures\":0,\"closedFor\":[]}");
+                        + "\"departures\":0,\"closedFor\":[],\"otherVms\":[]}");
     }
 
     @Test

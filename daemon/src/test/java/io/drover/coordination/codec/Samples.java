@@ -1,8 +1,5 @@
 package io.drover.coordination.codec;
 
-import io.drover.model.Need;
-import io.drover.model.Tie;
-
 import io.drover.coordination.Epoch;
 import io.drover.model.AffinityRule;
 import io.drover.model.Assignments;
@@ -24,6 +21,7 @@ import io.drover.model.Maintenance;
 import io.drover.model.MigrationFigures;
 import io.drover.model.MigrationResult;
 import io.drover.model.MoveKind;
+import io.drover.model.Need;
 import io.drover.model.NodeHome;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
@@ -46,6 +44,7 @@ import io.drover.model.StepState;
 import io.drover.model.StopRequest;
 import io.drover.model.StorageMove;
 import io.drover.model.StoragePlan;
+import io.drover.model.Tie;
 import io.drover.model.UnmanagedGuests;
 import io.drover.model.VmFailure;
 import io.drover.model.VmId;
@@ -105,8 +104,12 @@ final class Samples {
                 Optional.of(MachineSpec.of(
                         "pc-q35-7.2", "EPYC", "uefi", "ide", List.of("52:54:00:00:00:01", "52:54:00:00:00:02"))),
                 Care.MOVED,
- new VmTraits("HV1", 1L << 30, List.of(Tie.SHARED_DISK), List.of(new Need(Need.Kind.VERSION, List.of("9.0")))),
- true);
+                new VmTraits(
+                        "HV1",
+                        1L << 30,
+                        List.of(Tie.SHARED_DISK),
+                        List.of(new Need(Need.Kind.VERSION, List.of("9.0")))),
+                true);
     }
 
     static VmRecord vm(Phase phase) {
@@ -179,8 +182,8 @@ final class Samples {
                 new NodeHome("5f0c", new TreeSet<>(List.of("3cecef0012ab", "3cecef0012ac")), "10.0.0.1:7071"),
                 Optional.of(AT.plusSeconds(90)),
                 true,
- 3,
- Optional.of(OPERATION));
+                3,
+                Optional.of(OPERATION));
     }
 
     static LiveNode live() {
@@ -276,7 +279,7 @@ final class Samples {
                 "1 VM is left",
                 "request-1",
                 2,
-                false);
+                true);
     }
 
     static Operation bareOperation() {

@@ -286,8 +286,8 @@ class NodeWorld {
                     ? new NodeEvent.RecordNotRead(read.vm(), read.id(), "away")
                     : new NodeEvent.RecordRead(read.vm(), read.id(), Optional.ofNullable(store.get(read.vm())));
         } else if (decision instanceof NodeDecision.TakeSurvey survey) {
- return new NodeEvent.Surveyed(survey.id(), Optional.empty());
- } else if (decision instanceof NodeDecision.Look look) {
+            return new NodeEvent.Surveyed(survey.id(), Optional.empty());
+        } else if (decision instanceof NodeDecision.Look look) {
             return hypervisor.look(look);
         } else if (decision instanceof NodeDecision.Commit commit) {
             return isStoreAway || !isStored(commit)

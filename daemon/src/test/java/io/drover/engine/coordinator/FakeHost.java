@@ -41,6 +41,7 @@ public final class FakeHost {
     private boolean queuesStarts;
     private boolean keepsSavedGuests;
     private String transport = "";
+    private HostAbilities abilities = HostAbilities.UNKNOWN;
     private int featureLevel = FeatureLevel.NEWEST;
     private boolean leaving;
     private boolean isCut;
@@ -148,6 +149,11 @@ public final class FakeHost {
 
     public FakeHost logsInAt(String... servers) {
         loginServers = List.of(servers);
+        return this;
+    }
+
+    public FakeHost offers(HostAbilities abilities) {
+        this.abilities = abilities;
         return this;
     }
 
@@ -351,7 +357,7 @@ public final class FakeHost {
                 transport,
                 brokenPaths,
                 loginServers,
-                HostAbilities.UNKNOWN,
+                abilities,
                 new TreeMap<>(),
                 Optional.empty());
     }

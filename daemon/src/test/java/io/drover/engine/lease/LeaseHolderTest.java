@@ -121,6 +121,20 @@ class LeaseHolderTest {
     }
 
     @Test
+    void theEarlierVotersAreNeverReliedOnAgainOnceTheNewOnesHavePromised() {
+        holder.granted(A, 0);
+        holder.granted(B, 0);
+        holder.learned(set(4, A, B));
+        holder.granted(A, seconds(0.1));
+        holder.granted(B, seconds(0.1));
+        assertThat(holder.votersVersion()).isEqualTo(4);
+
+        holder.releaseTakes(new ReleaseTime(Duration.ofSeconds(3), Duration.ofSeconds(3)));
+
+        assertThat(holder.votersVersion()).isEqualTo(4);
+    }
+
+    @Test
     void promisesOfTheVotersBeforeAForcedQuorumEndAtOnce() {
         holder.granted(A, 0);
         holder.granted(B, 0);

@@ -1,4 +1,4 @@
-package io.drover.api;
+package io.drover.transport;
 
 import io.drover.coordination.codec.DeviceCodec;
 import io.drover.coordination.codec.Enums;

@@ -1,0 +1,286 @@
+package io.drover.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.drover.coordination.codec.TraitsCodec;
+import io.drover.engine.coordinator.ClusterModel;
+import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.scheduling.targets.Plan;
+import io.drover.model.Care;
+import io.drover.model.DesiredState;
+import io.drover.model.FeatureLevel;
+import io.drover.model.HostAbilities;
+import io.drover.model.Need;
+import io.drover.model.NodeId;
+import io.drover.model.Problem;
+import io.drover.model.ProblemException;
+import io.drover.model.ProblemKind;
+import io.drover.model.Tie;
+import io.drover.model.VmTraits;
+import io.drover.proto.v1.AddVmRequest;
+import io.drover.proto.v1.AddVmResponse;
+import io.drover.proto.v1.DiscoveredVm;
+import io.drover.proto.v1.InventoryServiceGrpc;
+import io.drover.proto.v1.ListHostVmsRequest;
+import io.drover.proto.v1.ListHostVmsResponse;
+import io.drover.proto.v1.Manager;
+import io.drover.proto.v1.VmState;
+import io.grpc.ManagedChannel;
+import io.grpc.Server;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What a request to add a VM becomes, by what the hosts have. Only hv1 has VMs; hv2 answers unless it is silent. */
+class VmAdoptionTest {
+    private static final long GIB = 1L << 30;
+
+    private final ClusterModel cluster = ClusterModel.of(2);
+    private final List<DiscoveredVm> onFirstHost = new CopyOnWriteArrayList<>();
+    private final Queue<Boolean> answersAsFirst = new ConcurrentLinkedQueue<>();
+    private final List<Request.AddVm> submitted = new CopyOnWriteArrayList<>();
+    private boolean isSecondSilent;
+    private boolean keepsDefinitions = true;
+    private Server server;
+    private ManagedChannel channel;
+    private VmAdoption adoption;
+
+    @BeforeEach
+    void serve() throws IOException {
+        server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                .addService(new Hosts())
+                .build()
+                .start();
+        channel = SourceAgent.channelTo(server);
+        ClusterAccess access = (ClusterAccess) Proxy.newProxyInstance(
+                VmAdoptionTest.class.getClassLoader(),
+                new Class<?>[] {ClusterAccess.class},
+                (proxy, method, arguments) -> method.getName().equals("agent")
+                        ? agent((NodeId) arguments[0])
+                        : CompletableFuture.completedFuture(answer(method.getName(), arguments)));
+        adoption = new VmAdoption(access, new VmDiscovery(access));
+    }
+
+    @AfterEach
+    void end() {
+        channel.shutdownNow();
+        server.shutdownNow();
+    }
+
+    private Optional<ManagedChannel> agent(NodeId node) {
+        boolean isFirst = node.value().equals("hv1");
+        if (!isFirst && isSecondSilent) {
+            return Optional.empty();
+        }
+        answersAsFirst.add(isFirst);
+        return Optional.of(channel);
+    }
+
+    @SuppressWarnings("unchecked")
+    private Object answer(String method, Object[] arguments) {
+        return switch (method) {
+            case "hosts" -> Discoveries.hosts(cluster.view(), (String) arguments[0]);
+            case "judge" -> Discoveries.judged(cluster.view(), (List<DiscoveredVm>) arguments[0]);
+            case "featureLevel" -> FeatureLevel.NEWEST;
+            case "vm" -> Optional.empty();
+            case "submit" -> {
+                submitted.add((Request.AddVm) arguments[0]);
+                yield new ClusterAccess.Submitted(Optional.empty(), new Plan(List.of(), List.of()), List.of());
+            }
+            default -> throw new AssertionError("not asked: " + method);
+        };
+    }
+
+    private final class Hosts extends InventoryServiceGrpc.InventoryServiceImplBase {
+        @Override
+        public void listHostVms(ListHostVmsRequest request, StreamObserver<ListHostVmsResponse> out) {
+            ListHostVmsResponse.Builder answer = ListHostVmsResponse.newBuilder();
+            if (keepsDefinitions) {
+                answer.getAbilitiesBuilder().setComputer("HOST");
+            }
+            out.onNext(answer.addAllVms(answersAsFirst.remove() ? onFirstHost : List.of())
+                    .build());
+            out.onCompleted();
+        }
+    }
+
+    private static DiscoveredVm.Builder vm(String name, List<Tie> ties, Need... needs) {
+        return DiscoveredVm.newBuilder()
+                .setName(name)
+                .setNode("hv1")
+                .setState(VmState.VM_STATE_RUNNING)
+                .setMemory(2 * GIB)
+                .setCpus(4)
+                .addNetworks("lan")
+                .setManager(ties.contains(Tie.ROLE) ? Manager.MANAGER_WINDOWS_CLUSTER : Manager.MANAGER_HOST)
+                .setHypervisorId("5A1C")
+                .setDefinition("\\\\fs\\vms\\" + name + ".vmcx")
+                .setTraits(TraitsCodec.toProto(new VmTraits("HV1", 0, ties, List.of(needs))));
+    }
+
+    private static DiscoveredVm.Builder vm(String name) {
+        return vm(name, List.of());
+    }
+
+    private void has(DiscoveredVm.Builder vm) {
+        onFirstHost.add(vm.build());
+    }
+
+    private static AddVmRequest.Builder named(String name) {
+        AddVmRequest.Builder request = AddVmRequest.newBuilder();
+        request.getSpecBuilder().setName(name).setCpus(1);
+        return request;
+    }
+
+    private static AddVmRequest.Builder sized(String name, long memory) {
+        AddVmRequest.Builder request = named(name);
+        request.getSpecBuilder().setMemory(memory);
+        return request;
+    }
+
+    private AddVmResponse add(AddVmRequest.Builder request) {
+        return adoption.add(request.build()).toCompletableFuture().join();
+    }
+
+    private Problem refused(AddVmRequest.Builder request) {
+        Throwable failure = catchThrowable(() -> add(request));
+        assertThat(submitted).isEmpty();
+        assertThat(failure).hasCauseInstanceOf(ProblemException.class);
+        return ((ProblemException) failure.getCause()).problem();
+    }
+
+    private Request.AddVm last() {
+        return submitted.get(submitted.size() - 1);
+    }
+
+    @Test
+    void aNameIsEnoughInAnyCase() {
+        has(vm("SQL1"));
+
+        assertThat(add(named("sql1")).getNotesList()).isEmpty();
+
+        assertThat(last().spec()).satisfies(spec -> {
+            assertThat(spec.id().value()).isEqualTo("SQL1");
+            assertThat(spec.memory()).isEqualTo(2 * GIB);
+            assertThat(spec.cpus()).isEqualTo(4);
+            assertThat(spec.networks()).containsExactly("lan");
+            assertThat(spec.definition()).endsWith("SQL1.vmcx");
+            assertThat(spec.degree()).isEqualTo(Care.PROTECTED);
+        });
+        assertThat(last().desired()).isEqualTo(DesiredState.RUNNING);
+    }
+
+    @Test
+    void theHostKnowsTheMemoryBetterThanWhoeverTypesIt() {
+        has(vm("sql1"));
+
+        assertThat(add(sized("sql1", 4L << 20)).getNotesList())
+                .containsExactly("its memory is 2 GiB, as its host says");
+        assertThat(last().spec().memory()).isEqualTo(2 * GIB);
+    }
+
+    @Test
+    void aVmThatIsOffStaysOffUnlessItIsDescribed() {
+        has(vm("sql1").setState(VmState.VM_STATE_OFF));
+
+        add(named("sql1"));
+        assertThat(last().desired()).isEqualTo(DesiredState.OFF);
+
+        add(sized("sql1", 2 * GIB));
+        assertThat(last().desired()).isEqualTo(DesiredState.RUNNING);
+    }
+
+    @Test
+    void aNameThatNoHostHasIsRefusedWithItsNearMiss() {
+        has(vm("sql1"));
+
+        Problem problem = refused(sized("sq1", GIB));
+
+        assertThat(problem.kind()).isEqualTo(ProblemKind.USAGE);
+        assertThat(problem.why()).startsWith("no host has a VM of that name").contains("sql1");
+    }
+
+    @Test
+    void aSilentHostMayHaveTheVm() {
+        isSecondSilent = true;
+
+        assertThat(refused(named("sql1")).why()).endsWith("no answer from hv2");
+
+        add(sized("sql1", GIB));
+        assertThat(submitted).hasSize(1);
+    }
+
+    @Test
+    void hostsWithoutDefinitionsNeedTheMemoryOfANewVm() {
+        keepsDefinitions = false;
+
+        assertThat(refused(named("new")).why()).startsWith("memory of the VM is missing");
+
+        add(sized("new", GIB));
+        assertThat(last().spec().memory()).isEqualTo(GIB);
+    }
+
+    @Test
+    void aVmThatIsTiedToItsHostIsOnlyMoved() {
+        has(vm("sql1", List.of(Tie.LOCAL_FILES)));
+
+        assertThat(add(named("sql1")).getNotesList())
+                .containsExactly("it cannot be protected: " + Tie.LOCAL_FILES.text());
+        assertThat(last().spec().care()).isEqualTo(Care.MOVED);
+    }
+
+    @Test
+    void aVmWhoseKeyNoOtherHostHasIsOnlyMoved() {
+        cluster.host("hv2").offers(HostAbilities.UNKNOWN.withOffers(Map.of(Need.Kind.GUARDIAN, Set.of("other"))));
+        cluster.hear();
+        has(vm("win11", List.of(), new Need(Need.Kind.GUARDIAN, List.of("own"))));
+
+        assertThat(add(named("win11")).getNotesList())
+                .containsExactly("it cannot be protected: no other host could start it: hv2 lacks the key of its TPM");
+        assertThat(last().spec().care()).isEqualTo(Care.MOVED);
+    }
+
+    @Test
+    void aRoleOfAWindowsClusterCanOnlyBeWatched() {
+        has(vm("sql1", List.of(Tie.ROLE)));
+
+        assertThat(refused(named("sql1")).why()).contains("only one manager");
+
+        AddVmRequest.Builder watched = named("sql1");
+        watched.getSpecBuilder().setCare(io.drover.proto.v1.Care.CARE_WATCHED);
+        add(watched);
+        assertThat(last().spec().isWatched()).isTrue();
+    }
+
+    @Test
+    void aReplicaIsNeverTakenForItsVm() {
+        has(vm("sql1").setState(VmState.VM_STATE_OFF).setManager(Manager.MANAGER_REPLICATION));
+
+        assertThat(refused(named("sql1")).why()).isEqualTo("on hv1, it is a replica");
+    }
+
+    @Test
+    void ofTwoCopiesThatAreOffTheOperatorChooses() {
+        has(vm("sql1").setState(VmState.VM_STATE_OFF).setNode("hv2").setDefinition("D:\\restored\\sql1.vmcx"));
+        has(vm("sql1").setState(VmState.VM_STATE_OFF));
+        assertThat(refused(named("sql1")).why()).startsWith("several VMs have this name");
+
+        add(named("sql1").setNode("hv1"));
+        assertThat(last().spec().definition()).startsWith("\\\\fs");
+    }
+}
