@@ -5,6 +5,7 @@ import io.drover.model.NodeId;
 import io.drover.model.Problem;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
+import io.drover.model.VmId;
 import io.drover.model.text.Summaries;
 import io.drover.proto.v1.AddRuleRequest;
 import io.drover.proto.v1.AddVmRequest;
@@ -156,10 +157,22 @@ final class RoleTakeOver {
                 .setEnforced(vm.getRole().getEnforcedAntiAffinity())
                 .addAllVms(members);
         return cluster.submit(RequestCodec.read(ClusterServiceGrpc.getAddRuleMethod(), request.build()))
-                .handle((done, failure) -> notes.add(
-                        failure == null
-                                ? "rule " + name + " keeps " + Summaries.names(members) + " apart"
-                                : "no rule keeps " + Summaries.names(members) + " apart: " + failure.getMessage()));
+                .handle((done, failure) -> {
+                    if (failure != null) {
+                        throw staysRole(
+                                "no rule keeps " + Summaries.names(members) + " apart: " + failure.getMessage(),
+                                "drover vm remove " + new VmId(vm.getName()).argument() + ", and add it again");
+                    }
+                    return notes.add("rule " + name + " keeps " + Summaries.names(members) + " apart");
+                });
+    }
+
+    private ProblemException staysRole(String why, String remedy) {
+        return new ProblemException(Problem.of(
+                ProblemKind.FAILED,
+                "VM '" + vm.getName() + "' is added, and is only watched as long as it is a role",
+                why,
+                remedy));
     }
 
     private CompletionStage<?> removeRole(RequestContext context) {
@@ -175,12 +188,10 @@ final class RoleTakeOver {
                         RemoveRoleRequest.newBuilder().setRole(role).build())
                 .handle((done, failure) -> {
                     if (failure != null) {
-                        throw new ProblemException(Problem.of(
-                                ProblemKind.FAILED,
-                                "VM '" + vm.getName() + "' is added, and is only watched as long as it is a role",
+                        throw staysRole(
                                 "the Windows cluster has not removed the role: " + VmDiscovery.why(failure),
                                 "run on " + vm.getTraits().getHost() + ": Remove-ClusterGroup -Name '"
-                                        + role.replace("'", "''") + "' -RemoveResources"));
+                                        + role.replace("'", "''") + "' -RemoveResources");
                     }
                     return notes.add("its role is removed from the Windows cluster; Drover takes over within seconds");
                 });

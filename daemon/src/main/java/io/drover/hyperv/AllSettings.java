@@ -120,7 +120,9 @@ final class AllSettings {
     }
 
     /** Returns the ID of a VM's security settings, if it has a TPM. */
-Optional<String> tpm(String guid) { return first(tpms, guid).flatMap(row -> row.text("InstanceID")); }
+    Optional<String> tpm(String guid) {
+        return first(tpms, guid).flatMap(row -> row.text("InstanceID"));
+    }
 
     private static long quantity(Map<String, List<CimInstance>> rows, String guid) {
         return first(rows, guid)

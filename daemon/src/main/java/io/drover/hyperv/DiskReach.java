@@ -8,6 +8,7 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,21 +58,30 @@ final class DiskReach {
 
     /** Returns whether a virtual disk is reachable; true for other file types and when unknown. */
     boolean reaches(String path) {
+        return trouble(path).filter(Kind.STORAGE_UNREACHABLE::equals).isEmpty();
+    }
+
+    /** Like {@link #reaches}, but false when unknown, as when a share does not answer. */
+    boolean finds(String path) {
+        return trouble(path).filter(kind -> kind != Kind.STORAGE_LOCKED).isEmpty();
+    }
+
+    private Optional<Kind> trouble(String path) {
         String ending = path.substring(path.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
         if (!VIRTUAL_DISKS.contains(ending)) {
-            return true;
+            return Optional.empty();
         }
         String what = "cannot look at the disk " + path;
         try {
             CimResult result = settingsOf(what, path);
             if (result.returnValue() == FILE_NOT_FOUND) {
-                return false;
+                return Optional.of(Kind.STORAGE_UNREACHABLE);
             }
             HostCalls.JobEnd unused = calls.end(what, result, LOOK);
-            return true;
+            return Optional.empty();
         } catch (HypervisorException e) {
             LOG.debug("{}", e.getMessage());
-            return e.kind() != Kind.STORAGE_UNREACHABLE;
+            return Optional.of(e.kind());
         }
     }
 }

@@ -74,10 +74,14 @@ final class FailoverCluster {
     }
 
     /** The provider also fails on a host that has the feature and is in no cluster. Its service is disabled then. */
+    private boolean hasService() {
+        return calls.list("the cluster service", SERVICE).stream()
+                .anyMatch(service -> !service.text("StartMode").orElse("").equals("Disabled"));
+    }
+
     private boolean mayBeMember() {
         try {
-            wasMember = calls.list("the cluster service", SERVICE).stream()
-                    .anyMatch(service -> !service.text("StartMode").orElse("").equals("Disabled"));
+            wasMember = hasService();
         } catch (HypervisorException e) {
             // The host does not answer at all, which its probes report.
         }
@@ -130,7 +134,8 @@ final class FailoverCluster {
         try {
             return cluster().map(this::roles).orElse(Map.of());
         } catch (HypervisorException | CimException e) {
-            return mayBeMember() ? marked() : Map.of();
+            // If this fails too, so does the survey. A role must never pass for a VM without a manager.
+            return hasService() ? marked() : Map.of();
         }
     }
 
@@ -183,7 +188,7 @@ final class FailoverCluster {
         return roles;
     }
 
-    /** See {@link HostManagement#obey}. An order that is already met makes no call. */
+    /** See {@link HostManagement#obey}. A node that is being drained, or is up, is not asked for the same again. */
     void obey(WindowsOrder order) {
         CimReference node = reference("MSCluster_Node", self());
         String state = calls.get("the Windows cluster", node)

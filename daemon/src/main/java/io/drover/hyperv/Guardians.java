@@ -43,8 +43,8 @@ final class Guardians {
                 .collect(Collectors.toSet());
     }
 
-/** Returns the guardians that can open the TPM with these security settings, in two calls. */
-List<String> of(String settings) {
+    /** Returns the guardians that can open the TPM with these security settings, in two calls. */
+    List<String> of(String settings) {
         CimResult protector =
                 answer(CimInvocation.of(HostCalls.type("Msvm_SecurityService").singleton(), "GetKeyProtector")
                         .instance(

@@ -1,5 +1,6 @@
 package io.drover.hyperv;
 
+import io.drover.hyperv.setup.ConfigurationVersions;
 import io.drover.hyperv.wsman.CimException;
 import io.drover.hyperv.wsman.CimNamespace;
 import io.drover.hyperv.wsman.CimQuery;

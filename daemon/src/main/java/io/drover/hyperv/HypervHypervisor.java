@@ -312,12 +312,8 @@ public final class HypervHypervisor implements Hypervisor {
             keepFromStartingByItself(vm, now.orElseThrow());
             return;
         }
-        if (now.filter(SystemFacts::isStorageLost).isPresent()
-                && !vm.disks().stream().allMatch(this::reaches)) {
-            throw new HypervisorException(
-                    Kind.STORAGE_AWAY,
-                    "cannot start VM '" + vm.id() + "': " + HypervProblem.STORAGE.cause(),
-                    HypervProblem.STORAGE.remedy());
+        if (now.filter(found -> isStorageAway(vm, found)).isPresent()) {
+            throw storageAway("start", vm.id());
         }
         if (state == GuestState.SAVED && expected.isExpected(vm.id())) {
             // The VM arrived between the poll and the start. It has not failed and is restored after the next poll.
@@ -346,6 +342,13 @@ public final class HypervHypervisor implements Hypervisor {
         power.change(vm.id(), here.guid(), VmPower.START, GuestState.RUNNING);
         forgotten.remove(vm.id());
         expected.arrived(vm.id());
+    }
+
+    /** A stale registration also counts as having lost its storage, but the host finds the VM's disks. */
+    boolean isStorageAway(VmSpec vm, SystemFacts here) {
+        return here.isStorageLost()
+                && (here.hasCriticalIo()
+                        || !vm.disks().stream().map(DiskSpec::path).allMatch(diskReach::finds));
     }
 
     /** A VM that no other host would start may keep its automatic start. */
@@ -454,6 +457,13 @@ public final class HypervHypervisor implements Hypervisor {
 
     static HypervisorException refused(String act, VmId vm, String why, String remedy) {
         return new HypervisorException(Kind.REFUSED, "cannot " + act + " VM '" + vm + "': " + why, remedy);
+    }
+
+    static HypervisorException storageAway(String act, VmId vm) {
+        return new HypervisorException(
+                Kind.STORAGE_AWAY,
+                "cannot " + act + " VM '" + vm + "': " + HypervProblem.STORAGE.cause(),
+                HypervProblem.STORAGE.remedy());
     }
 
     static HypervisorException noSuchGuest(String act, VmId vm) {

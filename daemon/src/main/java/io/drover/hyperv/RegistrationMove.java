@@ -65,6 +65,10 @@ final class RegistrationMove {
         }
         source.host().refuseCopy("hand over", vm, here.get());
         Reception there = tell();
+        if (!hasIt(there) && source.host().isStorageAway(vm, here.get())) {
+            // This may be the VM's only registration, which nobody must be told to remove.
+            throw HypervHypervisor.storageAway("hand over", vm.id());
+        }
         if (hasIt(there) || here.get().isStorageLost()) {
             LOG.debug("vm {}: the registration here is stale, and stays", vm.id());
             return;

@@ -244,9 +244,11 @@ public final class SmokeTest implements AutoCloseable {
     private String guardians() {
         Guardians guardians = new Guardians(calls);
         AllSettings all = new AllSettings(calls);
-List<SystemFacts> vms = new Inventory(calls).systems().stream().filter(vm -> all.tpm(vm.guid()).isPresent()).toList();
+        List<SystemFacts> vms = new Inventory(calls)
+                .systems().stream().filter(vm -> all.tpm(vm.guid()).isPresent()).toList();
         Set<String> own = HostOffers.read(calls).guardians().orElse(Set.of());
-        for (SystemFacts vm : vms) { if (Collections.disjoint(own, guardians.of(all.tpm(vm.guid()).orElseThrow()))) {
+        for (SystemFacts vm : vms) {
+            if (Collections.disjoint(own, guardians.of(all.tpm(vm.guid()).orElseThrow()))) {
                 throw new Unexpected(
                         "the host lists no guardian of VM '" + vm.name() + "' (expected unless it is shielded)");
             }

@@ -1,5 +1,6 @@
 package io.drover.hyperv;
 
+import io.drover.hyperv.setup.ConfigurationVersions;
 import io.drover.model.DiskSpec;
 import io.drover.model.GuestState;
 import io.drover.model.HostedVm;
@@ -53,9 +54,9 @@ final class Surveyor {
         Map<String, Optional<WindowsRole>> roles = cluster.roles();
         Map<String, GuestIdentity> guests = withGuests ? GuestIdentity.byVm(calls) : Map.of();
         // Without its guardians, a VM that is new here would pass for one that can start anywhere.
-systems.forEach(system -> settings.tpm(system.guid()).ifPresent(guardians::want));
-guardians.catchUp();
-List<HostedVm> vms = new ArrayList<>();
+        systems.forEach(system -> settings.tpm(system.guid()).ifPresent(guardians::want));
+        guardians.catchUp();
+        List<HostedVm> vms = new ArrayList<>();
         for (SystemFacts system : systems) {
             String guid = system.guid();
             GuestIdentity guest = guests.getOrDefault(guid, GuestIdentity.UNKNOWN);
@@ -97,12 +98,20 @@ List<HostedVm> vms = new ArrayList<>();
 
     private static List<String> devices(AllSettings settings, String guid) {
         Map<String, Boolean> devices = Map.of(
-                "dynamic memory", settings.hasDynamicMemory(guid),
-                "TPM", settings.tpm(guid).isPresent(), "pass-through disk", settings.hasPassThroughDisk(guid),
-                "DDA", settings.hasAssignedDevice(guid),
-                "GPU partition", settings.hasGpuPartition(guid),
-                "Fibre Channel", settings.hasFibreChannel(guid),
-                "shared disk", settings.hasSharedDisk(guid));
+                "dynamic memory",
+                settings.hasDynamicMemory(guid),
+                "TPM",
+                settings.tpm(guid).isPresent(),
+                "pass-through disk",
+                settings.hasPassThroughDisk(guid),
+                "DDA",
+                settings.hasAssignedDevice(guid),
+                "GPU partition",
+                settings.hasGpuPartition(guid),
+                "Fibre Channel",
+                settings.hasFibreChannel(guid),
+                "shared disk",
+                settings.hasSharedDisk(guid));
         return devices.keySet().stream().filter(devices::get).sorted().toList();
     }
 
@@ -149,7 +158,11 @@ List<HostedVm> vms = new ArrayList<>();
             needs.add(new Need(Need.Kind.VERSION, List.of(settings.version(guid))));
         }
         // A shielded VM gets its key from a service, which no host's own keys say anything about.
-settings.tpm(guid).flatMap(guardians::get).map(all -> new Need(Need.Kind.GUARDIAN, all)).filter(host::meets).ifPresent(needs::add);
+        settings.tpm(guid)
+                .flatMap(guardians::get)
+                .map(all -> new Need(Need.Kind.GUARDIAN, all))
+                .filter(host::meets)
+                .ifPresent(needs::add);
         if (system.state() != GuestState.OFF && !host.processorMaker().isEmpty()) {
             needs.add(new Need(Need.Kind.PROCESSOR, List.of(host.processorMaker())));
         }

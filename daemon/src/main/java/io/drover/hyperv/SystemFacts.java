@@ -115,6 +115,10 @@ record SystemFacts(
         return !status.isEmpty() && status.get(0) == STORAGE_LOST;
     }
 
+    boolean hasCriticalIo() {
+        return status.contains(CRITICAL_IO);
+    }
+
     boolean isMigrating() {
         return status.contains(MIGRATING);
     }
@@ -133,7 +137,7 @@ record SystemFacts(
     String illness() {
         if (isStorageLost()) {
             return "its storage cannot be reached: it can only be turned off";
-        } else if (status.contains(CRITICAL_IO)) {
+        } else if (hasCriticalIo()) {
             return "its disks answer with a critical error (OperationalStatus " + CRITICAL_IO
                     + "): look at its storage, and whether it is full";
         } else if (health >= MAJOR_FAILURE) {

@@ -7,6 +7,7 @@ import com.sun.management.ThreadMXBean;
 import io.drover.config.HypervisorConfig;
 import io.drover.hyperv.HypervHypervisor;
 import io.drover.hyperv.VmUse;
+import io.drover.hypervisor.HostManagement;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.lab.Waits;
 import java.io.IOException;
@@ -30,11 +31,13 @@ import picocli.CommandLine.Option;
                 "Cost of a list of all VMs of an emulated Hyper-V host, with their heartbeat, load and memory: processor"
                         + " time of the adapter's own process, the whole time with the host's in it, and bytes that the"
                         + " adapter allocates and holds. The host is a process of its own. The first polls are not"
-                        + " counted.",
+                        + " counted. FOLLOWED is the mean processor time per poll with the survey of all definitions that an agent makes after every tenth, and RATIO compares that with the polls alone.",
         mixinStandardHelpOptions = true)
 final class HypervPollBench extends Bench {
     private static final Duration UP_LIMIT = Duration.ofMinutes(2);
     private static final int HEARTBEAT_OK = 2;
+    /** An agent polls every second, and surveys every ten. */
+    private static final int POLLS_PER_SURVEY = 10;
 
     /** The main class depends on every package, so packages refer to it only by name. */
     private static final String PROGRAM = "io.drover.sim.DroverSim";
@@ -125,11 +128,36 @@ final class HypervPollBench extends Bench {
     private void warmUp(HypervHypervisor host) {
         for (int i = 0; i < warmUp; i++) {
             int unused = host.guests().size();
+            survey(host);
         }
         long unused = Waits.until("heartbeats", Duration.ofMillis(100), UP_LIMIT, () -> {
             int unusedGuests = host.guests().size();
             return isWhole(host.uses());
         });
+    }
+
+    private void survey(HypervHypervisor host) {
+        HostManagement management = host.management().orElseThrow();
+        management.lookCloser();
+        long known = management.survey(false).vms().stream()
+                .filter(vm -> vm.traits().isKnown())
+                .count();
+        if (known != vms || management.windowsCluster().isPresent()) {
+            throw new IllegalStateException("survey: " + known + " VMs (expected: " + vms + ", in no Windows cluster)");
+        }
+    }
+
+    /** Returns the milliseconds of processor time that one survey takes. */
+    private double timedSurvey(HypervHypervisor host, RawFile figures) throws IOException {
+        long cpuBefore = PROCESS.getProcessCpuTime();
+        long bytesBefore = allocated();
+        survey(host);
+        double cpu = (PROCESS.getProcessCpuTime() - cpuBefore) / NANOS_PER_MS;
+        figures.write(figures.line("hyperv-survey")
+                .put("vms", vms)
+                .put("ownMs", cpu)
+                .put("allocatedMB", ProcessMemory.megabytes(allocated() - bytesBefore)));
+        return cpu;
     }
 
     private boolean isWhole(List<VmUse> uses) {
@@ -145,6 +173,7 @@ final class HypervPollBench extends Bench {
         Sample wall = new Sample();
         Sample own = new Sample();
         Sample allocated = new Sample();
+        Sample surveys = new Sample();
         for (int i = 0; i < polls; i++) {
             long begun = System.nanoTime();
             long cpuBefore = PROCESS.getProcessCpuTime();
@@ -166,6 +195,9 @@ final class HypervPollBench extends Bench {
                     .put("ms", millis)
                     .put("ownMs", cpu)
                     .put("allocatedMB", megabytes));
+            if (i % POLLS_PER_SURVEY == 0) {
+                surveys.add(timedSurvey(host, figures));
+            }
         }
         double held = ProcessMemory.megabytes(heap() - before);
         figures.write(figures.line("hyperv-poll-heap").put("vms", vms).put("heldMB", held));
@@ -175,6 +207,9 @@ final class HypervPollBench extends Bench {
         out().printf(
                         "%6d %6d %7.1f ms %7.1f ms %7.1f ms %7.1f ms %9.1f MB %6.1f MB%n",
                         vms, polls, own.median(), own.max(), wall.median(), wall.max(), allocated.median(), held);
+        double followed = own.mean() + surveys.mean() / POLLS_PER_SURVEY;
+        out().printf("%10s %10s %6s%n", "SURVEY", "FOLLOWED", "RATIO");
+        out().printf("%7.1f ms %7.1f ms %6.2f%n", surveys.mean(), followed, followed / own.mean());
     }
 
     /** Returns the bytes this process's threads have allocated since they started. */

@@ -34,6 +34,10 @@ final class Sample {
         return sorted.get(Math.max(1, rank) - 1);
     }
 
+    double mean() {
+        return sorted().stream().mapToDouble(Double::doubleValue).sum() / size();
+    }
+
     double max() {
         return percentile(1);
     }

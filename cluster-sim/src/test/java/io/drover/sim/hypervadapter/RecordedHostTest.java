@@ -49,8 +49,10 @@ class RecordedHostTest {
         try (RecordedHost recorded = new RecordedHost(folder.resolve("records.jsonl"))) {
             HypervisorConfig.Hyperv replayed = config.at(recorded.endpoint());
             try (HypervHypervisor host = HypervHypervisor.of(replayed)) {
-                assertThat(host.guests().toString()).as("the name of the file server is replaced too").isEqualTo(guests.toString().replace("\\\\fs\\", "\\\\host-2\\"));
-assertThat(guests).hasSize(3);
+                assertThat(host.guests().toString())
+                        .as("the name of the file server is replaced too")
+                        .isEqualTo(guests.toString().replace("\\\\fs\\", "\\\\host-2\\"));
+                assertThat(guests).hasSize(3);
                 assertThat(host.facts()).isEqualTo(facts);
             }
             try (HostAdministration host = HostAdministration.of(replayed)) {

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -29,6 +30,7 @@ final class HypervCluster implements AutoCloseable {
     private final Path home;
     private final Path directory;
     private final Map<String, String> environment;
+    private final Map<String, Process> restarted = new HashMap<>();
 
     /**
      * Not brought up yet.
@@ -143,8 +145,39 @@ final class HypervCluster implements AutoCloseable {
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
     }
 
+    /** Returns the lines of one of the emulated hosts' reports, such as {@code touches}. */
+    List<String> report(String name) throws IOException, InterruptedException {
+        HttpRequest get = HttpRequest.newBuilder(
+                        URI.create(addresses().path("control").asText() + name))
+                .build();
+        return HttpClient.newHttpClient()
+                .send(get, HttpResponse.BodyHandlers.ofString())
+                .body()
+                .lines()
+                .toList();
+    }
+
+    /** Returns the configuration file of a node's agent. */
+    Path configOf(String node) {
+        return directory.resolve(node + ".yaml");
+    }
+
+    /** Brings back a node that has crashed: first its host, and then its agent. */
+    void revive(String node) throws IOException, InterruptedException {
+        control("power-on?host=" + node.replace("node", "hv"));
+        ProcessBuilder agent = JavaProcess.drover(
+                        List.of("agent", "--config", configOf(node).toString()), environment)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        directory.resolve(node + ".log").toFile()));
+        restarted.put(node, JavaProcess.start(agent));
+    }
+
     /** Returns the process of a node's agent. */
     ProcessHandle agent(String node) throws IOException {
+        if (restarted.containsKey(node)) {
+            return restarted.get(node).toHandle();
+        }
         String written = Files.readString(directory.resolve(node + ".pid"));
         return ProcessHandle.of(Long.parseLong(written.substring(0, written.indexOf(' '))))
                 .orElseThrow();
@@ -172,6 +205,11 @@ final class HypervCluster implements AutoCloseable {
     @Override
     public void close() {
         Command.Result down = droverProcess("local", "down", "--directory", directory.toString());
+        for (Process agent : restarted.values()) {
+            List<ProcessHandle> children = agent.descendants().toList();
+            agent.destroyForcibly();
+            children.forEach(ProcessHandle::destroyForcibly);
+        }
         assertThat(down.code()).as(down.all()).isZero();
     }
 }

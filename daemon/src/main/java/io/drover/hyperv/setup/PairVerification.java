@@ -1,7 +1,6 @@
 package io.drover.hyperv.setup;
 
 import io.drover.config.MigrationNetwork;
-import io.drover.hyperv.ConfigurationVersions;
 import io.drover.hyperv.setup.Finding.State;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -12,6 +12,7 @@ import io.drover.model.NodeReport;
 import io.drover.model.ProbeStatus;
 import io.drover.model.VmId;
 import io.drover.model.VoterPath;
+import io.drover.model.WindowsMembership;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.TreeSet;
 public final class FakeHost {
     private List<VoterPath> brokenPaths = List.of();
     private List<String> loginServers = List.of();
+    private Optional<WindowsMembership> windows = Optional.empty();
 
     private final ClusterModel cluster;
     private final NodeId id;
@@ -155,6 +157,11 @@ public final class FakeHost {
     public FakeHost offers(HostAbilities abilities) {
         this.abilities = abilities;
         return this;
+    }
+
+    /** Reports this of its Windows failover cluster from its next report on. */
+    public void windows(WindowsMembership membership) {
+        windows = Optional.of(membership);
     }
 
     public FakeHost networks(String... networks) {
@@ -359,7 +366,7 @@ public final class FakeHost {
                 loginServers,
                 abilities,
                 new TreeMap<>(),
-                Optional.empty());
+                windows);
     }
 
     /** Runs the agent for one round. */

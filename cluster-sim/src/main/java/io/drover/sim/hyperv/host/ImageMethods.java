@@ -22,6 +22,7 @@ final class ImageMethods {
     private static final int DYNAMIC = 3;
     private static final int DIFFERENCING = 4;
     private static final int VHDX = 3;
+    private static final long NETWORK_NAME_DELETED = 0x80070040L;
     private static final long SIZE = 32L << 30;
     private static final long BLOCK = 32L << 20;
     private static final long SECTOR = 512;
@@ -45,6 +46,10 @@ final class ImageMethods {
         }
         if (host.misbehaviours().has(Misbehaviour.STORAGE_GONE)) {
             return failed(MsvmError.PATH_NOT_FOUND, path, "the system cannot find the path specified");
+        }
+        if (host.vms().stream()
+                .anyMatch(vm -> vm.stalledSince.isPresent() && vm.diskPaths().contains(path))) {
+            return failed(NETWORK_NAME_DELETED, path, "the specified network name is no longer available");
         }
         if (!Files.isRegularFile(file.get())) {
             return MethodResult.of(ReturnCode.FILE_NOT_FOUND);

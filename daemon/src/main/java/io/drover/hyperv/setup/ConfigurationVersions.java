@@ -1,4 +1,4 @@
-package io.drover.hyperv;
+package io.drover.hyperv.setup;
 
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,8 @@ public final class ConfigurationVersions {
         return Optional.ofNullable(BY_RELEASE.get(windows));
     }
 
-    static boolean isKnown(String version) {
+    /** Returns whether some release that is listed here runs this version. */
+    public static boolean isKnown(String version) {
         return ALL.contains(version);
     }
 }

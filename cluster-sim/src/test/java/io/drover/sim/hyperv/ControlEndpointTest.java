@@ -1,0 +1,149 @@
+package io.drover.sim.hyperv;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.sim.hyperv.host.EnabledState;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The emulated estate as scripts drive it, in time that the test advances. */
+class ControlEndpointTest extends HostsFixture {
+    private final HttpClient client = HttpClient.newHttpClient();
+    private ControlEndpoint control;
+
+    @Override
+    EmulatedHostsSettings settings() {
+        return EmulatedHostsSettingsBuilder.builder(super.settings().of(3, 3))
+                .tickEvery(Duration.ofSeconds(1))
+                .build();
+    }
+
+    @BeforeEach
+    void open() throws IOException {
+        control = new ControlEndpoint(hosts, 0);
+    }
+
+    @AfterEach
+    void closeControl() {
+        control.close();
+    }
+
+    private HttpResponse<String> send(String method, String request) throws Exception {
+        HttpRequest call = HttpRequest.newBuilder(control.address().resolve(request))
+                .method(method, HttpRequest.BodyPublishers.noBody())
+                .build();
+        return client.send(call, HttpResponse.BodyHandlers.ofString());
+    }
+
+    private void post(String... requests) throws Exception {
+        for (String request : requests) {
+            assertThat(send("POST", request).body()).as(request).isEqualTo("done\n");
+        }
+    }
+
+    private String get(String report) throws Exception {
+        return send("GET", report).body();
+    }
+
+    private EnabledState state() {
+        return hosts.host("HV1").vm(VM).orElseThrow().state();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "vm/move?vm=nobody&to=hv2, no VM 'nobody'",
+        "vm/move?vm=vm01, the parameter 'to' is missing",
+        "vm/move?vm=vm01&to=hv1, cannot move",
+        "vm/state?vm=vm01&to=running, vm01 is RUNNING",
+        "vm/create?vm=vm01&host=hv1, a new VM",
+        "vm/create?vm=x&host=hv1&with=wings, no fitting 'wings'",
+        "cluster/role?vm=vm01, on a node of the cluster",
+        "vm, /vm/create"
+    })
+    void aBadRequestIsRefusedWithTheReason(String request, String why) throws Exception {
+        HttpResponse<String> answer = send("POST", request);
+
+        assertThat(answer.statusCode()).isEqualTo(400);
+        assertThat(answer.body()).contains(why);
+    }
+
+    @Test
+    void aBackupByCheckpointKeepsTheVmFromMigratingUntilItsMergeHasEnded() throws Exception {
+        post("vm/backup?vm=vm01&seconds=60");
+        advance(63);
+        assertThat(hv1.migration("MigrateVirtualSystemToHost", migrationParameters(VM, "hv2", "32768"))
+                        .returnValue())
+                .isEqualTo(32775);
+
+        advance(2);
+        var unused = migrate(VM);
+        advance(10);
+
+        assertThat(get("truth")).contains(VM + " restarts 0 hosts HV1>HV2");
+        assertThat(get("touches")).isEqualTo("vm01 CALLER MigrateVirtualSystemToHost 2\n");
+    }
+
+    @Test
+    void aBackupBySavedStateRestoresTheVmItself() throws Exception {
+        post("vm/backup?vm=vm01&saved-state=true&seconds=60");
+        advance(60);
+        assertThat(state()).isEqualTo(EnabledState.SAVED);
+
+        advance(5);
+
+        assertThat(state()).isEqualTo(EnabledState.RUNNING);
+        assertThat(hosts.truth().restarts(VM)).isZero();
+    }
+
+    @Test
+    void aVmWithoutStorageIsPausedForHalfAnHourAndThenTurnedOff() throws Exception {
+        post("vm/stall?vm=vm01");
+        advance(1000);
+        post("vm/stall?vm=vm01&on=false");
+        assertThat(state()).isEqualTo(EnabledState.RUNNING);
+
+        post("vm/stall?vm=vm01");
+        advance(1799);
+        assertThat(state()).isEqualTo(EnabledState.PAUSED);
+        advance(1);
+        assertThat(state()).isEqualTo(EnabledState.OFF);
+    }
+
+    @Test
+    void aWindowsClusterFailsARoleOverAfterFourMinutesAndBalancesEveryHalfHour() throws Exception {
+        post("cluster?nodes=hv1,hv2,hv3", "cluster/role?vm=vm01&preferred=hv1,hv3", "file-server?seconds=3600");
+        advance(2);
+
+        post("power-off?host=hv1");
+        advance(239);
+        assertThat(get("roles")).contains("vm01 HV1");
+        advance(2);
+        assertThat(get("roles")).contains("vm01 HV3");
+        post("power-on?host=hv1");
+        assertThat(hosts.host("HV1").vm(VM)).isEmpty();
+        advance(1800);
+
+        assertThat(get("truth")).contains(VM + " restarts 1 hosts HV1>HV3>HV1");
+        assertThat(get("touches")).isEqualTo("vm01 CLUSTER failover 1\nvm01 CLUSTER move 1\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 32770", "true, 4096"})
+    void aCallerThatMigratesARoleIsRecordedWhetherOrNotHypervLetsIt(boolean isLet, int code) throws Exception {
+        post("cluster?nodes=hv1,hv2,hv3", "cluster/role?vm=vm01", "misbehave?name=roles-migrate&on=" + isLet);
+
+        assertThat(hv1.migration("MigrateVirtualSystemToHost", migrationParameters(VM, "hv2", "32768"))
+                        .returnValue())
+                .isEqualTo(code);
+
+        assertThat(get("touches")).startsWith("vm01 CALLER_OF_ROLE MigrateVirtualSystemToHost");
+    }
+}

@@ -1,0 +1,152 @@
+package io.drover.sim.hypervadapter;
+
+import static io.drover.sim.hypervadapter.TwoHosts.GUID;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.drover.model.FailbackMode;
+import io.drover.model.GuestState;
+import io.drover.model.OperationId;
+import io.drover.model.Priority;
+import io.drover.model.Tie;
+import io.drover.model.WindowsCluster;
+import io.drover.model.WindowsOrder;
+import io.drover.model.WindowsRole;
+import io.drover.sim.hyperv.host.EmulatedCluster;
+import io.drover.sim.hyperv.host.RolePolicy;
+import io.drover.sim.hyperv.host.Touches;
+import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The adapter on a host that is a node of an emulated Windows failover cluster. */
+@Tag("integration")
+class FailoverClusterTest extends EstateFixture {
+    private static final String ROLE = "Tom's shop";
+    private static final OperationId OPERATION = new OperationId("op-1");
+    private static final WindowsOrder DRAIN = WindowsOrder.drain(OPERATION);
+
+    private EmulatedCluster cluster() {
+        return site.hosts.site().cluster();
+    }
+
+    private void role(RolePolicy policy) {
+        cluster().join(hv1);
+        cluster().join(hv2);
+        cluster().addRole(ROLE, hv1, running("C:\\ClusterStorage\\Volume1\\web", "9.0"), policy);
+        await().atMost(LIMIT).until(() -> look().roles().equals(List.of(new WindowsCluster.Part("web", "online"))));
+    }
+
+    private WindowsCluster look() {
+        var unused = site.one.guests();
+        return management(site.one).windowsCluster().orElseThrow();
+    }
+
+    private void awaitState(String state) {
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(look().ownState()).isEqualTo(state));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRoleIsFoundByItsGuidWithItsPolicies(boolean spellsOtherwise) {
+        site.hosts.misbehave("HV1", Misbehaviour.CLUSTER_SPELLS_OTHERWISE, spellsOtherwise);
+        cluster().setAntiAffinityEnforced(true);
+        role(new RolePolicy(3000, List.of("hv2", "hv1"), List.of("hv1"), List.of("shops"), true));
+
+        assertThat(surveyed(site.one).traits().ties()).containsExactly(Tie.ROLE);
+        assertThat(surveyed(site.one).role())
+                .contains(new WindowsRole(ROLE, Priority.HIGH, List.of("shops"), true, FailbackMode.IMMEDIATE));
+        assertThat(management(site.one).roleOwners(ROLE))
+                .isEqualTo(new WindowsRole.Owners(List.of("hv2", "hv1"), List.of("hv1")));
+        assertThat(look().volumes()).containsExactly(new WindowsCluster.Part("C:\\ClusterStorage\\Volume1", "online"));
+        assertThat(smokeTest())
+                .containsEntry("a Windows failover cluster", "2 nodes, 1 roles, 1 volumes")
+                .containsEntry("the marks of clustered VMs", "1 VMs");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CLUSTER_SILENT", "CLUSTER_HIDES_PROPERTIES"})
+    void aRoleIsKnownByItsMarkWhileTheClusterDoesNotSay(Misbehaviour which) {
+        role(RolePolicy.USUAL);
+
+        site.hosts.misbehave("HV1", which, true);
+
+        assertThat(surveyed(site.one).traits().ties()).containsExactly(Tie.ROLE);
+        assertThat(surveyed(site.one).role()).isEmpty();
+        assertThat(look().isEmptied()).isFalse();
+        assertThat(smokeTest().get("a Windows failover cluster")).startsWith("FAILED");
+    }
+
+    @Test
+    void aHostWithTheFeatureAndNoClusterIsNoNode() {
+        site.hosts.misbehave("HV1", Misbehaviour.CLUSTER_FEATURE, true);
+        running();
+
+        assertThat(management(site.one).windowsCluster()).isEmpty();
+        assertThat(surveyed(site.one).traits().ties()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"IMMEDIATE, false, HV1", "POLICY, true, HV1", "POLICY, false, HV2", "NONE, true, HV2"})
+    void aDrainMovesItsRolesLiveAndAResumeFailsBackAsAsked(FailbackMode mode, boolean failsBack, String owner) {
+        role(new RolePolicy(2000, List.of(), List.of(), List.of(), failsBack));
+
+        management(site.one).obey(DRAIN);
+        awaitState(WindowsCluster.DRAINED);
+        assertThat(look().isEmptied()).isTrue();
+        WindowsOrder resume = new WindowsOrder(OPERATION, Optional.of(mode));
+        management(site.one).obey(resume);
+        management(site.one).obey(resume);
+
+        awaitState(WindowsCluster.UP);
+        Instant settled = site.hosts.now().plusSeconds(5);
+        await().atMost(LIMIT)
+                .until(() ->
+                        site.hosts.now().isAfter(settled) && cluster().owners().equals(Map.of(ROLE, owner)));
+        assertThat(site.hosts.truth().restarts(GUID)).isZero();
+        assertThat(site.hosts.site().touches().all().keySet()).allMatch(touch -> touch.hand() == Touches.Hand.CLUSTER);
+    }
+
+    @Test
+    void aRoleThatMayRunNowhereElseFailsTheDrain() {
+        role(new RolePolicy(2000, List.of(), List.of("hv1"), List.of(), false));
+
+        management(site.one).obey(DRAIN);
+
+        awaitState(WindowsCluster.DRAIN_FAILED);
+        assertThat(look().isEmptied()).isFalse();
+    }
+
+    @Test
+    void aRefusedCallThrowsAndChangesNothing() {
+        role(RolePolicy.USUAL);
+        site.hosts.misbehave("HV1", Misbehaviour.CLUSTER_REFUSES, true);
+
+        assertThatThrownBy(() -> management(site.one).obey(DRAIN)).hasMessageContaining("Pause");
+        assertThatThrownBy(() -> management(site.one).removeRole(ROLE)).hasMessageContaining("DestroyGroup");
+
+        assertThat(look().ownState()).isEqualTo(WindowsCluster.UP);
+        assertThat(look().roles()).hasSize(1);
+    }
+
+    @Test
+    void aRemovedRoleRunsOnAndTheClusterOverrulesItsMark() {
+        site.hosts.misbehave("HV1", Misbehaviour.CLUSTER_MARK_STAYS, true);
+        role(RolePolicy.USUAL);
+
+        management(site.one).removeRole(ROLE);
+
+        assertThat(surveyed(site.one).traits().ties()).isEmpty();
+        assertThat(surveyed(site.one).state()).isEqualTo(GuestState.RUNNING);
+        assertThat(objections()).isEmpty();
+    }
+}

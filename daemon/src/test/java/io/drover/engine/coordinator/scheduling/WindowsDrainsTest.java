@@ -1,0 +1,152 @@
+package io.drover.engine.coordinator.scheduling;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.engine.coordinator.ClusterModel;
+import io.drover.engine.coordinator.Requests;
+import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
+import io.drover.model.FailbackMode;
+import io.drover.model.HealthLevel;
+import io.drover.model.NodeId;
+import io.drover.model.Operation;
+import io.drover.model.OperationId;
+import io.drover.model.OperationState;
+import io.drover.model.WindowsCluster;
+import io.drover.model.WindowsMembership;
+import io.drover.model.WindowsOrder;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A Windows failover cluster empties and resumes its node along with Drover. The tests play that cluster by hand. */
+class WindowsDrainsTest {
+    private static final NodeId HV1 = new NodeId("hv1");
+
+    private final ClusterModel cluster = ClusterModel.of(3).running("vm1", "hv1", 4);
+    private Optional<WindowsOrder> obeyed = Optional.empty();
+    private String refusal = "";
+
+    private void windowsSays(String state, String... roles) {
+        List<WindowsCluster.Part> own = Stream.of(roles)
+                .map(role -> new WindowsCluster.Part(role, "online"))
+                .toList();
+        report(new WindowsCluster("HV1", "WIN", List.of(new WindowsCluster.Part("hv1", state)), own, List.of(), ""));
+    }
+
+    private void report(WindowsCluster windows) {
+        cluster.host("hv1").windows(new WindowsMembership(windows, obeyed, refusal));
+        cluster.ticks(2);
+    }
+
+    private Optional<WindowsOrder> order() {
+        return WindowsDrains.order(cluster.view(), HV1);
+    }
+
+    private OperationId drainUntilOrdered() {
+        OperationId drain = cluster.begin(Requests.drain("hv1"));
+        cluster.until(() -> order().isPresent(), Duration.ofSeconds(5));
+        obeyed = order();
+        assertThat(obeyed).contains(WindowsOrder.drain(drain));
+        return drain;
+    }
+
+    @Test
+    void aDrainEndsOnlyWhenTheRolesHaveLeftToo() {
+        windowsSays(WindowsCluster.UP, "role");
+        assertThat(order()).isEmpty();
+        OperationId drain = drainUntilOrdered();
+        windowsSays(WindowsCluster.DRAINING, "role");
+
+        cluster.ticks(60);
+        assertThat(cluster.host("hv1").guest("vm1")).isEmpty();
+        assertThat(cluster.operation(drain).state()).isEqualTo(OperationState.RUNNING);
+        windowsSays(WindowsCluster.DRAINED);
+
+        assertThat(cluster.end(drain).state()).isEqualTo(OperationState.COMPLETED);
+        assertThat(order()).isEmpty();
+    }
+
+    @Test
+    void aLaterCoordinatorResumesTheNodeOnceWithTheFailbackThatIsAskedFor() {
+        windowsSays(WindowsCluster.UP, "role");
+        OperationId drain = drainUntilOrdered();
+        windowsSays(WindowsCluster.DRAINED);
+        cluster.end(drain);
+        cluster.newCoordinator().ticks(5);
+
+        OperationId resume = cluster.begin(Requests.resume("hv1", FailbackMode.IMMEDIATE));
+        cluster.ticks(20);
+
+        assertThat(cluster.operation(resume).state()).isEqualTo(OperationState.RUNNING);
+        obeyed = order();
+        assertThat(obeyed).contains(new WindowsOrder(drain, Optional.of(FailbackMode.IMMEDIATE)));
+        windowsSays(WindowsCluster.UP, "role");
+        assertThat(cluster.end(resume).state()).isEqualTo(OperationState.COMPLETED);
+        windowsSays(WindowsCluster.PAUSED, "role");
+        assertThat(order()).as("this pause is somebody else's").isEmpty();
+    }
+
+    @Test
+    void aNodeThatAPersonHadPausedIsDrainedAndNotResumed() {
+        windowsSays(WindowsCluster.PAUSED, "role");
+        OperationId drain = drainUntilOrdered();
+        windowsSays(WindowsCluster.DRAINED);
+        cluster.end(drain);
+
+        OperationId resume = cluster.begin(Requests.resume("hv1", FailbackMode.IMMEDIATE));
+
+        assertThat(cluster.end(resume).state()).isEqualTo(OperationState.COMPLETED);
+        assertThat(order()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"up, access denied, refused (access denied)", "drain failed, '', could not move all its roles"})
+    void aDrainThatItDoesNotCarryOutFailsWithTheCmdlet(String state, String answer, String why) {
+        windowsSays(WindowsCluster.UP, "role");
+        OperationId drain = drainUntilOrdered();
+
+        refusal = answer;
+        windowsSays(state, "role");
+
+        Operation ended = cluster.end(drain);
+        assertThat(ended.state()).isEqualTo(OperationState.FAILED);
+        assertThat(ended.message()).contains(why, "Suspend-ClusterNode -Name HV1 -Drain");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, FAILED", "true, COMPLETED"})
+    void itsSilenceIsNoProofThatTheNodeIsEmpty(boolean leavesOthers, OperationState end) {
+        report(WindowsCluster.unknown("HV1", "error 1753"));
+
+        OperationId drain = cluster.begin(
+                new Request.Drain(Requests.ADMIN, HV1, Optional.empty(), Optional.empty(), false, leavesOthers));
+
+        assertThat(cluster.ticks(20).operation(drain).state()).isEqualTo(OperationState.RUNNING);
+        assertThat(order()).isEmpty();
+        assertThat(cluster.end(drain).state()).isEqualTo(end);
+    }
+
+    @Test
+    void failingHealthEmptiesANodeThatHasOnlyRolesUntilItIsWellAgain() {
+        cluster.end(cluster.begin(Requests.migrateTo("vm1", "hv2")));
+        windowsSays(WindowsCluster.UP, "role");
+
+        cluster.host("hv1").health(HealthLevel.CRITICAL);
+        cluster.until(() -> order().isPresent(), Duration.ofMinutes(2));
+        obeyed = order();
+        assertThat(obeyed.orElseThrow().failback()).isEmpty();
+        windowsSays(WindowsCluster.DRAINED);
+        cluster.quiet();
+        assertThat(order()).isEmpty();
+
+        cluster.host("hv1").health(HealthLevel.HEALTHY);
+        cluster.until(() -> order().isPresent(), Duration.ofMinutes(20));
+
+        assertThat(order().orElseThrow().failback()).contains(FailbackMode.POLICY);
+    }
+}

@@ -1,0 +1,134 @@
+package io.drover.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.model.FailbackMode;
+import io.drover.model.NodeId;
+import io.drover.model.OperationId;
+import io.drover.model.Survey;
+import io.drover.model.VmSpec;
+import io.drover.model.WindowsCluster;
+import io.drover.model.WindowsMembership;
+import io.drover.model.WindowsOrder;
+import io.drover.node.port.Management;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** How an agent follows its Windows failover cluster and passes orders on. */
+class WindowsNodeTest {
+    private static final WindowsOrder DRAIN = WindowsOrder.drain(new OperationId("op-1"));
+    private static final Duration LOOK = Duration.ofSeconds(2);
+
+    private final TestLoop loop = new TestLoop();
+    private final TestLog log = new TestLog();
+    private final Host host = new Host();
+    private final WindowsNode node = new WindowsNode(new NodeId("hv1"), loop, host, log);
+
+    private static final class Host implements Management {
+        final List<WindowsOrder> orders = new ArrayList<>();
+        CompletableFuture<Optional<WindowsCluster>> seen = CompletableFuture.completedFuture(Optional.empty());
+        final CompletableFuture<Void> answer = new CompletableFuture<>();
+
+        void has(String state, String... roles) {
+            List<WindowsCluster.Part> own = Stream.of(roles)
+                    .map(role -> new WindowsCluster.Part(role, "online"))
+                    .toList();
+            seen = CompletableFuture.completedFuture(Optional.of(new WindowsCluster(
+                    "HV1", "WIN", List.of(new WindowsCluster.Part("hv1", state)), own, List.of(), "")));
+        }
+
+        @Override
+        public CompletionStage<Optional<WindowsCluster>> windowsCluster() {
+            return seen;
+        }
+
+        @Override
+        public CompletionStage<Void> obey(WindowsOrder order) {
+            orders.add(order);
+            return answer;
+        }
+
+        @Override
+        public CompletionStage<Survey> survey() {
+            throw new AssertionError("not asked");
+        }
+
+        @Override
+        public CompletionStage<Integer> closeHandles(VmSpec vm) {
+            throw new AssertionError("not asked");
+        }
+    }
+
+    private WindowsMembership reported() {
+        return node.membership().orElseThrow();
+    }
+
+    @Test
+    void aHostThatJoinsLaterIsNoticedAndGetsNoOrderBefore() {
+        node.orderIs(Optional.of(DRAIN));
+        node.start();
+        loop.pass(Duration.ofMinutes(1));
+        assertThat(node.membership()).isEmpty();
+        assertThat(host.orders).isEmpty();
+
+        host.has(WindowsCluster.UP);
+        loop.pass(Duration.ofSeconds(20));
+
+        assertThat(host.orders).containsExactly(DRAIN);
+    }
+
+    @Test
+    void anOrderIsGivenOnceAndReportedOnlyWithWhatWasReadAfterIt() {
+        host.has(WindowsCluster.DRAIN_FAILED, "role");
+        node.start();
+        node.orderIs(Optional.of(DRAIN));
+        loop.pass(LOOK);
+        host.seen = CompletableFuture.failedFuture(new IllegalStateException("no answer"));
+
+        host.answer.complete(null);
+        loop.pass(Duration.ofMinutes(1));
+
+        assertThat(reported().obeyed())
+                .as("the earlier failure is not this order's")
+                .isEmpty();
+        host.has(WindowsCluster.DRAINING, "role");
+        loop.pass(LOOK);
+        assertThat(reported().obeyed()).contains(DRAIN);
+        assertThat(reported().cluster().ownState()).isEqualTo(WindowsCluster.DRAINING);
+        assertThat(host.orders).containsExactly(DRAIN);
+    }
+
+    @Test
+    void aRefusalIsReportedAndToldWithTheCmdlet() {
+        host.has(WindowsCluster.DRAINED);
+        host.answer.completeExceptionally(new IllegalStateException("access denied"));
+        node.start();
+
+        node.orderIs(Optional.of(new WindowsOrder(DRAIN.operation(), Optional.of(FailbackMode.IMMEDIATE))));
+        loop.pass(Duration.ofMinutes(1));
+
+        assertThat(reported().refusal()).isEqualTo("access denied");
+        assertThat(log.texts())
+                .singleElement()
+                .asString()
+                .endsWith("run: Resume-ClusterNode -Name HV1 -Failback Immediate");
+    }
+
+    @Test
+    void aRoleThatHasLeftIsListedOnceMore() {
+        host.has(WindowsCluster.DRAINING, "role");
+        node.start();
+        host.has(WindowsCluster.DRAINED);
+
+        loop.pass(LOOK);
+        assertThat(reported().cluster().isEmptied()).isFalse();
+        loop.pass(LOOK);
+        assertThat(reported().cluster().isEmptied()).isTrue();
+    }
+}
