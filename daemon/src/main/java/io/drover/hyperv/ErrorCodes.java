@@ -50,6 +50,7 @@ final class ErrorCodes {
             entry(0x80070003L, HypervProblem.STORAGE),
             entry(0x80070020L, HypervProblem.STORAGE_LOCKED),
             entry(0x80070021L, HypervProblem.STORAGE_LOCKED),
+            entry(0x80070032L, HypervProblem.UNSUPPORTED),
             entry(0x80070050L, HypervProblem.ALREADY_THERE),
             entry(0x8004100EL, HypervProblem.NOT_HYPERV),
             entry(0x800706BAL, HypervProblem.UNREACHABLE),

@@ -85,7 +85,7 @@ public enum HypervProblem {
             Kind.REFUSED,
             "the host does not know the configuration version of the virtual machine",
             "choose a host with the same or a newer version of Windows"),
-    /** ReturnValue 32770, 1. */
+    /** ReturnValue 32770, 1; 0x80070032. */
     UNSUPPORTED(
             Kind.REFUSED,
             "the host does not support this for this virtual machine",
