@@ -180,6 +180,23 @@ test("VMs are sorted, filtered, explained, stopped and started", async () => {
   await shows(".title .badge", "running");
 });
 
+test("a VM outside the cluster is shown, found and added", async () => {
+  const before = await drover("vm", "show", "vm2");
+  await drover("vm", "remove", "vm2", "--yes");
+  await open("Hosts");
+  await open("1 VM outside the cluster");
+  await shows("tbody tr", "its host");
+  await inspect("discover");
+  await button(`Add vm2 on ${before.node}`).click();
+  await page.locator("dialog").getByLabel("Care").selectOption("Moved");
+  await confirm("Add");
+  await eventually(async () => {
+    const { node, state, care, spec } = await drover("vm", "show", "vm2");
+    assert.deepEqual([node, state, care, spec.bootImage], [before.node, "Running", "Moved", before.spec.bootImage]);
+  });
+  await drover("vm", "set", "vm2", "care=protected", "--yes");
+});
+
 test("the timeline lists the day's events", async () => {
   await open("Timeline");
   await shows("tbody", "is disarmed");

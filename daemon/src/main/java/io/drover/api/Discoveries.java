@@ -126,24 +126,30 @@ public final class Discoveries {
                 .or(() -> host.abilities().lack(vm.atRest()).map(HostAbilities.Lack::why));
     }
 
-    /** Returns a specification with what a host says about the VM. A host without definitions says little. */
+    /** Returns a specification with what a host says about the VM. On QEMU, whoever gives the memory defines it anew. */
     static io.drover.proto.v1.VmSpec described(DiscoveredVm vm, io.drover.proto.v1.VmSpec asked) {
         io.drover.proto.v1.VmSpec.Builder spec = asked.toBuilder().setName(vm.getName());
-        if (!vm.hasTraits()) {
+        if (!vm.hasTraits() && (asked.getMemory() > 0 || !vm.hasDefinedAs())) {
             return spec.setMemory(asked.getMemory() == 0 ? vm.getMemory() : asked.getMemory())
                     .setCpus(Math.max(1, asked.getCpus()))
                     .build();
         }
-        return spec.setMemory(vm.getMemory())
+        spec.setMemory(vm.getMemory())
                 .setCpus(vm.getCpus())
                 .clearDisks()
                 .addAllDisks(vm.getDisksList())
                 .clearNetworks()
                 .addAllNetworks(vm.getNetworksList())
-                .clearMachine()
-                .setHypervisorId(vm.getHypervisorId())
-                .setDefinition(vm.getDefinition())
-                .setTraits(vm.getTraits())
-                .build();
+                .setBootImage(vm.getDefinedAs().getBootImage())
+                .clearMachine();
+        if (vm.getDefinedAs().hasMachine()) {
+            spec.setMachine(vm.getDefinedAs().getMachine());
+        }
+        if (vm.hasTraits()) {
+            spec.setHypervisorId(vm.getHypervisorId())
+                    .setDefinition(vm.getDefinition())
+                    .setTraits(vm.getTraits());
+        }
+        return spec.build();
     }
 }

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -76,13 +77,17 @@ final class VmAdoption {
         List<DiscoveredVm> meant = narrowed(
                 narrowed(fit, vm -> vm.getState() != VmState.VM_STATE_OFF),
                 vm -> vm.getNode().equalsIgnoreCase(request.getNode()));
-        if (meant.stream().map(DiscoveredVm::getDefinition).distinct().count() > 1) {
+        // QEMU hosts keep what they ran last, which may be outdated. That matters only if nobody describes the VM.
+        Function<DiscoveredVm, Object> files =
+                vm -> vm.hasDefinedAs() && asked.getMemory() == 0 ? vm.getDisksList() : vm.getDefinition();
+        if (meant.stream().map(files).distinct().count() > 1) {
             throw refusal(
                     request,
                     ProblemKind.REFUSED,
                     "several VMs have this name: "
                             + meant.stream()
-                                    .map(vm -> vm.getHypervisorId() + " on " + vm.getNode())
+                                    .map(vm -> (vm.getHypervisorId().isEmpty() ? "one" : vm.getHypervisorId()) + " on "
+                                            + vm.getNode())
                                     .collect(Collectors.joining(", ")),
                     "choose one with --node or --hypervisor-id");
         }

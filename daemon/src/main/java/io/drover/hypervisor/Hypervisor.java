@@ -107,6 +107,11 @@ public interface Hypervisor extends AutoCloseable {
 
     LiveMigration migration();
 
+    /** Returns what Drover has defined a guest with, if the hypervisor keeps that and no definition of its own. */
+    default Optional<VmSpec> specification(VmId vm) {
+        return Optional.empty();
+    }
+
     /** Returns empty if the hypervisor knows only the guests that Drover has defined. */
     default Optional<HostManagement> management() {
         return Optional.empty();

@@ -3,10 +3,12 @@ package io.drover.transport;
 import io.drover.coordination.codec.DeviceCodec;
 import io.drover.coordination.codec.Enums;
 import io.drover.coordination.codec.TraitsCodec;
+import io.drover.coordination.codec.VmCodec;
 import io.drover.hypervisor.HostManagement;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
 import io.drover.model.HostedVm;
 import io.drover.model.NodeId;
 import io.drover.model.Survey;
@@ -47,11 +49,12 @@ public final class InventoryServer extends InventoryServiceGrpc.InventoryService
         answer(out, () -> {
             ListHostVmsResponse.Builder answer = ListHostVmsResponse.newBuilder();
             Optional<Survey> survey = hypervisor.management().map(host -> host.survey(true));
-            survey.ifPresent(found -> answer.setAbilities(TraitsCodec.toProto(found.abilities())));
-            survey.map(Survey::vms)
-                    .orElseGet(
-                            () -> hypervisor.guests().stream().map(HostedVm::of).toList())
-                    .forEach(vm -> answer.addVms(toProto(vm)));
+            if (survey.isPresent()) {
+                answer.setAbilities(TraitsCodec.toProto(survey.get().abilities()));
+                survey.get().vms().forEach(vm -> answer.addVms(toProto(vm)));
+            } else {
+                hypervisor.guests().forEach(guest -> answer.addVms(toProto(guest)));
+            }
             return answer.build();
         });
     }
@@ -93,6 +96,20 @@ public final class InventoryServer extends InventoryServiceGrpc.InventoryService
                         .asException());
             }
         });
+    }
+
+    private DiscoveredVm toProto(GuestStatus guest) {
+        HostedVm vm = HostedVm.of(guest);
+        return hypervisor
+                .specification(guest.vm())
+                .map(spec -> toProto(vm.withMemory(spec.memory())
+                                .withCpus(spec.cpus())
+                                .withDisks(spec.disks())
+                                .withNetworks(spec.networks()))
+                        .toBuilder()
+                        .setDefinedAs(VmCodec.toProto(spec))
+                        .build())
+                .orElseGet(() -> toProto(vm));
     }
 
     private DiscoveredVm toProto(HostedVm vm) {

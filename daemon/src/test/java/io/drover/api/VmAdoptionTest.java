@@ -236,6 +236,19 @@ class VmAdoptionTest {
     }
 
     @Test
+    void aQemuGuestIsAddedAsItWasDefined() {
+        keepsDefinitions = false;
+        DiscoveredVm.Builder guest = vm("web").clearTraits().clearHypervisorId().clearDefinition();
+        guest.getDefinedAsBuilder().setBootImage("/images/web.img");
+        has(guest);
+
+        add(named("web"));
+
+        assertThat(last().spec().bootImage()).isEqualTo("/images/web.img");
+        assertThat(last().spec().cpus()).isEqualTo(4);
+    }
+
+    @Test
     void aVmThatIsTiedToItsHostIsOnlyMoved() {
         has(vm("sql1", List.of(Tie.LOCAL_FILES)));
 

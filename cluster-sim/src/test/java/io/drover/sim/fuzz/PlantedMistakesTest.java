@@ -112,7 +112,35 @@ class PlantedMistakesTest {
                         "            listing = 0;\n            guests",
                         "            guests",
                         Profile.FREEZES,
-                        500));
+                        500),
+                mistake(
+                        "a guest that somebody has moved here is taken for a copy",
+                        "engine.agent.OutsideActs",
+                        "} else if (isStray(vm)) {",
+                        "} else if (false) {",
+                        Profile.OUTSIDER,
+                        60),
+                mistake(
+                        "the end of a lease proves that a VM without one is off",
+                        "engine.coordinator.failover.Failover",
+                        "needsWord ? confirmed : gone",
+                        "gone",
+                        Profile.OUTSIDER,
+                        60),
+                mistake(
+                        "every clustered guest is put under the lease",
+                        "engine.agent.ClusteredGuests",
+                        "return spec.isUnleased() && !spec.isProtected();",
+                        "return false;",
+                        Profile.OUTSIDER,
+                        60),
+                mistake(
+                        "a watched VM is restarted",
+                        "engine.agent.OutsideActs",
+                        "record.spec().isWatched() ? watch(vm, record) : saved(vm, record)",
+                        "saved(vm, record)",
+                        Profile.OUTSIDER,
+                        200));
     }
 
     @ParameterizedTest(name = "{0}")

@@ -108,6 +108,11 @@ public final class QemuHypervisor implements Hypervisor {
     }
 
     @Override
+    public Optional<VmSpec> specification(VmId vm) {
+        return guest(vm).folder().spec();
+    }
+
+    @Override
     public List<GuestStatus> guests() {
         List<Asked> asked = new ArrayList<>();
         for (VmId vm : GuestFolder.guests(root)) {
