@@ -25,7 +25,10 @@ final class FileServers {
     private static final List<String> KEYS = List.of("ClusterNodeName", "FileId", "ScopeName", "SessionId");
     private static final Pattern UNC = Pattern.compile("\\\\\\\\([^\\\\]+)\\\\[^\\\\]+\\\\(.+)");
 
-    private final Map<String, Supplier<CimSession>> servers;
+    /** What the files of one disk differ in: a checkpoint's GUID, the format, and the endings of change tracking. */
+private static final Pattern ENDING = Pattern.compile("(?:_[0-9a-f-]{36})?\\.a?vhdx?(?:\\.rct|\\.mrt)?$");
+
+private final Map<String, Supplier<CimSession>> servers;
 
     /** Takes a way to each server, by its name in paths, in lower case. */
     FileServers(Map<String, Supplier<CimSession>> servers) {
@@ -43,7 +46,7 @@ final class FileServers {
                 .map(path -> UNC.matcher(path.toLowerCase(Locale.ROOT)))
                 .filter(Matcher::matches)
                 .forEach(path -> files.computeIfAbsent(path.group(1), unused -> new HashSet<>())
-                        .add(path.group(2)));
+                        .add(stem(path.group(2))));
         int closed = 0;
         for (Map.Entry<String, Set<String>> each : files.entrySet()) {
             Supplier<CimSession> server = servers.get(each.getKey());
@@ -56,7 +59,12 @@ final class FileServers {
         return closed;
     }
 
-    /** Counts the files that {@link #close} could recognise as a host's. */
+    /** A backup may have put a differencing disk on top of the one that is on record. */
+private static String stem(String path) {
+return ENDING.matcher(path).replaceFirst("");
+}
+
+/** Counts the files that {@link #close} could recognise as a host's. */
     static long openedByHosts(HostCalls server) {
         return open(server).stream()
                 .filter(file -> file.text("ClientUserName").orElse("").endsWith("$"))
@@ -76,7 +84,7 @@ final class FileServers {
         for (CimInstance file : open(server)) {
             String path = file.text("ShareRelativePath").orElse("").toLowerCase(Locale.ROOT);
             String user = file.text("ClientUserName").orElse("").toLowerCase(Locale.ROOT);
-            if (user.endsWith(account) && (files.contains(path) || (!guid.isEmpty() && path.contains(guid)))) {
+            if (user.endsWith(account) && (files.contains(stem(path)) || (!guid.isEmpty() && path.contains(guid)))) {
                 server.run(
                         "cannot close " + path,
                         CimInvocation.of(file.reference(KEYS), "ForceClose").build(),

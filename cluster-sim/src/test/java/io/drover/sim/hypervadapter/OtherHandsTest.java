@@ -157,9 +157,8 @@ class OtherHandsTest extends EstateFixture {
             throws IOException {
         site.hosts.misbehave("HV2", Misbehaviour.KEPT_FILES_NOT_AVAILABLE, isNotAvailable);
         site.hosts.site().fileServer().keepHandles(Duration.ofDays(1));
-        running();
-        hv1.startNow(hv1.create(EmulatedHosts.spec(1)));
-        VmSpec spec = recorded();
+        Vm vm = running(); hv1.startNow(hv1.create(EmulatedHosts.spec(1))); VmSpec spec = recorded();
+new Backups(hv1, vm).goTo(Backups.Step.READ);
         site.hosts.powerOff("HV1");
 
         assertThatThrownBy(() -> site.two.start(spec))
@@ -172,7 +171,7 @@ class OtherHandsTest extends EstateFixture {
 
         try (HypervHypervisor allowed = HypervHypervisor.of(withFileServer())) {
             assertThat(management(allowed).closeHandles(spec))
-                    .as("its definition and its disk")
+                    .as("its definition, and a disk that is not on record yet")
                     .isEqualTo(2);
             allowed.start(spec);
             assertThat(management(allowed).closeHandles(spec))

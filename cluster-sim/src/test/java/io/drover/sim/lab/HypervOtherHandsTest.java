@@ -1,5 +1,8 @@
 package io.drover.sim.lab;
 
+import java.time.Duration;
+import static org.awaitility.Awaitility.await;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -137,8 +140,8 @@ class HypervOtherHandsTest {
         estate.awaitField("busy", "message", "a backup");
 
         estate.succeeds("node drain node3");
-        // Only a survey records the differencing disk, so the drain has had the time for its attempts by then.
-        estate.until(() -> assertThat(estate.succeeds("vm show busy")).contains(".avhdx"));
+        // Three attempts would be over in half this time.
+await().during(Duration.ofSeconds(20)).atMost(Lab.LIMIT).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> assertThat(estate.status()).containsPattern("drain of node3 .*waiting for a backup"));
         estate.control("vm/backup?vm=busy&step=merge");
         estate.awaitField("busy", "message", "a merge");
         assertThat(estate.touches("busy")).isEmpty();
@@ -167,7 +170,8 @@ class HypervOtherHandsTest {
     void placementUsesWhatAVmTakesNow() throws Exception {
         long mib = 600 << 10;
         estate.create("elastic", "node1", "&with=dynamic-memory");
-        assertThat(estate.succeeds("vm add elastic --memory 4MiB")).contains("its memory is 1 GiB");
+        estate.awaitUnclustered("elastic", "node1");
+assertThat(estate.succeeds("vm add elastic --memory 4MiB")).contains("its memory is 1 GiB");
         estate.add("enlarged", "node2", "");
 
         for (String vm : List.of("elastic", "enlarged")) {

@@ -25,8 +25,9 @@ final class DiskChains {
     /** Puts a differencing disk on top of each of a VM's own disks, in a folder or else beside its parent. */
     static void grow(EmulatedHost host, Vm vm, Optional<String> folder) {
         replace(host, vm, parent -> {
-            String child =
-                    folder.orElse(parent.substring(0, parent.lastIndexOf('\\'))) + "\\" + VmForms.newGuid() + ".avhdx";
+            String base = base(host, parent);
+String name = base.substring(base.lastIndexOf('\\')).replaceFirst("\\.\\w+$", "");
+String child = folder.orElse(parent.substring(0, parent.lastIndexOf('\\'))) + name + "_" + VmForms.newGuid() + ".avhdx";
             host.storage().write(host.file(child), HEAD + parent + "\n");
             return child;
         });
