@@ -26,9 +26,9 @@ final class FileServers {
     private static final Pattern UNC = Pattern.compile("\\\\\\\\([^\\\\]+)\\\\[^\\\\]+\\\\(.+)");
 
     /** What the files of one disk differ in: a checkpoint's GUID, the format, and the endings of change tracking. */
-private static final Pattern ENDING = Pattern.compile("(?:_[0-9a-f-]{36})?\\.a?vhdx?(?:\\.rct|\\.mrt)?$");
+    private static final Pattern ENDING = Pattern.compile("(?:_[0-9a-f-]{36})?\\.a?vhdx?(?:\\.rct|\\.mrt)?$");
 
-private final Map<String, Supplier<CimSession>> servers;
+    private final Map<String, Supplier<CimSession>> servers;
 
     /** Takes a way to each server, by its name in paths, in lower case. */
     FileServers(Map<String, Supplier<CimSession>> servers) {
@@ -60,11 +60,11 @@ private final Map<String, Supplier<CimSession>> servers;
     }
 
     /** A backup may have put a differencing disk on top of the one that is on record. */
-private static String stem(String path) {
-return ENDING.matcher(path).replaceFirst("");
-}
+    private static String stem(String path) {
+        return ENDING.matcher(path).replaceFirst("");
+    }
 
-/** Counts the files that {@link #close} could recognise as a host's. */
+    /** Counts the files that {@link #close} could recognise as a host's. */
     static long openedByHosts(HostCalls server) {
         return open(server).stream()
                 .filter(file -> file.text("ClientUserName").orElse("").endsWith("$"))

@@ -157,8 +157,10 @@ class OtherHandsTest extends EstateFixture {
             throws IOException {
         site.hosts.misbehave("HV2", Misbehaviour.KEPT_FILES_NOT_AVAILABLE, isNotAvailable);
         site.hosts.site().fileServer().keepHandles(Duration.ofDays(1));
-        Vm vm = running(); hv1.startNow(hv1.create(EmulatedHosts.spec(1))); VmSpec spec = recorded();
-new Backups(hv1, vm).goTo(Backups.Step.READ);
+        Vm vm = running();
+        hv1.startNow(hv1.create(EmulatedHosts.spec(1)));
+        VmSpec spec = recorded();
+        new Backups(hv1, vm).goTo(Backups.Step.READ);
         site.hosts.powerOff("HV1");
 
         assertThatThrownBy(() -> site.two.start(spec))

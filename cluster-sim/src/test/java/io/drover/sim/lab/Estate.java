@@ -52,8 +52,8 @@ final class Estate implements AutoCloseable {
     /** Like {@link #create}, and adds the VM to the cluster. */
     void add(String vm, String node, String more) throws IOException, InterruptedException {
         create(vm, node, more);
-awaitUnclustered(vm, node);
-succeeds("vm add " + vm);
+        awaitUnclustered(vm, node);
+        succeeds("vm add " + vm);
         awaitRunning(vm, node);
     }
 
@@ -103,10 +103,10 @@ succeeds("vm add " + vm);
     }
 
     void awaitUnclustered(String vm, String node) {
-until(() -> assertThat(drover("node show " + node + " -o json").out()).contains("\"" + vm + "\""));
-}
+        until(() -> assertThat(drover("node show " + node + " -o json").out()).contains("\"" + vm + "\""));
+    }
 
-void awaitAllUp() {
+    void awaitAllUp() {
         awaitStatus("(?s)3 of 3 answer.*nodes +3: 3 Up");
     }
 

@@ -1,14 +1,13 @@
 package io.drover.sim.lab;
 
-import java.time.Duration;
-import static org.awaitility.Awaitility.await;
-
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -141,7 +140,11 @@ class HypervOtherHandsTest {
 
         estate.succeeds("node drain node3");
         // Three attempts would be over in half this time.
-await().during(Duration.ofSeconds(20)).atMost(Lab.LIMIT).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> assertThat(estate.status()).containsPattern("drain of node3 .*waiting for a backup"));
+        await().during(Duration.ofSeconds(20))
+                .atMost(Lab.LIMIT)
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(
+                        () -> assertThat(estate.status()).containsPattern("drain of node3 .*waiting for a backup"));
         estate.control("vm/backup?vm=busy&step=merge");
         estate.awaitField("busy", "message", "a merge");
         assertThat(estate.touches("busy")).isEmpty();
@@ -171,7 +174,7 @@ await().during(Duration.ofSeconds(20)).atMost(Lab.LIMIT).pollInterval(Duration.o
         long mib = 600 << 10;
         estate.create("elastic", "node1", "&with=dynamic-memory");
         estate.awaitUnclustered("elastic", "node1");
-assertThat(estate.succeeds("vm add elastic --memory 4MiB")).contains("its memory is 1 GiB");
+        assertThat(estate.succeeds("vm add elastic --memory 4MiB")).contains("its memory is 1 GiB");
         estate.add("enlarged", "node2", "");
 
         for (String vm : List.of("elastic", "enlarged")) {

@@ -155,6 +155,7 @@ class WindowsClusterLabTest {
         role("dc1", "node1", "&priority=3000&preferred=hv2,hv1&possible=hv1,hv2&apart=Domain Controllers");
         role("dc2", "node3", "&priority=1000&apart=Domain Controllers");
 
+        estate.awaitStatus("(?s)(role +dc. +online.*){2}");
         estate.succeeds("vm add dc1 dc2 --take-over");
 
         estate.awaitField("dc1", "care", "Protected");

@@ -26,8 +26,9 @@ final class DiskChains {
     static void grow(EmulatedHost host, Vm vm, Optional<String> folder) {
         replace(host, vm, parent -> {
             String base = base(host, parent);
-String name = base.substring(base.lastIndexOf('\\')).replaceFirst("\\.\\w+$", "");
-String child = folder.orElse(parent.substring(0, parent.lastIndexOf('\\'))) + name + "_" + VmForms.newGuid() + ".avhdx";
+            String name = base.substring(base.lastIndexOf('\\')).replaceFirst("\\.\\w+$", "");
+            String child = folder.orElse(parent.substring(0, parent.lastIndexOf('\\'))) + name + "_" + VmForms.newGuid()
+                    + ".avhdx";
             host.storage().write(host.file(child), HEAD + parent + "\n");
             return child;
         });

@@ -63,7 +63,7 @@ class WindowsDrainsTest {
         windowsSays(WindowsCluster.DRAINING, "role");
 
         cluster.ticks(60);
-        assertThat(cluster.host("hv1").guest("vm1")).isEmpty();
+
         assertThat(cluster.operation(drain).state()).isEqualTo(OperationState.RUNNING);
         windowsSays(WindowsCluster.DRAINED);
 

@@ -1,5 +1,7 @@
 package io.drover.engine.coordinator.scheduling.operations;
 
+import io.drover.model.StepState;
+
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
@@ -30,6 +32,11 @@ import java.util.stream.Stream;
 public final class WindowsDrains {
     /** How long an operation waits for a Windows cluster that does not answer. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    /** How long Drover's own VMs let the roles go first. A Windows drain may hang, and must not keep them there. */
+    private static final Duration ROLES_FIRST = Duration.ofMinutes(30);
+
+    private static final Duration ROLES_FIRST_ON_FAILING_HOST = Duration.ofMinutes(2);
 
     private WindowsDrains() {}
 
@@ -85,12 +92,44 @@ public final class WindowsDrains {
             return emptying.filter(unused -> pause.equals(emptying) || !state.equals(WindowsCluster.UP))
                     .map(WindowsOrder::drain);
         }
-        FailbackMode failback = running(view, node.id())
+        Optional<Operation> resume = running(view, node.id())
                 .filter(operation -> operation.kind() == OperationKind.RESUME)
-                .map(Operation::failback)
-                .findFirst()
-                .orElse(FailbackMode.POLICY);
-        return pause.filter(unused -> isInService(node, view)).map(id -> new WindowsOrder(id, Optional.of(failback)));
+                .findFirst();
+        FailbackMode failback = resume.map(Operation::failback).orElse(FailbackMode.POLICY);
+        return pause.filter(unused -> isInService(node, view)
+                        && resume.filter(WindowsDrains::isMoving).isEmpty())
+                .map(id -> new WindowsOrder(id, Optional.of(failback)));
+    }
+
+    /** Roles return after Drover's own VMs, which would otherwise find the host's migration slots taken. */
+    private static boolean isMoving(Operation resume) {
+        return resume.steps().stream()
+                .anyMatch(step -> step.state() == StepState.RUNNING
+                        || (step.state() == StepState.WAITING && step.message().isEmpty()));
+    }
+
+    /**
+     * Returns what the moves off a node wait for. Its Windows cluster takes all of the host's migration slots while it
+     * drains, and Hyper-V refuses a move beyond them.
+     */
+    static Optional<String> awaited(ClusterView view, NodeId node) {
+        boolean hasRoles = view.node(node)
+                .flatMap(found -> membership(found, view))
+                .filter(windows -> !windows.cluster().roles().isEmpty())
+                .isPresent();
+        return emptying(view, node)
+                .filter(operation -> hasRoles && progress(view, operation) instanceof Progress.Pending)
+                .filter(operation -> view.now().isBefore(operation.createdAt().plus(headStart(operation))))
+                .map(operation -> "the Windows cluster to move its roles");
+    }
+
+    private static Duration headStart(Operation operation) {
+        Duration usual = operation.kind() == OperationKind.EVACUATE ? ROLES_FIRST_ON_FAILING_HOST : ROLES_FIRST;
+        return operation
+                .deadline()
+                .map(end -> Duration.between(operation.createdAt(), end).dividedBy(2))
+                .filter(half -> half.compareTo(usual) < 0)
+                .orElse(usual);
     }
 
     private static boolean isInService(NodeView node, ClusterView view) {
