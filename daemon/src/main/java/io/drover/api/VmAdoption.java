@@ -151,6 +151,10 @@ final class VmAdoption {
         if (request.getDesiredValue() == 0 && asked.getMemory() == 0 && vm.getState() == VmState.VM_STATE_OFF) {
             next.setDesired(DesiredState.DESIRED_STATE_OFF);
         }
+        // Its node may not have reported it yet, and no other must try to start it meanwhile.
+        if (vm.getState() != VmState.VM_STATE_OFF) {
+            next.setNode(vm.getNode());
+        }
         boolean isRole = vm.getManager() == Manager.MANAGER_WINDOWS_CLUSTER;
         if (isRole && request.getTakeOver()) {
             return new RoleTakeOver(cluster, discovery, vm, found).run(next, changed -> submit(changed, notes));

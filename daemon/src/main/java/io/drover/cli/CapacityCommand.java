@@ -34,7 +34,7 @@ final class CapacityCommand extends BaseCommand.Client {
                 .column("WORST LOSS")
                 .numbers("FREE AFTERWARDS")
                 .column("WITHOUT ROOM")
-                .column("BARRED BY RULES");
+                .column("NO OTHER HOST SUITS");
         for (HostLoss loss : answer.getWorstList()) {
             table.row(
                     String.join(", ", loss.getNodesList()) + (loss.getExhaustive() ? "" : " (of those tried)"),

@@ -6,7 +6,7 @@ import java.util.List;
  * What would happen if some hosts failed at once.
  *
  * @param homeless the VMs that would find no room
- * @param barred the VMs that owners, networks or rules keep from all remaining hosts
+ * @param barred the VMs that owners, needs or rules keep from all remaining hosts, in any loss of as many hosts
  * @param memoryFree bytes left on the remaining hosts afterwards
  * @param isExhaustive whether all other losses of as many hosts were tried too
  */

@@ -17,4 +17,9 @@ public record OutsideAct(Kind kind, NodeId node) {
         /** Written by the owner in answer: it has the guest in memory too, so the other node turns its copy off. */
         DOUBLED
     }
+
+    /** Returns the event for a record that follows a VM which was, for example, "moved to" a node. */
+    public static String followed(String act, NodeId node) {
+        return "was " + act + " " + node + " by somebody else, and the cluster follows";
+    }
 }

@@ -183,10 +183,11 @@ class VmAdoptionTest {
             assertThat(spec.degree()).isEqualTo(Care.PROTECTED);
         });
         assertThat(last().desired()).isEqualTo(DesiredState.RUNNING);
-    }
+ assertThat(last().node()).contains(new NodeId("hv1"));
+ }
 
-    @Test
-    void theHostKnowsTheMemoryBetterThanWhoeverTypesIt() {
+ @Test
+ void theHostKnowsTheMemoryBetterThanWhoeverTypesIt() {
         has(vm("sql1"));
 
         assertThat(add(sized("sql1", 4L << 20)).getNotesList())

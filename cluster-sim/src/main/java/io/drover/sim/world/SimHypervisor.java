@@ -41,7 +41,7 @@ public final class SimHypervisor {
     private final GuestTransfers transfers = new GuestTransfers(this, calls);
     private final SavedGuests saved = new SavedGuests(this, calls);
     private final GuestListings listings = new GuestListings(this, calls);
-    private final Definitions definitions = new Definitions(this);
+    private final SimDefinitions definitions = new SimDefinitions(this);
 
     SimHypervisor(Kernel kernel, Dice dice, Machine machine, World world) {
         this.kernel = kernel;
@@ -71,7 +71,7 @@ public final class SimHypervisor {
         return saved;
     }
 
-    public Definitions definitions() {
+    public SimDefinitions definitions() {
         return definitions;
     }
 
@@ -92,8 +92,8 @@ public final class SimHypervisor {
                 guest.hasMemory() ? guest.spec.memory() : 0,
                 guest.sending != null,
                 "",
-                isKnown ? Definitions.identifierOf(vm) : "",
-                isKnown ? Definitions.pathOf(vm) : "",
+                isKnown ? SimDefinitions.identifierOf(vm) : "",
+                isKnown ? SimDefinitions.pathOf(vm) : "",
                 guest.isShutDown,
                 Optional.empty(),
                 guest.busyWith,

@@ -1,5 +1,8 @@
 package io.drover.engine.coordinator;
 
+import io.drover.engine.coordinator.view.NodeView;
+import java.util.Optional;
+
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.VmIndex;
 import io.drover.model.FencingState;
@@ -51,12 +54,34 @@ public final class StorageOrders {
             return waiting;
         }
         ClusterView view = cluster.get();
-        return waiting.stream()
-                .filter(vm -> view.vm(vm)
-                        .flatMap(VmRecord::lastFailover)
-                        .flatMap(failover -> view.node(failover.node()))
-                        .filter(node -> node.record().fencing() == FencingState.FENCED)
-                        .isPresent())
+        return waiting.stream().filter(vm -> view.vm(vm).filter(record -> isOrphan(view, record)).isPresent())
                 .toList();
+    }
+
+    /** Handles are closed by the computer name in the VM's traits, which may be of a later or an earlier host. */
+    private static boolean isOrphan(ClusterView view, VmRecord vm) {
+        String computer = vm.spec().traits().host();
+        return vm.lastFailover()
+                .flatMap(failover -> view.node(failover.node()))
+                .filter(node -> isFenced(node) && !computer.isEmpty())
+                .filter(node -> computerOf(node)
+                        .map(computer::equalsIgnoreCase)
+                        .orElseGet(() -> isNoLivingHost(view, computer)))
+                .isPresent();
+    }
+
+    /** A coordinator that took over from the dead node has never heard its name. */
+    private static boolean isNoLivingHost(ClusterView view, String computer) {
+        return view.nodes().values().stream()
+                .filter(node -> !isFenced(node) && !node.record().witness())
+                .allMatch(node -> computerOf(node).filter(other -> !other.equalsIgnoreCase(computer)).isPresent());
+    }
+
+    private static boolean isFenced(NodeView node) {
+        return node.record().fencing() == FencingState.FENCED;
+    }
+
+    private static Optional<String> computerOf(NodeView node) {
+        return node.report().map(report -> report.abilities().computer()).filter(name -> !name.isEmpty());
     }
 }

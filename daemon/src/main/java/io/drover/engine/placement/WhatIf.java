@@ -1,5 +1,7 @@
 package io.drover.engine.placement;
 
+import java.util.TreeSet;
+
 import io.drover.model.FailureImpact;
 import io.drover.model.NodeId;
 import io.drover.model.VmSpec;
@@ -61,17 +63,19 @@ public final class WhatIf {
     private FailureImpact worst(int count) {
         int[] chosen = IntStream.range(0, count).toArray();
         FailureImpact worst = null;
-        long spent = 0;
+        Set<VmSpec> barred = new TreeSet<>(Comparator.comparing(VmSpec::id));
+ long spent = 0;
         boolean isMore;
         do {
             List<Host> lost = IntStream.of(chosen).mapToObj(largestFirst::get).toList();
             FailureImpact loss = loss(lost);
+ barred.addAll(loss.barred());
             worst = worst == null || WORST_FIRST.compare(loss, worst) < 0 ? loss : worst;
             // Copying the hosts for a plan costs about as much as placing one VM for every 32 of them.
             spent += lost.stream().mapToInt(Host::guests).sum() + hosts.size() / 32 + 1;
             isMore = advance(chosen);
         } while (isMore && spent < placements);
-        return new FailureImpact(worst.nodes(), worst.homeless(), worst.barred(), worst.memoryFree(), !isMore);
+        return new FailureImpact(worst.nodes(), worst.homeless(), List.copyOf(barred), worst.memoryFree(), !isMore);
     }
 
     /** Steps to the next combination. Those among the first n hosts all come before any that includes a later one. */

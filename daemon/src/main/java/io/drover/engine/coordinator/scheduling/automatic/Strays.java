@@ -92,7 +92,6 @@ public final class Strays {
                         Severity.INFO,
                         Topic.VM,
                         vm.id(),
-                        (isStarted ? "was started on " : "was moved to ") + finder.id()
-                                + " by somebody else, and the cluster follows"));
+                        OutsideAct.followed(isStarted ? "started on" : "moved to", finder.id())));
     }
 }

@@ -1,5 +1,7 @@
 package io.drover.engine.coordinator.scheduling.targets;
 
+import io.drover.model.OutsideAct;
+
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.FailureHistory;
@@ -74,7 +76,7 @@ public final class Starts {
                                         Severity.INFO,
                                         Topic.VM,
                                         vm.id(),
-                                        "is given to " + node + " (it runs there already)")));
+                                        vm.has(OutsideAct.Kind.TAKEN_AWAY) ? OutsideAct.followed("moved to", node) : "is given to " + node + " (it runs there already)")));
             }
         }
     }

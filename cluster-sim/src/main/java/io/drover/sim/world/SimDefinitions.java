@@ -16,13 +16,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** What a simulated hypervisor with registrations knows about its VMs, besides their states. */
-public final class Definitions {
+public final class SimDefinitions {
     private final SimHypervisor host;
 
     /** The copies of VMs that are registered here, and whether each is a replica. */
     private final Map<VmId, Boolean> copies = new TreeMap<>();
 
-    Definitions(SimHypervisor host) {
+    SimDefinitions(SimHypervisor host) {
         this.host = host;
     }
 

@@ -1,0 +1,64 @@
+package io.drover.engine.coordinator;
+
+import io.drover.model.FeatureLevel;
+import io.drover.model.GuestReport;
+import io.drover.model.GuestState;
+import io.drover.model.HostAbilities;
+import java.util.List;
+import io.drover.model.NodeReport;
+import java.util.Optional;
+import io.drover.model.VmId;
+import io.drover.model.VmTraits;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.model.NodeReportBuilder;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Handles may be closed only if the computer that has them is proved dead. */
+class StorageOrdersTest {
+    private static final VmId DB = new VmId("db");
+
+    private final ClusterModel cluster = ClusterModel.of(3);
+
+    @BeforeEach
+    void nameTheComputers() {
+        cluster.hosts().forEach((id, host) -> host.offers(HostAbilities.UNKNOWN.withComputer("PC-" + id)));
+        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.CARE));
+    }
+
+    private void failOverFromFirstHost(String describedBy) {
+        cluster.running(Specs.of("db", 4).withTraits(VmTraits.UNKNOWN.withHost(describedBy)), "hv1").ticks(2);
+        cluster.host("hv1").powerOff();
+        cluster.ticks(15);
+    }
+
+    private List<VmId> orphans() {
+        GuestReport waiting = new GuestReport(DB, GuestState.OFF, 0, "", Optional.empty(), true, true, "its files");
+        NodeReport report = NodeReportBuilder.builder(cluster.host("hv2").report()).guests(List.of(waiting)).build();
+        return StorageOrders.orphans(cluster::view, report);
+    }
+
+    @Test
+    void theFilesOfAFencedHostAreOrphansUntilItReturns() {
+        failOverFromFirstHost("pc-hv1");
+        assertThat(orphans()).containsExactly(DB);
+
+        cluster.newCoordinator().ticks(5);
+        assertThat(orphans()).containsExactly(DB);
+
+        cluster.host("hv1").powerOn();
+        cluster.ticks(5);
+        assertThat(orphans()).isEmpty();
+    }
+
+    @Test
+    void theFilesOfAHostThatLivesAreNot() {
+        failOverFromFirstHost("pc-hv3");
+        assertThat(orphans()).isEmpty();
+
+        cluster.newCoordinator().ticks(5);
+        assertThat(orphans()).isEmpty();
+    }
+}

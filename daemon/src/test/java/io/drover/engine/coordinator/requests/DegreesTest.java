@@ -1,0 +1,109 @@
+package io.drover.engine.coordinator.requests;
+
+import io.drover.model.Care;
+import io.drover.engine.coordinator.ClusterModel;
+import io.drover.model.FeatureLevel;
+import io.drover.model.GuestState;
+import java.util.List;
+import io.drover.model.NodeId;
+import io.drover.model.Operation;
+import io.drover.model.OperationState;
+import java.util.Optional;
+import io.drover.model.Phase;
+import io.drover.model.Problem;
+import io.drover.engine.coordinator.Specs;
+import io.drover.model.Tie;
+import io.drover.model.VmSpec;
+import io.drover.engine.coordinator.status.VmStates;
+import io.drover.model.VmTraits;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.engine.coordinator.Requests;
+import org.junit.jupiter.api.Test;
+
+/** What an operator may ask under each degree of care. */
+class DegreesTest {
+    private final ClusterModel cluster = ClusterModel.of(3);
+
+    DegreesTest() {
+        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.CARE));
+    }
+
+    private static VmSpec only(Care care, String name) {
+        return Specs.of(name, 4).withCare(care).withUnleased(true);
+    }
+
+    @Test
+    void nothingTouchesAWatchedVm() {
+        cluster.running(only(Care.WATCHED, "db"), "hv1").ticks(2);
+
+        for (Request request : List.of(Requests.stop("db"), Requests.start("db"), Requests.migrate("db"))) {
+            Problem problem = cluster.refused(request);
+            assertThat(problem.why()).isEqualTo("it is only watched");
+            assertThat(problem.remedies()).containsExactly("drover vm set db care=moved");
+        }
+    }
+
+    @Test
+    void aLowerDegreeEndsTheRelianceOnTheLeaseAtOnceAndOnlyTheOwnerBeginsIt() {
+        cluster.running("db", "hv1", 4);
+
+        cluster.ask(Requests.set("db", "care", "moved"));
+        assertThat(cluster.vm("db").spec().isUnleased()).isTrue();
+
+        cluster.ask(Requests.set("db", "care", "protected"));
+        assertThat(cluster.vm("db").spec().isProtected()).isTrue();
+        assertThat(cluster.vm("db").spec().isUnleased()).isTrue();
+    }
+
+    @Test
+    void aVmThatCannotFailOverIsNotCalledProtected() {
+        VmTraits pinned = new VmTraits("HV1", 0, List.of(Tie.ASSIGNED_DEVICE), List.of());
+        cluster.running(only(Care.MOVED, "gpu").withTraits(pinned), "hv1");
+
+        assertThat(cluster.refused(Requests.set("gpu", "care", "protected")).why())
+                .isEqualTo("it can only be moved, because it has a device of its host (DDA)");
+    }
+
+    @Test
+    void aClusterThatAdmitsOlderVersionsKeepsEveryVmProtected() {
+        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.CARE - 1)).running("db", "hv1", 4);
+
+        assertThat(cluster.refused(Requests.set("db", "care", "watched")).remedies())
+                .containsExactly("once all nodes run this version: drover upgrade commit");
+    }
+
+    @Test
+    void aMovedVmLeavesItsDeadHostOnlyOnAnOperatorsWord() {
+        cluster.running(only(Care.MOVED, "db"), "hv2").running("web", "hv2", 4).ticks(2);
+        cluster.host("hv2").powerOff();
+
+        assertThat(cluster.ticks(30).nodeOf("web")).isNotEqualTo("hv2");
+        assertThat(cluster.vm("db").phase()).isEqualTo(new Phase.Placed(new NodeId("hv2"), 1));
+        assertThat(VmStates.of(cluster.vm("db"), cluster.view()).message()).contains("drover node confirm-dead hv2");
+
+        cluster.ask(Requests.confirmDead("hv2", false));
+        assertThat(cluster.ticks(10).vm("db").phase()).isInstanceOf(Phase.Stopped.class);
+
+        cluster.end(cluster.begin(Requests.start("db")));
+        assertThat(cluster.nodeOf("db")).isNotEqualTo("hv2");
+    }
+
+    @Test
+    void vmsThatDroverDoesNotMoveFailADrainUnlessTheyMayStay() {
+        cluster.running(only(Care.WATCHED, "db"), "hv1").running("web", "hv1", 4);
+        cluster.host("hv1").guest("stranger", GuestState.RUNNING, 2);
+        cluster.ticks(2);
+
+        Operation drain = cluster.end(cluster.begin(Requests.drain("hv1")));
+
+        assertThat(drain.state()).isEqualTo(OperationState.FAILED);
+        assertThat(drain.message())
+                .isEqualTo("1 of 3 moved; left: stranger (it is not in the cluster), db (it is only watched)");
+
+        Request again = new Request.Drain(Requests.ADMIN, new NodeId("hv1"), Optional.empty(), Optional.empty(), false, true);
+        assertThat(cluster.end(cluster.begin(again)).state()).isEqualTo(OperationState.COMPLETED);
+        assertThat(cluster.nodeOf("db")).isEqualTo("hv1");
+    }
+}

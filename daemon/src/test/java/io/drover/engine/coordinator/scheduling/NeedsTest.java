@@ -1,0 +1,86 @@
+package io.drover.engine.coordinator.scheduling;
+
+import io.drover.engine.coordinator.ClusterModel;
+import io.drover.model.DiskSpec;
+import io.drover.model.HostAbilities;
+import java.util.List;
+import java.util.Map;
+import io.drover.model.Need;
+import java.util.Set;
+import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
+import io.drover.engine.coordinator.Specs;
+import io.drover.model.VmId;
+import io.drover.model.VmSpec;
+import io.drover.model.VmTraits;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.engine.coordinator.Requests;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What binds a VM is a hard rule of placement and of the capacity, before any host is asked to take it. */
+class NeedsTest {
+    private static final Need PROCESSOR = new Need(Need.Kind.PROCESSOR, List.of("AMD"));
+
+    private final ClusterModel cluster = ClusterModel.of(3).host("hv2", 256);
+
+    static Stream<Arguments> lacks() {
+        return Stream.of(
+                lack(new Need(Need.Kind.GUARDIAN, List.of("key")), "lacks the key of its TPM"),
+                lack(new Need(Need.Kind.VERSION, List.of("5.0")), "cannot run configuration version 5.0"),
+                lack(Need.FIBRE_CHANNEL, "has no Fibre Channel"),
+                Arguments.of(vm(), HostAbilities.UNKNOWN.withUnreachable(Set.of("\\\\fs\\vms")), "does not reach"),
+                Arguments.of(vm(), HostAbilities.UNKNOWN.withCopies(Set.of(new VmId("db"))), "has a replica"));
+    }
+
+    private static Arguments lack(Need need, String why) {
+        return Arguments.of(vm(need), without(need), why);
+    }
+
+    private static HostAbilities without(Need need) {
+        return HostAbilities.UNKNOWN.withOffers(Map.of(need.kind(), Set.of("something else")));
+    }
+
+    private static VmSpec vm(Need... needs) {
+        return Specs.of("db", 4)
+                .withDisks(List.of(new DiskSpec("\\\\FS\\vms\\db.vhdx", "vhdx")))
+                .withTraits(new VmTraits("HV1", 0, List.of(), List.of(needs)));
+    }
+
+    @ParameterizedTest(name = "{2}")
+    @MethodSource("lacks")
+    void aHostThatLacksSomethingIsRefusedAndPassedOver(VmSpec vm, HostAbilities lacking, String why) {
+        cluster.host("hv2").offers(lacking);
+        cluster.running(vm, "hv1").ticks(2);
+
+        assertThat(cluster.refused(Requests.migrateTo("db", "hv2")).why()).contains(why);
+
+        cluster.host("hv1").powerOff();
+        assertThat(cluster.ticks(15).nodeOf("db")).isEqualTo("hv3");
+    }
+
+    @ParameterizedTest(name = "{2}")
+    @MethodSource("lacks")
+    void theCapacityNamesAVmThatNoOtherHostCouldStart(VmSpec vm, HostAbilities lacking, String why) {
+        cluster.host("hv2").offers(lacking);
+        cluster.host("hv3").offers(lacking);
+        cluster.running(vm, "hv1").ticks(2);
+
+        assertThat(SpareRoom.worstLosses(cluster.view()).get(0).barred()).as(why).extracting(VmSpec::id).containsExactly(vm.id());
+    }
+
+    @Test
+    void theMakerOfItsProcessorsBindsOnlyRunningMemory() {
+        cluster.host("hv2").offers(without(PROCESSOR));
+        cluster.running(vm(PROCESSOR), "hv1").ticks(2);
+
+        assertThat(cluster.refused(Requests.migrateTo("db", "hv2")).why()).contains("has no processors of AMD");
+
+        cluster.host("hv1").powerOff();
+        assertThat(cluster.ticks(15).nodeOf("db")).isEqualTo("hv2");
+    }
+}
