@@ -1,5 +1,7 @@
 package io.drover.engine.coordinator.scheduling;
 
+import io.drover.model.GuestState;
+
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.model.DiskSpec;
 import io.drover.model.HostAbilities;
@@ -71,6 +73,16 @@ class NeedsTest {
         cluster.running(vm, "hv1").ticks(2);
 
         assertThat(SpareRoom.worstLosses(cluster.view()).get(0).barred()).as(why).extracting(VmSpec::id).containsExactly(vm.id());
+    }
+
+    @Test
+    void aDrainPassesOverAHostWithAStaleRegistration() {
+        cluster.host("hv2").offers(HostAbilities.UNKNOWN.withComputer("HV2")).guest("db", GuestState.OFF, 0);
+        cluster.running(vm(), "hv1").ticks(2);
+
+        cluster.end(cluster.begin(Requests.drain("hv1")));
+
+        assertThat(cluster.nodeOf("db")).isEqualTo("hv3");
     }
 
     @Test

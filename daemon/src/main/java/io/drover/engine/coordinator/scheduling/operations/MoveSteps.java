@@ -1,5 +1,7 @@
 package io.drover.engine.coordinator.scheduling.operations;
 
+import io.drover.engine.coordinator.view.ClusterView;
+
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
@@ -193,14 +195,16 @@ public final class MoveSteps {
                 : RestartSteps.start(round, operation, step, vm, placed);
     }
 
-    /** Returns what a running VM's host is doing with it. A move waits for that without using up an attempt. */
+    /** Returns what a running VM's host is doing that a move has to wait for. That uses up no attempt. */
     static Optional<String> busyWith(Round round, VmId vm) {
+        ClusterView view = round.view();
         return round.vm(vm)
                 .flatMap(record -> record.phase().node())
-                .filter(owner -> Reports.isHeard(round.view(), owner))
-                .flatMap(owner -> Reports.guest(round.view(), vm, owner))
-                .filter(guest -> guest.isInMemory() && !guest.waitsFor().isEmpty())
-                .map(GuestReport::waitsFor);
+                .filter(owner -> Reports.isHeard(view, owner))
+                .flatMap(owner -> Reports.guest(view, vm, owner)
+                        .filter(guest -> guest.isInMemory() && !guest.waitsFor().isEmpty())
+                        .map(GuestReport::waitsFor)
+                        .or(() -> WindowsDrains.awaited(view, owner)));
     }
 
     /** Returns a message if no move is needed: the VM is on its target, or off the node it had to leave. */

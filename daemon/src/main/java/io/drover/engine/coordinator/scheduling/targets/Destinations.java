@@ -1,5 +1,7 @@
 package io.drover.engine.coordinator.scheduling.targets;
 
+import io.drover.model.MoveKind;
+
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.FailureHistory;
 import io.drover.engine.coordinator.view.NodeStates;
@@ -209,9 +211,12 @@ public final class Destinations {
                 .findFirst();
     }
 
-    /** Returns the nodes that permanently refused any member of a VM's group during this operation. */
+    /** Returns the nodes that permanently refused any member of a VM's group during this operation, or that are sure to. */
     public static Set<NodeId> refusedBy(Round round, Operation operation, OperationStep step) {
         Set<NodeId> refused = new HashSet<>(step.refusedBy());
+        round.view().nodes().values().stream()
+                .filter(node -> hasStaleRegistration(node, step))
+                .forEach(node -> refused.add(node.id()));
         if (round.affinity().isGrouped(step.vm())) {
             SortedSet<VmId> group = round.affinity().group(step.vm());
             operation.steps().stream()
@@ -219,5 +224,12 @@ public final class Destinations {
                     .forEach(other -> refused.addAll(other.refusedBy()));
         }
         return refused;
+    }
+
+    /** A Hyper-V host that returns after a failover still has its former VMs registered, and cannot receive them. */
+    private static boolean hasStaleRegistration(NodeView node, OperationStep step) {
+        return node.report().filter(report -> !report.abilities().computer().isEmpty()).isPresent()
+                && step.kind() == MoveKind.LIVE
+                && node.guest(step.vm()).filter(guest -> !guest.isInMemory()).isPresent();
     }
 }
