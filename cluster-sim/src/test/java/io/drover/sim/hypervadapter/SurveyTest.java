@@ -200,7 +200,7 @@ class SurveyTest extends EstateFixture {
                 Vm vm = host.create(
                         EmulatedHosts.spec(i),
                         "9.0",
-                        i < Fitting.values().length ? List.of(Fitting.values()[i]) : List.of(Fitting.DYNAMIC_MEMORY));
+                        i < 10 ? List.of(Fitting.values()) : List.of(Fitting.DYNAMIC_MEMORY));
                 if (i % 2 == 0) {
                     hosts.site().cluster().addRole(vm.name(), host, vm, RolePolicy.USUAL);
                 }

@@ -19,7 +19,7 @@ public final class EmulatedCluster {
 
     private static final Duration BALANCE_EVERY = Duration.ofMinutes(30);
     /** How long a node that has fallen silent keeps its roles. */
-    private static final Duration RESILIENCY = Duration.ofSeconds(240);
+    private static final Duration RESILIENCY = Duration.ofMinutes(4);
 
     private final Site site;
     private final Map<String, ClusterNode> nodes = new TreeMap<>();

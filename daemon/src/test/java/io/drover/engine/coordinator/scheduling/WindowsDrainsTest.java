@@ -56,13 +56,14 @@ class WindowsDrainsTest {
     }
 
     @Test
-    void aDrainEndsOnlyWhenTheRolesHaveLeftToo() {
+    void theRolesLeaveFirstAndTheDrainEndsWhenAllHaveLeft() {
         windowsSays(WindowsCluster.UP, "role");
         assertThat(order()).isEmpty();
         OperationId drain = drainUntilOrdered();
         windowsSays(WindowsCluster.DRAINING, "role");
 
-        cluster.ticks(60);
+        cluster.ticks(600);
+assertThat(cluster.operation(drain).steps()).singleElement().satisfies(step -> assertThat(step.message()).isEqualTo("waiting for the Windows cluster to move its roles"));
 
         assertThat(cluster.operation(drain).state()).isEqualTo(OperationState.RUNNING);
         windowsSays(WindowsCluster.DRAINED);
@@ -72,7 +73,17 @@ class WindowsDrainsTest {
     }
 
     @Test
-    void aLaterCoordinatorResumesTheNodeOnceWithTheFailbackThatIsAskedFor() {
+void aWindowsDrainThatHangsDoesNotKeepDroversVmsUntilTheDeadline() {
+windowsSays(WindowsCluster.DRAINING, "role");
+
+OperationId drain = cluster.begin(Requests.drainWithin("hv1", Duration.ofMinutes(2)));
+
+assertThat(cluster.ticks(50).host("hv1").guest("vm1")).isPresent();
+assertThat(cluster.ticks(30).host("hv1").guest("vm1")).isEmpty();
+assertThat(cluster.end(drain).state()).isEqualTo(OperationState.FAILED);
+}
+
+@Test void aLaterCoordinatorResumesTheNodeOnceWithTheFailbackThatIsAskedFor() {
         windowsSays(WindowsCluster.UP, "role");
         OperationId drain = drainUntilOrdered();
         windowsSays(WindowsCluster.DRAINED);
@@ -80,7 +91,9 @@ class WindowsDrainsTest {
         cluster.newCoordinator().ticks(5);
 
         OperationId resume = cluster.begin(Requests.resume("hv1", FailbackMode.IMMEDIATE));
-        cluster.ticks(20);
+cluster.tick();
+assertThat(order()).as("vm1 returns first").isEmpty();
+cluster.ticks(20);
 
         assertThat(cluster.operation(resume).state()).isEqualTo(OperationState.RUNNING);
         obeyed = order();
