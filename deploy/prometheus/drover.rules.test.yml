@@ -81,6 +81,8 @@ tests:
       - {series: 'drover_problem{job="drover", instance="a", kind="unreadable_record", subject="vms/vm1"}', values: 1x5 stale}
       - {series: 'drover_problem{job="drover", instance="a", kind="other", subject="something new"}', values: 1x5 stale}
       - {series: 'drover_problem{job="drover", instance="a", kind="rule_broken", subject="apart"}', values: 1x60}
+      - {series: 'drover_problem{job="drover", instance="a", kind="no_spare_room"}', values: 1x60}
+      - {series: 'drover_problem{job="drover", instance="a", kind="node_away", subject="hv1"}', values: 1x60}
       - {series: 'drover_problem{job="drover", instance="a", kind="disarmed"}', values: 1x60}
       - {series: 'drover_problem{job="drover", instance="a", kind="quorum_forced"}', values: 1x60}
     promql_expr_test:
@@ -105,11 +107,14 @@ tests:
         eval_time: 59m
         exp_samples:
           - {labels: '{alertname="DroverRuleBroken"}', value: 1}
+          - {labels: '{alertname="DroverNoSpareRoom"}', value: 1}
       - expr: *firing
         eval_time: 1h
         exp_samples:
           - {labels: '{alertname="DroverRuleBroken"}', value: 1}
+          - {labels: '{alertname="DroverNoSpareRoom"}', value: 1}
           - {labels: '{alertname="DroverDisarmed"}', value: 1}
+          - {labels: '{alertname="DroverNodeAway"}', value: 1}
           - {labels: '{alertname="DroverQuorumForced"}', value: 1}
 
   - name: an alert outlasts a change of the coordinator

@@ -137,6 +137,22 @@ groups:
           summary: 'Rule {{ $labels.subject }} does not hold'
           description: '"drover rules list" says why.'
 
+      - alert: DroverNoSpareRoom
+        expr: max by (job) (drover_problem{kind="no_spare_room"})
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The room that placement.spareHosts keeps is gone'
+          description: '"drover capacity" says which failure would leave VMs without room.'
+
+      - alert: DroverNodeAway
+        expr: max by (job, subject) (drover_problem{kind="node_away"})
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: 'Node {{ $labels.subject }} has been away for an hour after its drain'
+          description: 'Start it, or remove it with "drover node remove".'
+
       - alert: DroverClockSkew
         expr: max by (job, subject) (drover_problem{kind="clock_skew"})
         for: 5m

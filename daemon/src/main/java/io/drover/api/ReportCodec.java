@@ -36,7 +36,8 @@ public final class ReportCodec {
         ReportResponse.Builder message = ReportResponse.newBuilder();
         orders.windows().map(WindowsCodec::toProto).ifPresent(message::setWindowsOrder);
         return message.addAllSampleDisks(orders.sampleDisks())
-                .addAllOrphans(orders.orphans().stream().map(VmId::value).toList())
+                .addAllCleared(orders.cleared().stream().map(VmId::value).toList())
+.addAllOrphans(orders.orphans().stream().map(VmId::value).toList())
                 .addAllCancellations(orders.cancellations().stream()
                         .map(ReportCodec::toProto)
                         .toList())
@@ -51,7 +52,8 @@ public final class ReportCodec {
                 new TreeSet<>(response.getListingsList().stream().map(VmId::new).toList()),
                 response.getSampleDisksList(),
                 response.getOrphansList().stream().map(VmId::new).toList(),
-                WindowsCodec.fromProto(response.getWindowsOrder()));
+                WindowsCodec.fromProto(response.getWindowsOrder()),
+ response.getClearedList().stream().map(VmId::new).toList());
     }
 
     private static Cancellation toProto(CancelOrder order) {

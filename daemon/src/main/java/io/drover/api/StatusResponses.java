@@ -1,5 +1,8 @@
 package io.drover.api;
 
+import io.drover.model.NodeMode;
+import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
+
 import io.drover.coordination.codec.Enums;
 import io.drover.coordination.codec.OperationCodec;
 import io.drover.coordination.codec.SettingsCodec;
@@ -87,7 +90,8 @@ public final class StatusResponses {
             NodeStatus.Builder status = node(node, view);
             since.apply("node/" + node.id()).ifPresent(at -> status.setSince(Times.toProto(at)));
             answer.addNodes(status);
-            nodeProblem(status, NodeStates.leaseless(node, view).compareTo(NodeStates.SILENCE) >= 0)
+            plannedAbsence(node, view)
+                    .or(() -> nodeProblem(status, NodeStates.leaseless(node, view).compareTo(NodeStates.SILENCE) >= 0))
                     .ifPresent(problems::add);
         });
         VmStates states = new VmStates(view);
@@ -150,6 +154,10 @@ public final class StatusResponses {
                     "no VM would start after a power failure: the agents need a domain controller, and all are VMs of this cluster ("
                             + String.join(", ", controllers)
                             + "); take one out and let Hyper-V start it, or log in by certificate");
+        }
+        // A drain or a failure may use that room, and shows by itself.
+        if (view.settings().placement().spareHosts() > 0 && view.nodes().values().stream().allMatch(node -> NodeStates.of(node, view) == NodeState.UP)) {
+            SpareRoom.shortage(view).ifPresent(why -> problems.add("the spare room is gone: " + why + "; see: drover capacity"));
         }
         RuleStates.broken(view)
                 .forEach(broken -> problems.add("rule " + broken.rule().name() + " does not hold: " + broken.where()
@@ -357,6 +365,19 @@ public final class StatusResponses {
                 .orElse("");
         return operation.kind().name().toLowerCase(java.util.Locale.ROOT) + " " + operation.id() + ": " + done + " of "
                 + operation.steps().size() + " VMs" + waits;
+    }
+
+    /** A node that was drained and has no VM may go away without anybody being woken. */
+    private static Optional<String> plannedAbsence(NodeView node, ClusterView view) {
+        NodeRecord record = node.record();
+        NodeState state = NodeStates.of(node, view);
+        boolean isAway = (state == NodeState.DOWN || state == NodeState.ISOLATED)
+                && record.mode() == NodeMode.PAUSED
+                && record.drainStatus() == DrainStatus.COMPLETED
+                && view.vms().on(node.id()).isEmpty();
+        return isAway
+                ? Optional.of("node " + node.id() + " is away after its drain" + (record.reason().isEmpty() ? "" : " (" + record.reason() + ")"))
+                : Optional.empty();
     }
 
     private static Optional<String> nodeProblem(NodeStatus.Builder status, boolean getsNoLease) {

@@ -72,7 +72,8 @@ final class MaintenanceCommand {
             name = "run",
             description = {
                 "Begins a run, and works through it until it ends or is paused.",
-                "A host whose command fails stays drained. Exit code 1: a host failed, or the run has not ended."
+                "A host whose command fails stays drained. Exit code 1: a host failed, or the run has not ended.",
+ "--dry-run tries each host's drain. Exit code 3: a VM would stay."
             })
     static final class Begin extends Change {
 
@@ -104,8 +105,11 @@ final class MaintenanceCommand {
                     .setRunner(run.name())
                     .setStage(MaintenanceStage.MAINTENANCE_STAGE_WAITING)
                     .addAllPending(hosts);
-            return store(client, "work on " + String.join(", ", hosts) + ", one after the other", first)
+            List<String> obstacles = isDryRun() ? run.obstacles(hosts) : List.of();
+            obstacles.forEach(program()::note);
+            ExitCode code = store(client, "work on " + String.join(", ", hosts) + ", one after the other", first)
                     .orElseGet(run::proceed);
+            return obstacles.isEmpty() ? code : ExitCode.REFUSED;
         }
 
         private List<String> hosts(GetStatusResponse status) {

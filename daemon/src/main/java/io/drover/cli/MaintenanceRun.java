@@ -1,5 +1,10 @@
 package io.drover.cli;
 
+import java.util.ArrayList;
+import io.drover.proto.v1.CancelOperationRequest;
+import java.util.function.Predicate;
+import io.drover.platform.messages.Times;
+
 import io.drover.cli.client.ClusterClient;
 import io.drover.cli.local.ClusterPoller;
 import io.drover.cli.output.StateLabels;
@@ -46,10 +51,16 @@ final class MaintenanceRun {
     private static final int MESSAGE_MAX = 190;
     private static final int WRITES_MAX = 3;
 
+    /** Begins the message for a host that somebody else has taken out of service. It is not counted as a failure. */
+    private static final String LEFT_ALONE = "it was left alone";
+
     private final WriteCommand command;
     private final ClusterClient client;
     private final Work work;
     private final String name;
+
+    /** The drain of the current host; empty if another process has made it. */
+    private Optional<String> ownDrain = Optional.empty();
 
     /** What to do on each host. It is not stored: it may hold secrets, and would run under another person's account. */
     static final class Work {
@@ -79,7 +90,7 @@ final class MaintenanceRun {
                 names = "--limit",
                 paramLabel = "DURATION",
                 converter = Durations.class,
-                description = "The longest time for the command, and for each wait. Default: 1h.")
+                description = "The longest time for the command, for a drain and for each wait. Default: 1h.")
         private Duration limit = Duration.ofHours(1);
     }
 
@@ -142,8 +153,8 @@ final class MaintenanceRun {
     }
 
     private boolean stops(MaintenanceRecord run) {
-        return run.getStage() == MaintenanceStage.MAINTENANCE_STAGE_WAITING
-                && (run.getPaused() || run.getFailedCount() > work.maxFailures);
+        long failed = run.getFailedMap().values().stream().filter(why -> !why.startsWith(LEFT_ALONE)).count();
+        return run.getStage() == MaintenanceStage.MAINTENANCE_STAGE_WAITING && (run.getPaused() || failed > work.maxFailures);
     }
 
     private MaintenanceRecord advance(MaintenanceRecord run) {
@@ -157,16 +168,7 @@ final class MaintenanceRun {
                         next -> next.setStage(MaintenanceStage.MAINTENANCE_STAGE_WORKING)
                                 .setIncarnation(status(client.status(), node).getIncarnation()));
             }
-            case MAINTENANCE_STAGE_WORKING -> {
-                note(node + ": running the command");
-                Optional<String> failure = new ShellCommand(
-                                work.line, command.program().surroundings())
-                        .run(Map.of("DROVER_NODE", node), work.limit);
-                yield next(
-                        node,
-                        failure.map(why -> "the command " + why + "; it stays drained"),
-                        next -> next.setStage(MaintenanceStage.MAINTENANCE_STAGE_RETURNING));
-            }
+            case MAINTENANCE_STAGE_WORKING -> work(node);
             case MAINTENANCE_STAGE_RETURNING -> {
                 note(node + ": waiting for it to return");
                 yield next(
@@ -174,19 +176,70 @@ final class MaintenanceRun {
                         takeBack(node, run.getIncarnation()),
                         next -> finish(next).addDone(node));
             }
-            default -> {
-                await(MaintenanceRun::lackOfQuorum).ifPresent(why -> {
-                    throw CommandException.of(
-                            ExitCode.REFUSED,
-                            "the run stops before " + node,
-                            why,
-                            "drover quorum show",
-                            "then: drover maintenance resume --command C");
-                });
-                yield update(next -> next.setStage(
-                        next.getPaused() ? next.getStage() : MaintenanceStage.MAINTENANCE_STAGE_DRAINING));
-            }
+            default -> begin(node);
         };
+    }
+
+    private MaintenanceRecord begin(String node) {
+        awaitQuorum(node).ifPresent(why -> {
+            throw stopped(node, why);
+        });
+        NodeStatus host = status(client.status(), node);
+        Optional<String> isTaken = host.getState() == NodeState.NODE_STATE_PAUSED
+                ? Optional.of(LEFT_ALONE + ", because " + host.getActor() + " has paused it" + (host.getReason().isEmpty() ? "" : ": " + host.getReason()))
+                : Optional.empty();
+        return next(node, isTaken, next -> next.setStage(next.getPaused() ? next.getStage() : MaintenanceStage.MAINTENANCE_STAGE_DRAINING));
+    }
+
+    /** A drain may take an hour, so what allowed it is checked again before the command. */
+    private MaintenanceRecord work(String node) {
+        awaitQuorum(node).ifPresent(why -> {
+            resume(node);
+            update(next -> next.setStage(MaintenanceStage.MAINTENANCE_STAGE_WAITING));
+            throw stopped(node, why);
+        });
+        Optional<String> failure = newcomer(client.status(), node).or(() -> {
+            note(node + ": running the command");
+            return new ShellCommand(work.line, command.program().surroundings())
+                    .run(Map.of("DROVER_NODE", node), work.limit)
+                    .map(why -> "the command " + why + "; it stays drained");
+        });
+        return next(node, failure, next -> next.setStage(MaintenanceStage.MAINTENANCE_STAGE_RETURNING));
+    }
+
+    private Optional<String> newcomer(GetStatusResponse status, String node) {
+        NodeStatus host = status(status, node);
+        if (host.getState() == NodeState.NODE_STATE_UP) {
+            return Optional.of("the command was not run, because somebody has taken the host back into service");
+        }
+        return host.getOtherVmsList().stream()
+                .filter(vm -> !work.leaveOthers)
+                .findFirst()
+                .map(vm -> "the command was not run, because VM " + vm + " runs there now; it stays drained");
+    }
+
+    private Optional<String> awaitQuorum(String node) {
+        lackOfQuorum(client.status(), node).ifPresent(why -> note(node + ": waiting, because " + why));
+        return await(status -> lackOfQuorum(status, node));
+    }
+
+    private static CommandException stopped(String node, String why) {
+        return CommandException.of(
+                ExitCode.REFUSED,
+                "the run stops before " + node,
+                why,
+                "drover quorum show",
+                "then: drover maintenance resume --command C");
+    }
+
+    /** Tries the drain of each host as the cluster is now, and returns what would stay. */
+    List<String> obstacles(List<String> hosts) {
+        List<String> found = new ArrayList<>();
+        for (String node : hosts) {
+            requestDrain(node, true).getPlan().getBlockedList()
+                    .forEach(blocked -> found.add(node + ": " + blocked.getVm() + " would stay: " + blocked.getReason()));
+        }
+        return found;
     }
 
     private MaintenanceRecord next(String node, Optional<String> failure, Consumer<MaintenanceRecord.Builder> success) {
@@ -202,11 +255,12 @@ final class MaintenanceRun {
         return run.clearPending().addAllPending(rest).setStage(MaintenanceStage.MAINTENANCE_STAGE_WAITING);
     }
 
-    /** The next host may go only if all voters are there, or one more can be spared. */
-    private static Optional<String> lackOfQuorum(GetStatusResponse status) {
+    /** A host may go only if all voters are there, or it can be spared. */
+    private static Optional<String> lackOfQuorum(GetStatusResponse status, String node) {
         QuorumStatus quorum = status.getQuorum();
+        boolean votes = quorum.getVotersList().stream().anyMatch(voter -> voter.getAlive() && voter.getNode().equals(node));
         boolean isSafe = !status.getCoordinator().isEmpty()
-                && (quorum.getSpare() > 0 || quorum.getAlive() == quorum.getVotersCount());
+                && (quorum.getSpare() >= (votes ? 1 : 0) || quorum.getAlive() == quorum.getVotersCount());
         return isSafe ? Optional.empty() : Optional.of(quorum.getText());
     }
 
@@ -223,7 +277,8 @@ final class MaintenanceRun {
             String id = hasBegun
                     ? before.getDrainOperation()
                     : requestDrain(node, false).getOperation().getId();
-            OperationRecord drain = new OperationWatch(command.program(), client).untilEnd(id);
+            ownDrain = Optional.of(id);
+ OperationRecord drain = new OperationWatch(command.program(), client).untilEnd(id);
             if (drain.getState() == OperationState.OPERATION_STATE_COMPLETED) {
                 return Optional.empty();
             }
@@ -255,7 +310,7 @@ final class MaintenanceRun {
 
     private DrainNodeResponse requestDrain(String node, boolean isDryRun) {
         DrainNodeRequest.Builder request =
-                DrainNodeRequest.newBuilder().setNode(node).setLeaveOthers(work.leaveOthers);
+                DrainNodeRequest.newBuilder().setNode(node).setLeaveOthers(work.leaveOthers).setDeadline(Times.toProto(work.limit));
         return command.write(
                 client,
                 (stub, context) -> stub.drainNode(request.setContext(context).build()),
@@ -288,7 +343,12 @@ final class MaintenanceRun {
 
     /** A VM that fails to move back runs on where it is, so that is no failure of the host. */
     private void resume(String node) {
-        if (status(client.status(), node).getState() == NodeState.NODE_STATE_UP) {
+        NodeStatus host = status(client.status(), node);
+        if (host.getState() == NodeState.NODE_STATE_UP) {
+            return;
+        }
+        if (ownDrain.filter(own -> !own.equals(host.getDrainOperation())).isPresent()) {
+            note(node + " stays drained, because " + host.getActor() + " has drained it meanwhile");
             return;
         }
         ResumeNodeRequest.Builder request =
@@ -300,7 +360,12 @@ final class MaintenanceRun {
                         false)
                 .getOperation()
                 .getId();
-        new OperationWatch(command.program(), client).untilEnd(id);
+        Predicate<OperationRecord> isUnderWay = operation -> operation.getId().equals(id) && operation.getState() == OperationState.OPERATION_STATE_RUNNING;
+        await(status -> status.getOperationsList().stream().filter(isUnderWay).findFirst().map(OperationRecord::getId))
+                .ifPresent(late -> {
+                    note(node + ": its VMs have not all returned within the limit; the others stay where they are");
+                    command.write(client, (stub, context) -> stub.cancelOperation(CancelOperationRequest.newBuilder().setContext(context).setId(id).build()), false);
+                });
     }
 
     private static NodeStatus status(GetStatusResponse status, String node) {

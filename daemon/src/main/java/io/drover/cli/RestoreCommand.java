@@ -1,5 +1,9 @@
 package io.drover.cli;
 
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.api.backup.BackupFile;
@@ -189,9 +193,7 @@ final class RestoreCommand extends WriteCommand {
             }
         }
         Set<String> stopped = Set.copyOf(missing.getStoppedVmsList());
-        missing.getVmsList().stream()
-                .sorted(Comparator.comparing(VmSpec::getPriority))
-                .forEach(vm -> {
+        inStartOrder(missing.getVmsList()).forEach(vm -> {
                     // Unless records were lost, somebody has removed the VM, and it may now run in another cluster.
                     boolean mayStart = isInSafeMode
                             && !stopped.contains(vm.getName())
@@ -222,6 +224,23 @@ final class RestoreCommand extends WriteCommand {
         return call(
                 client,
                 (stub, context) -> stub.addVm(request.setContext(context).build()));
+    }
+
+    /** Sorts by priority, but a VM after those that it starts after: the cluster waits only for VMs that it has. */
+    private static Collection<VmSpec> inStartOrder(List<VmSpec> vms) {
+        Map<String, VmSpec> left = new HashMap<>();
+        vms.forEach(vm -> left.put(vm.getName(), vm));
+        List<VmSpec> ordered = new ArrayList<>();
+        vms.stream().sorted(Comparator.comparing(VmSpec::getPriority)).forEach(vm -> take(vm.getName(), left, ordered));
+        return ordered;
+    }
+
+    private static void take(String name, Map<String, VmSpec> left, List<VmSpec> ordered) {
+        VmSpec vm = left.remove(name);
+        if (vm != null) {
+            vm.getStartAfterList().forEach(earlier -> take(earlier, left, ordered));
+            ordered.add(vm);
+        }
     }
 
     private void addOffOrAdopt(ClusterClient client, VmSpec vm) {

@@ -21,12 +21,15 @@ public enum FaultKind {
     NO_COLD_START(false, "()no VM would start after a power failure"),
     NODE_TOO_OLD(false, "node (\\S+) is too old"),
 
+    /** Silent after a drain, as for a reboot. */
+    NODE_AWAY(false, "node (\\S+) is away"),
     /** Isolated or down: one follows the other, and they are one fault. */
     NODE_DOWN(true, "node (\\S+) is (?:isolated|down)"),
     NODE_QUARANTINED(false, "node (\\S+) is quarantined"),
     DRAIN_FAILED(false, "node (\\S+) is .*drain failed"),
     NODE_UNHEALTHY(false, "node (\\S+) is "),
-    RULE_BROKEN(false, "rule (.+?) does not hold"),
+    NO_SPARE_ROOM(false, "()the spare room is gone"),
+ RULE_BROKEN(false, "rule (.+?) does not hold"),
 
     /** Failed, or off although it should run. */
     VM_DOWN(true, "VM (.+?) is (?:failed|off):"),

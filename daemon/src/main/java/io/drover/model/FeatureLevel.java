@@ -26,6 +26,9 @@ public final class FeatureLevel {
     /** VMs have a degree of {@link Care}, and records follow what others do. Earlier versions would protect all VMs. */
     public static final int CARE = 5;
 
+    /** An owner asks the coordinator before it restarts a VM with dependencies. Earlier ones would never answer. */
+    public static final int START_ORDER = 5;
+
     /** The highest level that this version knows. */
     public static final int NEWEST = MACHINES;
 

@@ -25,6 +25,9 @@ public record GuestReport(
         boolean isListed,
         boolean isExpected,
         String waitsFor) {
+    /** What a guest {@link #waitsFor} until the coordinator says that the VMs in its {@code startAfter} are ready. */
+    public static final String DEPENDENCIES = "the VMs that it starts after";
+
     public GuestReport {
         message = Printable.line(message);
         waitsFor = Printable.line(waitsFor);

@@ -200,6 +200,9 @@ final class Reporting {
         if (!orders.orphans().isEmpty()) {
             subject.ifPresent(now -> now.keeper.feed(new NodeEvent.Orphaned(orders.orphans())));
         }
+        if (!orders.cleared().isEmpty()) {
+            subject.ifPresent(now -> now.keeper.feed(new NodeEvent.Cleared(orders.cleared())));
+        }
         if (!orders.listings().isEmpty()) {
             subject.ifPresent(now -> now.keeper.feed(new NodeEvent.ToBeClustered(orders.listings())));
         }
@@ -216,7 +219,7 @@ final class Reporting {
         GuestKeeper keeper = now.keeper;
         List<GuestReport> guests = new ArrayList<>();
         List<GuestStatus> all = new ArrayList<>(keeper.inventory());
-        keeper.lockedOut().forEach(vm -> all.add(new GuestStatus(vm, GuestState.OFF, 0, false, "")));
+        keeper.awaiting().forEach(vm -> all.add(new GuestStatus(vm, GuestState.OFF, 0, false, "")));
         for (GuestStatus guest : all) {
             String message = guest.message().isEmpty() ? keeper.trouble(guest.vm()) : guest.message();
             guests.add(new GuestReport(

@@ -1,5 +1,8 @@
 package io.drover.sim.shell;
 
+import io.drover.model.BalanceMode;
+import java.time.temporal.ChronoUnit;
+
 import io.drover.coordination.RecordKind;
 import io.drover.engine.coordinator.failover.FencingDuties;
 import io.drover.engine.coordinator.view.ClusterView;
@@ -178,11 +181,20 @@ final class IdleSkipper {
         if (!leader.node().seat().isIdle() || !isResponsive || !isNothingDue(leader, 0)) {
             return 0;
         }
-        long length = most;
+        long length = untilBalance(leader, most);
         while (length >= SHORTEST && !isNothingDue(leader, length)) {
             length /= 2;
         }
         return length;
+    }
+
+    /** An automatic balance begins only in the first seconds of a minute, so no skip passes them. */
+    private long untilBalance(SimAgent leader, long most) {
+        return leader.node().seat().view()
+                .filter(view -> view.settings().placement().balance() == BalanceMode.AUTOMATIC)
+                .map(view -> Duration.between(view.now(), view.now().truncatedTo(ChronoUnit.MINUTES).plus(Duration.ofMinutes(1))).toNanos())
+                .map(nanos -> Math.min(nanos, most))
+                .orElse(most);
     }
 
     private boolean isNothingDue(SimAgent leader, long ahead) {

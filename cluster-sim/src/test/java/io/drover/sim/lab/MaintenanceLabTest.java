@@ -97,14 +97,14 @@ class MaintenanceLabTest {
                 "--max-failures",
                 "1",
                 "--limit",
-                "2s",
+                "30s",
                 "--command",
                 "test $DROVER_NODE = node3 && exit 7; sleep 600");
 
         assertThat(run.code()).isOne();
         assertThat(run.out())
                 .containsPattern("node3 +Failed +the command exited with 7")
-                .containsPattern("node2 +Failed +the command did not end within 2")
+                .containsPattern("node2 +Failed +the command did not end within 30")
                 .containsPattern("node1 +Waiting");
         assertThat(Statuses.node(lab.status(), "node3").getState()).isEqualTo(NodeState.NODE_STATE_PAUSED);
         assertThat(lab.drover("maintenance", "run", "--command", "true").all()).contains("has 1 host left");

@@ -176,6 +176,8 @@ public final class NodeCore {
             core.isHostLeaving = leaves.isSo();
         } else if (event instanceof NodeEvent.Orphaned orphaned) {
             orphaned.vms().forEach(vm -> known(vm).ifPresent(locks::closeHandles));
+        } else if (event instanceof NodeEvent.Cleared cleared) {
+            cleared.vms().forEach(vm -> known(vm).ifPresent(starts::clear));
         } else if (event instanceof NodeEvent.Revoked) {
             isRevoked = true;
             watched.read(WatchedRecord.NODE);
@@ -416,8 +418,8 @@ public final class NodeCore {
         return copies.isEmpty() ? surveys.abilities() : surveys.abilities().withCopies(Set.copyOf(copies));
     }
 
-    /** Returns the VMs that have no guest here, because their files are locked. */
-    public List<VmId> lockedOut() {
+    /** Returns the VMs that have no guest here, because they wait for their files or their dependencies. */
+    public List<VmId> awaiting() {
         return names(vm -> vm.seen == null && !vm.waitsFor().isEmpty());
     }
 

@@ -109,6 +109,13 @@ public sealed interface NodeEvent {
         }
     }
 
+    /** The coordinator says that the VMs which these start after are ready. */
+    record Cleared(List<VmId> vms) implements NodeEvent {
+        public Cleared {
+            vms = List.copyOf(vms);
+        }
+    }
+
     /** A hypervisor call succeeded. */
     record Done(VmId vm, long id) implements NodeEvent {}
 

@@ -1,5 +1,7 @@
 package io.drover.engine.agent;
 
+import io.drover.model.FeatureLevel;
+
 import io.drover.model.FailoverPolicy;
 import io.drover.model.GuestState;
 import io.drover.model.Phase;
@@ -14,7 +16,7 @@ import java.util.Set;
 
 /**
  * Limits how many VMs assigned to this host start at once, most important first. Waiting VMs are not yet claimed, so
- * they can be reassigned to another host without any proof.
+ * they can be reassigned to another host without any proof. A VM that starts again where it is, after a crash or a boot, waits for its dependencies here.
  */
 final class StartQueue {
     private static final Comparator<TrackedVm> ORDER =
@@ -38,6 +40,19 @@ final class StartQueue {
             waiting.add(vm);
         }
         return has;
+    }
+
+    /** Returns whether a VM's start keeps the start order. Only the coordinator knows, so it may have to be asked. */
+    boolean isInOrder(TrackedVm vm, VmSpec spec) {
+        vm.awaitsClearance = !spec.startAfter().isEmpty()
+                && !vm.isCleared
+                && core.settings.featureLevel() >= FeatureLevel.START_ORDER;
+        return !vm.awaitsClearance;
+    }
+
+    void clear(TrackedVm vm) {
+        vm.isCleared |= vm.awaitsClearance;
+        core.changed(vm);
     }
 
     /** Gives free slots to waiting VMs. */

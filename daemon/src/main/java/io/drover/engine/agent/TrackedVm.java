@@ -1,5 +1,7 @@
 package io.drover.engine.agent;
 
+import io.drover.model.GuestReport;
+
 import io.drover.model.Assignment;
 import io.drover.model.BackOff;
 import io.drover.model.GuestState;
@@ -115,6 +117,12 @@ final class TrackedVm {
 
     /** What its start waits for while {@link #lockedTries} is positive. */
     String lockedBy = "";
+
+    /** Its start waits for the coordinator's word that its dependencies are ready. */
+    boolean awaitsClearance;
+
+    /** The coordinator has given that word, or has assigned the VM, since the guest last ran. */
+    boolean isCleared;
 
     /** The guest has been registered here during this stay, so the registration is not stale. */
     boolean isRegisteredAnew;
@@ -323,6 +331,9 @@ final class TrackedVm {
     String waitsFor() {
         if (lockedTries > 0 && isAssigned() && !is(GuestState.RUNNING)) {
             return lockedBy;
+        }
+        if (awaitsClearance) {
+            return GuestReport.DEPENDENCIES;
         }
         return seen == null ? "" : seen.busyWith();
     }

@@ -71,6 +71,7 @@ final class VmReconciler {
         vm.isWaiting = false;
         if (vm.is(GuestState.RUNNING)) {
             vm.memory = vm.memory.withStartable(false);
+            vm.isCleared = false;
         } else if (core.now.isBefore(vm.mayShutDownUntil)) {
             vm.memory = vm.memory.withStartable(true);
         }
@@ -79,8 +80,10 @@ final class VmReconciler {
             vm.evaluateAt = notBefore;
             return;
         }
-        followIfLeaving(vm, seen);
-        Optional<Duty> duty = duty(vm, seen);
+        vm.isCleared |= seen.record().phase() instanceof Phase.Assigned && !vm.is(GuestState.RUNNING) && seen.record().phase().nodes().contains(core.self);
+ vm.awaitsClearance = false;
+ followIfLeaving(vm, seen);
+ Optional<Duty> duty = duty(vm, seen);
         if (duty.filter(VmReconciler::saysThatItIsOff).isPresent()
                 && (vm.isOff() || vm.is(GuestState.SAVED))
                 && core.now.isBefore(offIsSureFrom)) {
@@ -88,7 +91,8 @@ final class VmReconciler {
             return;
         }
         duty.filter(due -> !isStartOfAssigned(vm, seen, due) || starts.hasSlot(vm))
-                .ifPresent(due -> actions.perform(vm, seen, due));
+                .filter(due -> !(due instanceof Duty.Start) || starts.isInOrder(vm, seen.record().spec()))
+.ifPresent(due -> actions.perform(vm, seen, due));
     }
 
     /** Returns whether the duty claims a VM to start it. A VM already running here is claimed immediately. */

@@ -17,20 +17,23 @@ import java.util.TreeSet;
  * @param sampleDisks a few disks of each share that VMs use; the node reports the shares of which it reaches none
  * @param orphans the node's VMs that wait for their files, and whose former host is still proved dead
  * @param windows what its Windows failover cluster is to do
+ * @param cleared the node's VMs that have waited for their dependencies, and may start now
  */
 public record NodeOrders(
         List<CancelOrder> cancellations,
         SortedSet<VmId> listings,
         List<String> sampleDisks,
         List<VmId> orphans,
-        Optional<WindowsOrder> windows) {
+        Optional<WindowsOrder> windows,
+ List<VmId> cleared) {
     public static final NodeOrders NONE =
-            new NodeOrders(List.of(), new TreeSet<>(), List.of(), List.of(), Optional.empty());
+            new NodeOrders(List.of(), new TreeSet<>(), List.of(), List.of(), Optional.empty(), List.of());
 
     public NodeOrders {
         cancellations = List.copyOf(cancellations);
         listings = Collections.unmodifiableSortedSet(new TreeSet<>(listings));
         sampleDisks = List.copyOf(sampleDisks);
         orphans = List.copyOf(orphans);
+ cleared = List.copyOf(cleared);
     }
 }

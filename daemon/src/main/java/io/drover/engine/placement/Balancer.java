@@ -1,5 +1,7 @@
 package io.drover.engine.placement;
 
+import java.util.function.Predicate;
+
 import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
 import io.drover.model.VmSpec;
@@ -28,14 +30,19 @@ public final class Balancer {
     /** A move must narrow the difference of two shares by this much. */
     private static final double LEAST_GAIN = 0.005;
 
-    private static final Comparator<Host> EMPTIEST_FIRST =
+    /** The search ends after this many moves that are not allowed. */
+ private static final int REFUSED_MAX = 40;
+
+ private static final Comparator<Host> EMPTIEST_FIRST =
             Comparator.comparingDouble(Balancer::use).thenComparing(Host::id);
 
     private final List<Host> hosts = new ArrayList<>();
     private final List<Host> closed;
     private final Affinity affinity;
     private final Function<NodeId, List<VmSpec>> movable;
-    private final List<Shift> shifts = new ArrayList<>();
+    private final Predicate<List<PlanChecker.Move>> isAllowed;
+ private final List<Shift> shifts = new ArrayList<>();
+    private int refused;
 
     /**
      * A move that evens out memory use.
@@ -49,15 +56,17 @@ public final class Balancer {
      *
      * @param all closed hosts are left alone
      * @param movable returns the VMs on a host that can migrate live now
-     */
-    public Balancer(List<Host> all, Affinity affinity, Function<NodeId, List<VmSpec>> movable) {
-        all.stream()
+ * @param isAllowed judges all moves so far together; it may be slow
+ */
+    public Balancer(List<Host> all, Affinity affinity, Function<NodeId, List<VmSpec>> movable, Predicate<List<PlanChecker.Move>> isAllowed) {
+ all.stream()
                 .filter(host -> host.closed().isEmpty())
                 .sorted(EMPTIEST_FIRST)
                 .forEach(hosts::add);
         this.closed = all.stream().filter(host -> host.closed().isPresent()).toList();
         this.affinity = affinity;
         this.movable = movable;
+ this.isAllowed = isAllowed;
     }
 
     /** Returns the moves. Call it once. */
@@ -110,14 +119,23 @@ public final class Balancer {
                     // A large VM must not just turn the difference around.
                     .filter(vm -> gap - left.applyAsDouble(vm) >= LEAST_GAIN && left.applyAsDouble(vm) >= -gap / 2)
                     .filter(vm -> suits(vm, source, target))
-                    .min(Comparator.comparingDouble((VmSpec vm) -> Math.abs(left.applyAsDouble(vm)))
-                            .thenComparing(VmSpec.MOST_IMPORTANT_FIRST.reversed()));
+                    .sorted(Comparator.comparingDouble((VmSpec vm) -> Math.abs(left.applyAsDouble(vm)))
+                            .thenComparing(VmSpec.MOST_IMPORTANT_FIRST.reversed()))
+                    .filter(vm -> mayAdd(new PlanChecker.Move(vm, source.id(), target.id())))
+                    .findFirst();
             if (best.isPresent()) {
                 shift(best.get(), source, target);
                 return true;
             }
         }
         return false;
+    }
+
+    private boolean mayAdd(PlanChecker.Move move) {
+        boolean may = refused < REFUSED_MAX
+                && isAllowed.test(Stream.concat(shifts.stream().map(Shift::move), Stream.of(move)).toList());
+        refused += may ? 0 : 1;
+        return may;
     }
 
     private boolean suits(VmSpec vm, Host source, Host target) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 
 /**
  * Chooses a host for one party of VMs and explains the choice: among the hosts that {@link Fit}, the one that its
@@ -77,6 +78,14 @@ public final class Placement {
     public static boolean isPossible(Demand demand, List<Host> hosts, Affinity affinity) {
         Fit fit = new Fit(demand.party(), hosts, affinity, demand.barred());
         return hosts.stream().anyMatch(host -> demand.allows(host) && fit.suitsIfEmpty(host));
+    }
+
+    /** Returns whether VMs that move together serve the rules that are not enforced at least as well afterwards. */
+    public static boolean keepsWishes(List<PlanChecker.Move> moves, List<Host> hosts, Affinity affinity) {
+        Party party = new Party(moves.stream().map(PlanChecker.Move::vm).toList(), Set.of());
+        Wishes wishes = new Wishes(party, hosts, affinity);
+        ToIntFunction<NodeId> displeasure = node -> hosts.stream().filter(host -> host.id().equals(node)).mapToInt(wishes::displeasure).sum();
+        return displeasure.applyAsInt(moves.get(0).target()) <= displeasure.applyAsInt(moves.get(0).source());
     }
 
     /** Returns whether a VM would rather be on some hosts than on others. */

@@ -6,8 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What one party of VMs prefers, in this order: better health, more companions already there, fewer VMs to move, a
- * higher rank among the preferred owners, and the rules that are not enforced. Used by one thread.
+ * What one party of VMs prefers, in this order: better health, more companions already there, fewer VMs to move, the
+ * rules that are not enforced, and a higher rank among the preferred owners. Used by one thread.
  */
 final class Wishes {
 
@@ -38,8 +38,8 @@ final class Wishes {
                         .filter(host.vms()::contains)
                         .count())
                 .thenComparingInt(host -> party.newTo(host).movers().size())
-                .thenComparingInt(host -> Placement.preferenceRank(party, host.id()))
-                .thenComparingInt(this::displeasure);
+                .thenComparingInt(this::displeasure)
+                .thenComparingInt(host -> Placement.preferenceRank(party, host.id()));
     }
 
     /** Sorts by {@link #order}, then by the largest share of memory left afterwards, the fewest guests and the name. */

@@ -281,9 +281,9 @@ public final class GuestKeeper {
         return core.waitsFor(vm);
     }
 
-    /** See {@link NodeCore#lockedOut}. */
-    public List<VmId> lockedOut() {
-        return core.lockedOut();
+    /** See {@link NodeCore#awaiting}. */
+    public List<VmId> awaiting() {
+        return core.awaiting();
     }
 
     /** See {@link NodeCore#strays}. */

@@ -1,5 +1,7 @@
 package io.drover.node.seat;
 
+import io.drover.engine.coordinator.scheduling.targets.StartOrder;
+
 import io.drover.coordination.CommitOutcome;
 import io.drover.coordination.Election;
 import io.drover.coordination.Epoch;
@@ -263,7 +265,8 @@ public final class CoordinatorSeat implements Election.Listener {
                 waiting.isEmpty() ? new TreeSet<>() : AwaitedReports.listings(view.get(), waiting, node),
                 report.abilities().computer().isEmpty() ? List.of() : samples.at(instant(), view),
                 StorageOrders.orphans(view, report),
-                report.windows().flatMap(unused -> WindowsDrains.order(view.get(), node)));
+                report.windows().flatMap(unused -> WindowsDrains.order(view.get(), node)),
+ StartOrder.cleared(view, report));
     }
 
     /** Re-evaluates everything, starting with deferred requests. */

@@ -1,5 +1,7 @@
 package io.drover.engine.coordinator.requests;
 
+import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
+
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.Destinations;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
@@ -203,7 +205,8 @@ final class VmAdditions {
                     Remedies.of(view, vm.spec(), nowhere),
                     "or add it with --state off");
         }
-        Choice.Chosen chosen = (Choice.Chosen) choice;
+        Choice.Chosen best = (Choice.Chosen) choice;
+ Choice.Chosen chosen = wanted.isEmpty() ? SpareRoom.sparing(round, vm, best) : best;
         Optional<Verdict> refusal = Verdicts.unlessSpare(view, what, vm, chosen.target());
         if (refusal.isPresent()) {
             return refusal.get();

@@ -1,5 +1,7 @@
 package io.drover.engine.coordinator.requests;
 
+import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
+
 import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.round.Round;
@@ -169,7 +171,8 @@ final class VmRequests {
             if (found instanceof Whereabouts.Runs runs) {
                 wanted = Starts.ownedBy(wanted, runs);
                 standsOn = Set.of(runs.node());
-            } else if (choice instanceof Choice.Chosen chosen) {
+            } else if (choice instanceof Choice.Chosen first) {
+                Choice.Chosen chosen = vm.spec().isProtected() ? SpareRoom.sparing(round, wanted, first) : first;
                 Optional<Verdict> refusal = Verdicts.unlessSpare(view, what, wanted, chosen.target());
                 if (refusal.isPresent()) {
                     return refusal.get();

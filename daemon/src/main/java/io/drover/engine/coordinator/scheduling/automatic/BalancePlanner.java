@@ -1,5 +1,7 @@
 package io.drover.engine.coordinator.scheduling.automatic;
 
+import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
+
 import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.CheckedPlan;
@@ -78,7 +80,8 @@ public final class BalancePlanner {
                 node -> round.vms().placedOn(node).stream()
                         .filter(vm -> !resting.contains(vm.id()) && AutoMoves.isSteady(round, vm))
                         .map(VmRecord::spec)
-                        .toList());
+.toList(),
+ moves -> SpareRoom.allows(round, moves));
     }
 
     /** Stores the operation that carries out a plan. A new kind of operation would be unreadable for older agents. */
@@ -125,7 +128,7 @@ public final class BalancePlanner {
         }
         return moves == Balancer.MOVES_MAX
                 ? "for more than " + moves + " moves, balance again"
-                : "the other VMs would not narrow that, cannot move live now, or are bound by owners and rules";
+                : "the other VMs would not narrow that, cannot move live now, or are bound by owners, rules or the spare room";
     }
 
     /** Returns the steps of a plan, each with its target. */

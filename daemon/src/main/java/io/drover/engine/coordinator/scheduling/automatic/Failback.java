@@ -1,5 +1,7 @@
 package io.drover.engine.coordinator.scheduling.automatic;
 
+import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
+
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.Destinations;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
@@ -30,7 +32,8 @@ import java.util.Set;
 
 /**
  * Moves VMs to a more preferred owner as soon as one can take them, if their policy says so. A group moves together, to
- * a node that suits it better overall. Each move lowers the sum of the ranks, so failback terminates.
+ * a node that suits it better overall. It breaks no
+ * wish of a rule, and leaves the spare room alone. Each move lowers the sum of the ranks, so failback terminates.
  */
 public final class Failback {
     /** Delay before VMs return to an evacuated node. */
@@ -98,10 +101,12 @@ public final class Failback {
         targets.sort(Comparator.comparing(barred::contains));
         for (NodeId target : targets) {
             Choice choice = Destinations.toMove(round, hosts, first, owner, List.of(), Optional.of(target));
-            if (choice instanceof Choice.Chosen) {
-                List<PlanChecker.Move> moves = MovePlanner.inOrder(members).stream()
-                        .map(member -> new PlanChecker.Move(member.spec(), owner, target))
-                        .toList();
+            List<PlanChecker.Move> moves = MovePlanner.inOrder(members).stream()
+                    .map(member -> new PlanChecker.Move(member.spec(), owner, target))
+                    .toList();
+            if (choice instanceof Choice.Chosen
+                    && Placement.keepsWishes(moves, hosts, round.affinity())
+                    && SpareRoom.allows(round, moves)) {
                 AutoMoves.begin(round, moves, Topic.MIGRATION, "it prefers that node to " + owner);
                 return;
             }

@@ -76,11 +76,14 @@ public final class JointPlan {
         List<VmRecord> able = ready.stream()
                 .filter(vm -> Collections.disjoint(left, StartOrder.dependencies(round.view(), vm.spec())))
                 .toList();
-        carryOut(
-                round,
-                able.size() == ready.size()
-                        ? plan
-                        : RoomMaking.plan(round, settled, with(round, hosts, leaving, able)));
+        List<Demand> demands = with(round, hosts, leaving, able);
+        if (able.size() < ready.size()) {
+            plan = RoomMaking.plan(round, settled, demands);
+        }
+        if (plan.shifts().isEmpty() && Preemptions.advance(round, settled, plan)) {
+            plan = RoomMaking.plan(round, settled(round, hosts), demands);
+        }
+        carryOut(round, plan);
     }
 
     private static List<Demand> with(Round round, List<Host> hosts, List<Demand> leaving, List<VmRecord> starting) {
@@ -94,9 +97,7 @@ public final class JointPlan {
         for (Solution.Placed placed : plan.placed()) {
             placed.demand().party().movers().forEach(vm -> round.reserve(vm.id(), placed.target()));
         }
-        if (plan.shifts().isEmpty()) {
-            Preemptions.advance(round, plan);
-        }
+        
     }
 
     /** Returns the plan for emptying one node, or empty if placing one VM after the other will do. */
@@ -110,7 +111,7 @@ public final class JointPlan {
         List<Host> hosts = round.hosts();
         Solution plan = RoomMaking.plan(round, hosts, Demand.of(List.of(vm), hosts, round.affinity()));
         boolean preempts = plan.left().stream()
-                .anyMatch(demand -> Preemptions.find(round, demand, hosts).isPresent());
+                .anyMatch(demand -> Preemptions.helps(round, demand, hosts));
         return !NodeStates.isSettling(round.view())
                 && (preempts || !plan.shifts().isEmpty());
     }

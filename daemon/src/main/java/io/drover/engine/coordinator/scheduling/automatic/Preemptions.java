@@ -1,5 +1,15 @@
 package io.drover.engine.coordinator.scheduling.automatic;
 
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import java.time.Duration;
+import java.time.Instant;
+import io.drover.model.OperationState;
+import io.drover.engine.coordinator.view.Reports;
+import java.util.stream.Stream;
+import io.drover.engine.placement.Victims;
+import io.drover.model.VmSpec;
+
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.placement.Demand;
@@ -35,55 +45,92 @@ import java.util.function.BinaryOperator;
  */
 final class Preemptions {
 
-    private Preemptions() {}
+    private static final Duration REPORTED = Reports.NEXT_REPORT.multipliedBy(3);
+
+ private Preemptions() {}
 
     /**
-     * Makes room for the most important VM that a plan leaves out. The next one follows once that room is in the plan.
+     * Makes room for the VMs of the highest priority that a plan leaves out and that can be helped.
+     *
+     * @param hosts those that the plan began with
+     * @return whether VMs are shut down, so that the plan is outdated
      */
-    static void advance(Round round, Solution plan) {
-        if (!round.view().settings().placement().preempt()) {
-            return;
+    static boolean advance(Round round, List<Host> hosts, Solution plan) {
+        if (!isAllowed(round) || plan.left().isEmpty() || isRoomUnreported(round)) {
+            return false;
         }
-        // Within a priority, the smallest VM is the one that most likely can be helped.
-        Map<Priority, Demand> smallest = new EnumMap<>(Priority.class);
+        Map<Priority, List<Demand>> waiting = new EnumMap<>(Priority.class);
         plan.left().stream()
-                .filter(demand -> round.vm(demand.first().id()).orElseThrow().phase() instanceof Phase.Stopped)
+                .filter(demand -> isStart(round, demand))
                 .filter(demand -> Placement.isPossible(demand, plan.hosts(), round.affinity()))
-                .forEach(demand -> smallest.merge(
-                        demand.first().priority(),
-                        demand,
-                        BinaryOperator.minBy(
-                                Comparator.comparingLong(each -> each.party().memory()))));
-        for (Demand demand : smallest.values()) {
-            Optional<Preemption> found = find(round, demand, plan.hosts());
-            if (found.isPresent()) {
-                NodeId node = found.get().host().id();
-                found.get()
-                        .victims()
-                        .forEach(vm -> shutDown(round, vm.id(), demand.first().id()));
-                demand.party().movers().forEach(vm -> round.reserve(vm.id(), node));
-                return;
+                .forEach(demand -> waiting.computeIfAbsent(demand.first().priority(), unused -> new ArrayList<>()).add(demand));
+        Set<VmId> stubborn = stubborn(round);
+        for (Map.Entry<Priority, List<Demand>> ofPriority : waiting.entrySet()) {
+            // A lesser VM that only waits gives up its place before one that runs does.
+            List<Demand> placed = plan.placed().stream()
+                    .map(Solution.Placed::demand)
+                    .filter(demand -> !isStart(round, demand) || demand.first().priority().compareTo(ofPriority.getKey()) <= 0)
+                    .toList();
+            List<Victims.Victim> victims = new Victims(hosts, round.affinity(), placed)
+                    .toPlace(ofPriority.getValue(), (demand, node) -> stoppable(round, demand, node, stubborn));
+            if (!victims.isEmpty()) {
+                victims.forEach(victim -> shutDown(round, victim.vm().id(), victim.beneficiary()));
+                return true;
             }
         }
+        return false;
     }
 
-    static Optional<Preemption> find(Round round, Demand demand, List<Host> hosts) {
-        if (!round.view().settings().placement().preempt() || !round.isArmed()) {
-            return Optional.empty();
-        }
+    /** Returns whether VMs could be shut down for a demand. */
+    static boolean helps(Round round, Demand demand, List<Host> hosts) {
+        Set<VmId> stubborn = stubborn(round);
+        return isAllowed(round)
+                && Preemption.find(demand, hosts, round.affinity(), node -> stoppable(round, demand, node, stubborn)).isPresent();
+    }
+
+    private static boolean isAllowed(Round round) {
+        return round.view().settings().placement().preempt() && round.isArmed();
+    }
+
+    private static boolean isStart(Round round, Demand demand) {
+        return round.vm(demand.first().id()).orElseThrow().phase() instanceof Phase.Stopped;
+    }
+
+    /** A host reports that a guest is off before it reports that its memory is free. The room is there all the same. */
+    private static boolean isRoomUnreported(Round round) {
+        Instant lately = round.view().now().minus(REPORTED);
+        return preemptions(round)
+                .anyMatch(operation -> operation.finishedAt()
+                        .map(lately::isBefore)
+                        .orElseGet(() -> operation.steps().stream().noneMatch(step -> isStillRunning(round, step))));
+    }
+
+    private static boolean isStillRunning(Round round, OperationStep step) {
+        return step.source().filter(node -> Reports.isRunningOn(round.view(), step.vm(), node)).isPresent();
+    }
+
+    /** Returns the VMs that have lately not stopped when they should. */
+    private static Set<VmId> stubborn(Round round) {
+        Instant lately = round.view().now().minus(AutoMoves.LONGEST_REST);
+        return preemptions(round)
+                .filter(operation -> operation.state() == OperationState.FAILED)
+                .filter(operation -> operation.finishedAt().filter(lately::isBefore).isPresent())
+                .flatMap(operation -> operation.vm().stream())
+                .collect(Collectors.toSet());
+    }
+
+    private static Stream<Operation> preemptions(Round round) {
+        return round.operations().stream().filter(operation -> operation.purpose() == Purpose.PREEMPTION);
+    }
+
+    private static List<VmSpec> stoppable(Round round, Demand demand, NodeId node, Set<VmId> stubborn) {
         Set<VmId> needed = StartOrder.dependencies(round.view(), demand.first());
-        return Preemption.find(
-                demand,
-                hosts,
-                round.affinity(),
-                node -> round.vms().placedOn(node).stream()
-                        .filter(vm ->
-                                vm.spec().priority().compareTo(demand.first().priority()) > 0)
-                        .filter(vm -> vm.spec().isProtected()
-                                && !needed.contains(vm.id())
-                                && AutoMoves.isUndisturbed(round, vm))
-                        .map(VmRecord::spec)
-                        .toList());
+        return round.vms().placedOn(node).stream()
+                .filter(vm -> vm.spec().priority().compareTo(demand.first().priority()) > 0)
+                .filter(vm -> !needed.contains(vm.id()) && !stubborn.contains(vm.id()))
+                .filter(vm -> vm.spec().isProtected() && AutoMoves.isUndisturbed(round, vm))
+                .map(VmRecord::spec)
+                .toList();
     }
 
     private static void shutDown(Round round, VmId name, VmId beneficiary) {

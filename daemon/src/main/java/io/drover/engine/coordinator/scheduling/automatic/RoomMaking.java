@@ -23,7 +23,9 @@ final class RoomMaking {
     /** About 2 ms, because a full cluster repeats the plan in every round. See {@link Planner}. */
     private static final long EFFORT = 200_000;
 
-    private RoomMaking() {}
+    private static final int CHOICES_TRIED = 4;
+
+ private RoomMaking() {}
 
     /** Plans places for the demands, with the moves of running VMs that this takes. */
     static Solution plan(Round round, List<Host> hosts, List<Demand> demands) {
@@ -41,16 +43,27 @@ final class RoomMaking {
         plan.shifts().forEach(shift -> AutoMoves.begin(round, List.of(shift.move()), Topic.MIGRATION, shift.why()));
     }
 
-    /** Moves other VMs aside for running VMs that have to leave their nodes. The caller then moves those. */
-    static void clearWayFor(Round round, List<VmRecord> vms) {
-        List<Demand> demands = vms.stream()
-                .map(vm -> new Demand(Party.of(vm.spec()), vm.phase().nodes(), Set.of()))
-                .toList();
+    /**
+     * Moves other VMs aside for running VMs that have to leave their nodes. The caller then moves those.
+     *
+     * @param choices lists of VMs, of each of which one has to leave; the first that can be helped is
+     */
+    static void clearWayFor(Round round, List<List<VmRecord>> choices) {
         // Nothing reserves the room, so the last moves must have ended and be in the reports.
-        if (!demands.isEmpty()
-                && OperationHistory.movedAutomatically(round, Operation.IDLE_LIMIT)
-                        .isEmpty()) {
-            begin(round, plan(round, round.hosts(), demands));
+        if (choices.isEmpty() || !OperationHistory.movedAutomatically(round, Operation.IDLE_LIMIT).isEmpty()) {
+            return;
+        }
+        List<Host> hosts = round.hosts();
+        List<Demand> demands = choices.stream()
+                .flatMap(vms -> vms.stream()
+                        .limit(CHOICES_TRIED)
+                        .map(vm -> new Demand(Party.of(vm.spec()), vm.phase().nodes(), Set.of()))
+                        .filter(demand -> plan(round, hosts, List.of(demand)).left().isEmpty())
+                        .findFirst()
+                        .stream())
+                .toList();
+        if (!demands.isEmpty()) {
+            begin(round, plan(round, hosts, demands));
         }
     }
 }

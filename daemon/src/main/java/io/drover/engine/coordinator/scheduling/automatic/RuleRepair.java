@@ -48,16 +48,15 @@ public final class RuleRepair {
         if (concerned.isEmpty()) {
             return;
         }
-        List<VmRecord> stuck = new ArrayList<>();
+        List<List<VmRecord>> stuck = new ArrayList<>();
         for (SortedSet<VmId> component : Repair.components(linked(round, concerned), round.affinity())) {
             if (component.stream().anyMatch(concerned::contains) && !repair(round, round.hosts(), component)) {
-                component.stream()
-                        .filter(vm ->
-                                concerned.contains(vm) && !round.affinity().isGrouped(vm))
+                stuck.add(component.stream()
+                        .filter(vm -> concerned.contains(vm) && !round.affinity().isGrouped(vm))
                         .map(vm -> round.vm(vm).orElseThrow())
                         .filter(vm -> AutoMoves.isSteady(round, vm))
-                        .min(Comparator.comparingLong(vm -> vm.spec().memory()))
-                        .ifPresent(stuck::add);
+                        .sorted(Comparator.comparingLong(vm -> vm.spec().memory()))
+                        .toList());
             }
         }
         RoomMaking.clearWayFor(round, stuck);

@@ -1,5 +1,12 @@
 package io.drover.engine.coordinator.scheduling.targets;
 
+import io.drover.engine.placement.Choice;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import io.drover.engine.placement.PlanChecker;
+import java.util.Set;
+import io.drover.model.VmId;
+
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.placement.Host;
@@ -31,44 +38,87 @@ public final class SpareRoom {
     /** An admission is decided on the event loop. */
     private static final long QUICK = 5_000;
 
-    private SpareRoom() {}
+    private static final int NODES_TRIED = 8;
+
+ private SpareRoom() {}
 
     /** Returns the worst loss of one host, of two and so on, up to the first that leaves VMs without room. */
     public static List<FailureImpact> worstLosses(ClusterView view) {
-        return capacity(new Round(view), THOROUGH).worstUpTo(Limits.SPARE_HOSTS);
+        return capacity(new Round(view), List.of(), THOROUGH).worstUpTo(Limits.SPARE_HOSTS);
     }
 
-    /**
-     * Returns why a VM may not start on a node, with the figures. A disarmed cluster fails nothing over, and admits
-     * all.
-     */
+    /** Returns how the room that is to be kept falls short now, with the figures. */
+    public static Optional<String> shortage(ClusterView view) {
+        return shortage(new Round(view), List.of()).map(SpareRoom::text);
+    }
+
+    /** Returns why a VM may not start on a node, with the figures. */
     public static Optional<String> objection(ClusterView view, VmRecord vm, NodeId node) {
-        int spare = view.settings().placement().spareHosts();
         Round round = new Round(view);
+        round.put(vm.assignedTo(node));
+        return shortage(round, List.of())
+                .map(loss -> "placement.spareHosts is " + view.settings().placement().spareHosts() + ", and with it, " + text(loss));
+    }
+
+    /** Returns the chosen node if a start there leaves the spare room alone, else the best that does, else the chosen. */
+    public static Choice.Chosen sparing(Round round, VmRecord vm, Choice.Chosen first) {
+        Set<NodeId> barred = new HashSet<>();
+        Choice next = first;
+        while (next instanceof Choice.Chosen chosen && barred.size() < NODES_TRIED) {
+            if (objection(round.view(), vm, chosen.target()).isEmpty()) {
+                return barred.isEmpty() ? chosen : new Choice.Chosen(chosen.target(), "it leaves the spare room alone");
+            }
+            barred.add(chosen.target());
+            next = Destinations.toStart(round, vm, barred, Optional.empty());
+        }
+        return first;
+    }
+
+    /** Returns whether moves that nothing forces leave the spare room alone, or what is left of it. */
+    public static boolean allows(Round round, List<PlanChecker.Move> moves) {
+        return shortage(round, moves)
+                .filter(after -> shortage(round, List.of()).filter(before -> !isWorse(after, before)).isEmpty())
+                .isEmpty();
+    }
+
+    private static boolean isWorse(FailureImpact one, FailureImpact other) {
+        return one.nodes().size() == other.nodes().size()
+                ? one.homelessMemory() > other.homelessMemory()
+                : one.nodes().size() < other.nodes().size();
+    }
+
+    /** A disarmed cluster fails nothing over, so it keeps no room. */
+    private static Optional<FailureImpact> shortage(Round round, List<PlanChecker.Move> moves) {
+        int spare = round.view().settings().placement().spareHosts();
         if (spare == 0 || !round.isArmed()) {
             return Optional.empty();
         }
-        round.put(vm.assignedTo(node));
-        return capacity(round, QUICK).worstUpTo(spare).stream()
+        return capacity(round, moves, QUICK).worstUpTo(spare).stream()
                 .filter(loss -> !loss.homeless().isEmpty())
-                .findFirst()
-                .map(loss -> "placement.spareHosts is " + spare + ", and with it, a failure of "
-                        + Summaries.names(loss.nodes())
-                        + " would leave " + ByteCount.text(loss.homelessMemory()) + " without room: "
-                        + Summaries.names(
-                                loss.homeless().stream().map(VmSpec::id).toList()));
+                .findFirst();
     }
 
-    private static WhatIf capacity(Round round, long placements) {
-        Map<NodeId, Host> hosts = new HashMap<>();
+    private static String text(FailureImpact loss) {
+        return "a failure of " + Summaries.names(loss.nodes()) + " would leave " + ByteCount.text(loss.homelessMemory())
+                + " without room: " + Summaries.names(loss.homeless().stream().map(VmSpec::id).toList());
+    }
+
+    private static WhatIf capacity(Round round, List<PlanChecker.Move> moves, long placements) {
+        Map<NodeId, Host> hosts = new LinkedHashMap<>();
         round.hosts().forEach(host -> hosts.put(host.id(), host));
+        Set<VmId> moved = new HashSet<>();
+        for (PlanChecker.Move move : moves) {
+            hosts.computeIfPresent(move.source(), (id, host) -> host.without(move.vm()));
+            hosts.computeIfPresent(move.target(), (id, host) -> host.with(move.vm()));
+            moved.add(move.vm().id());
+        }
         return new WhatIf(
-                round.hosts(),
+                List.copyOf(hosts.values()),
                 round.affinity(),
                 node -> Objects.requireNonNull(hosts.get(node)).vms().stream()
                         .flatMap(name -> round.vm(name).stream())
                         // A VM that is about to move is counted on both hosts.
-                        .filter(vm -> vm.phase().nodes().contains(node))
+                        .filter(vm -> moved.contains(vm.id()) || vm.phase().nodes().contains(node))
                         .filter(vm -> vm.desired() == DesiredState.RUNNING
                                 && vm.spec().priority() != Priority.NO_AUTO_START)
                         .map(vm -> vm.spec().atRest())

@@ -1,5 +1,10 @@
 package io.drover.engine.coordinator.scheduling.targets;
 
+import io.drover.model.GuestReport;
+import io.drover.model.NodeReport;
+import io.drover.engine.coordinator.view.NodeStates;
+import java.util.function.Supplier;
+
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.StartSlots;
@@ -34,10 +39,29 @@ public final class StartOrder {
                 .findFirst();
     }
 
+    /**
+     * Returns the VMs that a node waits to start again, and that may start now.
+     *
+     * @param cluster asked only if a VM waits
+     */
+    public static List<VmId> cleared(Supplier<ClusterView> cluster, NodeReport report) {
+        List<VmId> waiting = report.guests().stream()
+                .filter(guest -> guest.waitsFor().equals(GuestReport.DEPENDENCIES))
+                .map(GuestReport::vm)
+                .toList();
+        if (waiting.isEmpty()) {
+            return waiting;
+        }
+        Round round = new Round(cluster.get());
+        return waiting.stream()
+                .filter(name -> round.vm(name).filter(vm -> awaited(round, vm.spec()).isEmpty()).isPresent())
+                .toList();
+    }
+
     private static Optional<String> unready(Round round, VmRecord vm) {
         boolean isComing = vm.phase() instanceof Phase.Stopped
                 ? StartWishes.startsByItself(round, vm)
-                : StartSlots.isStarting(vm, round.view());
+                : StartSlots.isStarting(vm, round.view()) && !waitsForItsHost(round, vm);
         if (isComing) {
             return Optional.of(" does not run yet");
         }
@@ -45,6 +69,11 @@ public final class StartOrder {
                 ? Optional.of(
                         " has not run for " + DurationText.format(vm.spec().readyAfter()) + " yet")
                 : Optional.empty();
+    }
+
+    /** A VM that is not failed over stays with its dead host, perhaps for good. */
+    private static boolean waitsForItsHost(Round round, VmRecord vm) {
+        return vm.spec().isUnleased() && vm.phase().node().flatMap(round::node).filter(NodeStates::isGone).isPresent();
     }
 
     /** Returns the VMs that this one starts after, directly or through others. */
