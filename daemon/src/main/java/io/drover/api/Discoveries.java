@@ -23,7 +23,9 @@ import io.drover.proto.v1.Manager;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Judges what the hosts have against the cluster's records: who manages each VM, and how much care it can get. Pure. */
 public final class Discoveries {
@@ -52,13 +54,17 @@ public final class Discoveries {
 
     /** Completes the hosts' lists, and sorts them by node and name. */
     public static List<DiscoveredVm> judged(ClusterView view, List<DiscoveredVm> found) {
+        Map<String, VmId> byIdentifier = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        view.vms().values().forEach(vm -> byIdentifier.put(vm.spec().hypervisorId(), vm.id()));
+        byIdentifier.remove("");
         return found.stream()
-                .map(vm -> judged(view, vm))
+                .map(vm -> judged(view, vm, Optional.ofNullable(byIdentifier.get(vm.getHypervisorId()))))
                 .sorted(Comparator.comparing(DiscoveredVm::getNode).thenComparing(DiscoveredVm::getName))
                 .toList();
     }
 
-    private static DiscoveredVm judged(ClusterView view, DiscoveredVm vm) {
+    /** Takes the clustered VM that has the same identifier, if there is one. */
+    private static DiscoveredVm judged(ClusterView view, DiscoveredVm vm, Optional<VmId> twin) {
         DiscoveredVm.Builder next = vm.toBuilder();
         VmId id;
         try {
@@ -69,6 +75,10 @@ public final class Discoveries {
         }
         if (vm.getManager() == Manager.MANAGER_REPLICATION) {
             return next.setObstacle("it is a replica").build();
+        }
+        if (twin.filter(other -> !other.equals(id)).isPresent()) {
+            return next.setObstacle("it has the GUID of " + twin.get() + ", which is in the cluster")
+                    .build();
         }
         Optional<VmSpec> known = view.vm(id).map(VmRecord::spec);
         if (known.isPresent() && !known.get().mayBe(vm.getHypervisorId())) {

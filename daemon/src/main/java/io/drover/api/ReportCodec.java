@@ -37,7 +37,7 @@ public final class ReportCodec {
         orders.windows().map(WindowsCodec::toProto).ifPresent(message::setWindowsOrder);
         return message.addAllSampleDisks(orders.sampleDisks())
                 .addAllCleared(orders.cleared().stream().map(VmId::value).toList())
-.addAllOrphans(orders.orphans().stream().map(VmId::value).toList())
+                .addAllOrphans(orders.orphans().stream().map(VmId::value).toList())
                 .addAllCancellations(orders.cancellations().stream()
                         .map(ReportCodec::toProto)
                         .toList())
@@ -53,7 +53,7 @@ public final class ReportCodec {
                 response.getSampleDisksList(),
                 response.getOrphansList().stream().map(VmId::new).toList(),
                 WindowsCodec.fromProto(response.getWindowsOrder()),
- response.getClearedList().stream().map(VmId::new).toList());
+                response.getClearedList().stream().map(VmId::new).toList());
     }
 
     private static Cancellation toProto(CancelOrder order) {

@@ -1,12 +1,10 @@
 package io.drover.api;
 
-import io.drover.model.NodeMode;
-import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
-
 import io.drover.coordination.codec.Enums;
 import io.drover.coordination.codec.OperationCodec;
 import io.drover.coordination.codec.SettingsCodec;
 import io.drover.coordination.codec.VmCodec;
+import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
 import io.drover.engine.coordinator.status.Arrivals;
 import io.drover.engine.coordinator.status.ColdStart;
 import io.drover.engine.coordinator.status.Explanation;
@@ -30,6 +28,7 @@ import io.drover.model.LeaseTerms;
 import io.drover.model.LiveNode;
 import io.drover.model.MoveProgress;
 import io.drover.model.NodeId;
+import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
 import io.drover.model.NodeReport;
 import io.drover.model.NodeState;
@@ -91,7 +90,8 @@ public final class StatusResponses {
             since.apply("node/" + node.id()).ifPresent(at -> status.setSince(Times.toProto(at)));
             answer.addNodes(status);
             plannedAbsence(node, view)
-                    .or(() -> nodeProblem(status, NodeStates.leaseless(node, view).compareTo(NodeStates.SILENCE) >= 0))
+                    .or(() ->
+                            nodeProblem(status, NodeStates.leaseless(node, view).compareTo(NodeStates.SILENCE) >= 0))
                     .ifPresent(problems::add);
         });
         VmStates states = new VmStates(view);
@@ -156,8 +156,10 @@ public final class StatusResponses {
                             + "); take one out and let Hyper-V start it, or log in by certificate");
         }
         // A drain or a failure may use that room, and shows by itself.
-        if (view.settings().placement().spareHosts() > 0 && view.nodes().values().stream().allMatch(node -> NodeStates.of(node, view) == NodeState.UP)) {
-            SpareRoom.shortage(view).ifPresent(why -> problems.add("the spare room is gone: " + why + "; see: drover capacity"));
+        if (view.settings().placement().spareHosts() > 0
+                && view.nodes().values().stream().allMatch(node -> NodeStates.of(node, view) == NodeState.UP)) {
+            SpareRoom.shortage(view)
+                    .ifPresent(why -> problems.add("the spare room is gone: " + why + "; see: drover capacity"));
         }
         RuleStates.broken(view)
                 .forEach(broken -> problems.add("rule " + broken.rule().name() + " does not hold: " + broken.where()
@@ -376,7 +378,8 @@ public final class StatusResponses {
                 && record.drainStatus() == DrainStatus.COMPLETED
                 && view.vms().on(node.id()).isEmpty();
         return isAway
-                ? Optional.of("node " + node.id() + " is away after its drain" + (record.reason().isEmpty() ? "" : " (" + record.reason() + ")"))
+                ? Optional.of("node " + node.id() + " is away after its drain"
+                        + (record.reason().isEmpty() ? "" : " (" + record.reason() + ")"))
                 : Optional.empty();
     }
 

@@ -73,7 +73,7 @@ final class MaintenanceCommand {
             description = {
                 "Begins a run, and works through it until it ends or is paused.",
                 "A host whose command fails stays drained. Exit code 1: a host failed, or the run has not ended.",
- "--dry-run tries each host's drain. Exit code 3: a VM would stay."
+                "--dry-run tries each host's drain. Exit code 3: a VM would stay."
             })
     static final class Begin extends Change {
 

@@ -1,10 +1,5 @@
 package io.drover.cli;
 
-import java.util.ArrayList;
-import io.drover.proto.v1.CancelOperationRequest;
-import java.util.function.Predicate;
-import io.drover.platform.messages.Times;
-
 import io.drover.cli.client.ClusterClient;
 import io.drover.cli.local.ClusterPoller;
 import io.drover.cli.output.StateLabels;
@@ -13,6 +8,8 @@ import io.drover.cli.shell.Durations;
 import io.drover.cli.shell.ExitCode;
 import io.drover.cli.shell.ShellCommand;
 import io.drover.model.text.Summaries;
+import io.drover.platform.messages.Times;
+import io.drover.proto.v1.CancelOperationRequest;
 import io.drover.proto.v1.Care;
 import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.DrainNodeResponse;
@@ -32,6 +29,7 @@ import io.drover.proto.v1.QuorumStatus;
 import io.drover.proto.v1.ResumeNodeRequest;
 import io.drover.proto.v1.SetMaintenanceRequest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +38,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import picocli.CommandLine.Option;
 
 /**
@@ -153,8 +152,11 @@ final class MaintenanceRun {
     }
 
     private boolean stops(MaintenanceRecord run) {
-        long failed = run.getFailedMap().values().stream().filter(why -> !why.startsWith(LEFT_ALONE)).count();
-        return run.getStage() == MaintenanceStage.MAINTENANCE_STAGE_WAITING && (run.getPaused() || failed > work.maxFailures);
+        long failed = run.getFailedMap().values().stream()
+                .filter(why -> !why.startsWith(LEFT_ALONE))
+                .count();
+        return run.getStage() == MaintenanceStage.MAINTENANCE_STAGE_WAITING
+                && (run.getPaused() || failed > work.maxFailures);
     }
 
     private MaintenanceRecord advance(MaintenanceRecord run) {
@@ -186,9 +188,14 @@ final class MaintenanceRun {
         });
         NodeStatus host = status(client.status(), node);
         Optional<String> isTaken = host.getState() == NodeState.NODE_STATE_PAUSED
-                ? Optional.of(LEFT_ALONE + ", because " + host.getActor() + " has paused it" + (host.getReason().isEmpty() ? "" : ": " + host.getReason()))
+                ? Optional.of(LEFT_ALONE + ", because " + host.getActor() + " has paused it"
+                        + (host.getReason().isEmpty() ? "" : ": " + host.getReason()))
                 : Optional.empty();
-        return next(node, isTaken, next -> next.setStage(next.getPaused() ? next.getStage() : MaintenanceStage.MAINTENANCE_STAGE_DRAINING));
+        return next(
+                node,
+                isTaken,
+                next -> next.setStage(
+                        next.getPaused() ? next.getStage() : MaintenanceStage.MAINTENANCE_STAGE_DRAINING));
     }
 
     /** A drain may take an hour, so what allowed it is checked again before the command. */
@@ -236,8 +243,11 @@ final class MaintenanceRun {
     List<String> obstacles(List<String> hosts) {
         List<String> found = new ArrayList<>();
         for (String node : hosts) {
-            requestDrain(node, true).getPlan().getBlockedList()
-                    .forEach(blocked -> found.add(node + ": " + blocked.getVm() + " would stay: " + blocked.getReason()));
+            requestDrain(node, true)
+                    .getPlan()
+                    .getBlockedList()
+                    .forEach(blocked ->
+                            found.add(node + ": " + blocked.getVm() + " would stay: " + blocked.getReason()));
         }
         return found;
     }
@@ -258,7 +268,8 @@ final class MaintenanceRun {
     /** A host may go only if all voters are there, or it can be spared. */
     private static Optional<String> lackOfQuorum(GetStatusResponse status, String node) {
         QuorumStatus quorum = status.getQuorum();
-        boolean votes = quorum.getVotersList().stream().anyMatch(voter -> voter.getAlive() && voter.getNode().equals(node));
+        boolean votes = quorum.getVotersList().stream()
+                .anyMatch(voter -> voter.getAlive() && voter.getNode().equals(node));
         boolean isSafe = !status.getCoordinator().isEmpty()
                 && (quorum.getSpare() >= (votes ? 1 : 0) || quorum.getAlive() == quorum.getVotersCount());
         return isSafe ? Optional.empty() : Optional.of(quorum.getText());
@@ -278,7 +289,7 @@ final class MaintenanceRun {
                     ? before.getDrainOperation()
                     : requestDrain(node, false).getOperation().getId();
             ownDrain = Optional.of(id);
- OperationRecord drain = new OperationWatch(command.program(), client).untilEnd(id);
+            OperationRecord drain = new OperationWatch(command.program(), client).untilEnd(id);
             if (drain.getState() == OperationState.OPERATION_STATE_COMPLETED) {
                 return Optional.empty();
             }
@@ -309,8 +320,10 @@ final class MaintenanceRun {
     }
 
     private DrainNodeResponse requestDrain(String node, boolean isDryRun) {
-        DrainNodeRequest.Builder request =
-                DrainNodeRequest.newBuilder().setNode(node).setLeaveOthers(work.leaveOthers).setDeadline(Times.toProto(work.limit));
+        DrainNodeRequest.Builder request = DrainNodeRequest.newBuilder()
+                .setNode(node)
+                .setLeaveOthers(work.leaveOthers)
+                .setDeadline(Times.toProto(work.limit));
         return command.write(
                 client,
                 (stub, context) -> stub.drainNode(request.setContext(context).build()),
@@ -360,11 +373,21 @@ final class MaintenanceRun {
                         false)
                 .getOperation()
                 .getId();
-        Predicate<OperationRecord> isUnderWay = operation -> operation.getId().equals(id) && operation.getState() == OperationState.OPERATION_STATE_RUNNING;
-        await(status -> status.getOperationsList().stream().filter(isUnderWay).findFirst().map(OperationRecord::getId))
+        Predicate<OperationRecord> isUnderWay = operation ->
+                operation.getId().equals(id) && operation.getState() == OperationState.OPERATION_STATE_RUNNING;
+        await(status -> status.getOperationsList().stream()
+                        .filter(isUnderWay)
+                        .findFirst()
+                        .map(OperationRecord::getId))
                 .ifPresent(late -> {
                     note(node + ": its VMs have not all returned within the limit; the others stay where they are");
-                    command.write(client, (stub, context) -> stub.cancelOperation(CancelOperationRequest.newBuilder().setContext(context).setId(id).build()), false);
+                    command.write(
+                            client,
+                            (stub, context) -> stub.cancelOperation(CancelOperationRequest.newBuilder()
+                                    .setContext(context)
+                                    .setId(id)
+                                    .build()),
+                            false);
                 });
     }
 

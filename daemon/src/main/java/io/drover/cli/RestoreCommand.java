@@ -1,9 +1,5 @@
 package io.drover.cli;
 
-import java.util.Collection;
-import java.util.HashMap;
-import java.util.Map;
-
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.api.backup.BackupFile;
@@ -29,8 +25,11 @@ import io.drover.proto.v1.VmSpec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -194,21 +193,21 @@ final class RestoreCommand extends WriteCommand {
         }
         Set<String> stopped = Set.copyOf(missing.getStoppedVmsList());
         inStartOrder(missing.getVmsList()).forEach(vm -> {
-                    // Unless records were lost, somebody has removed the VM, and it may now run in another cluster.
-                    boolean mayStart = isInSafeMode
-                            && !stopped.contains(vm.getName())
-                            && vm.getPriority() != VmPriority.VM_PRIORITY_NO_AUTO_START;
-                    steps.add(
-                            mayStart
-                                    ? new Step(
-                                            "add " + vm.getName() + ", and start it if it is off",
-                                            false,
-                                            add(client, vm, DesiredState.DESIRED_STATE_RUNNING))
-                                    : new Step(
-                                            "add " + vm.getName() + " without starting it",
-                                            false,
-                                            () -> addOffOrAdopt(client, vm)));
-                });
+            // Unless records were lost, somebody has removed the VM, and it may now run in another cluster.
+            boolean mayStart = isInSafeMode
+                    && !stopped.contains(vm.getName())
+                    && vm.getPriority() != VmPriority.VM_PRIORITY_NO_AUTO_START;
+            steps.add(
+                    mayStart
+                            ? new Step(
+                                    "add " + vm.getName() + ", and start it if it is off",
+                                    false,
+                                    add(client, vm, DesiredState.DESIRED_STATE_RUNNING))
+                            : new Step(
+                                    "add " + vm.getName() + " without starting it",
+                                    false,
+                                    () -> addOffOrAdopt(client, vm)));
+        });
         if (isInSafeMode) {
             steps.add(new Step("arm the cluster", false, () -> arm(client)));
         }

@@ -14,8 +14,10 @@ import io.drover.proto.v1.DiscoverVmsResponse;
 import io.drover.proto.v1.DiscoveredVm;
 import io.drover.proto.v1.Manager;
 import io.drover.proto.v1.VmSpec;
+import io.drover.proto.v1.VmState;
 import io.drover.proto.v1.VmStatus;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -84,7 +86,10 @@ final class VmBatch {
     ExitCode addAll() {
         DiscoverVmsResponse found = VmDiscoverCommand.discover(command.program(), client, template.getNode());
         List<String> names = new ArrayList<>();
-        for (DiscoveredVm vm : found.getVmsList()) {
+        // Of two VMs with one GUID, only the first is added. A restored copy is the one that is off.
+        List<DiscoveredVm> vms = new ArrayList<>(found.getVmsList());
+        vms.sort(Comparator.comparing(vm -> vm.getState() == VmState.VM_STATE_OFF));
+        for (DiscoveredVm vm : vms) {
             if (!vm.getClustered()) {
                 whyNot(vm)
                         .ifPresentOrElse(

@@ -29,7 +29,7 @@ public enum FaultKind {
     DRAIN_FAILED(false, "node (\\S+) is .*drain failed"),
     NODE_UNHEALTHY(false, "node (\\S+) is "),
     NO_SPARE_ROOM(false, "()the spare room is gone"),
- RULE_BROKEN(false, "rule (.+?) does not hold"),
+    RULE_BROKEN(false, "rule (.+?) does not hold"),
 
     /** Failed, or off although it should run. */
     VM_DOWN(true, "VM (.+?) is (?:failed|off):"),

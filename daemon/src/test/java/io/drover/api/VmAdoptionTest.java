@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.drover.coordination.codec.TraitsCodec;
 import io.drover.engine.coordinator.ClusterModel;
+import io.drover.engine.coordinator.Requests;
+import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.model.Care;
@@ -17,6 +19,7 @@ import io.drover.model.Problem;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
 import io.drover.model.Tie;
+import io.drover.model.VmSpec;
 import io.drover.model.VmTraits;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.AddVmResponse;
@@ -183,11 +186,11 @@ class VmAdoptionTest {
             assertThat(spec.degree()).isEqualTo(Care.PROTECTED);
         });
         assertThat(last().desired()).isEqualTo(DesiredState.RUNNING);
- assertThat(last().node()).contains(new NodeId("hv1"));
- }
+        assertThat(last().node()).contains(new NodeId("hv1"));
+    }
 
- @Test
- void theHostKnowsTheMemoryBetterThanWhoeverTypesIt() {
+    @Test
+    void theHostKnowsTheMemoryBetterThanWhoeverTypesIt() {
         has(vm("sql1"));
 
         assertThat(add(sized("sql1", 4L << 20)).getNotesList())
@@ -279,6 +282,19 @@ class VmAdoptionTest {
         watched.getSpecBuilder().setCare(io.drover.proto.v1.Care.CARE_WATCHED);
         add(watched);
         assertThat(last().spec().isWatched()).isTrue();
+    }
+
+    @Test
+    void aCopyIsKnownByItsIdentifierUnderAnyName() {
+        VmSpec original = Specs.of("sql1", 2).knownAs("5a1c", "the definition");
+        cluster.running(original, "hv2");
+        has(vm("sql1-restored").setState(VmState.VM_STATE_OFF));
+
+        assertThat(refused(named("sql1-restored")).why())
+                .isEqualTo("on hv1, it has the GUID of sql1, which is in the cluster");
+        assertThat(cluster.refused(Requests.add(Specs.of("twin", 2).knownAs("5A1C", "another"), DesiredState.OFF))
+                        .why())
+                .startsWith("it has the GUID of VM sql1");
     }
 
     @Test

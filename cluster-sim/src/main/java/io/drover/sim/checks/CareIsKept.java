@@ -37,6 +37,9 @@ final class CareIsKept extends Invariant {
     /** The hosts that may not know yet that a VM's degree was lowered. */
     private final Set<Belief> untold = new HashSet<>();
 
+    /** When each host was last seen without its list of protected guests. */
+    private final Map<NodeId, Long> listlessAt = new HashMap<>();
+
     private long lookedAt;
 
     private record Belief(VmId vm, NodeId host) {}
@@ -65,6 +68,9 @@ final class CareIsKept extends Invariant {
     void look(long now) {
         if (now - lookedAt >= LOOK_EVERY) {
             lookedAt = now;
+            cluster.world().machines().stream()
+                    .filter(host -> host.disk().clustered().isEmpty())
+                    .forEach(host -> listlessAt.put(host.id(), now));
             untold.forEach(belief -> believedAt.put(belief, now));
             untold.removeIf(belief -> !isListed(belief)
                     && cluster.agent(belief.host)
@@ -100,6 +106,7 @@ final class CareIsKept extends Invariant {
         long now = cluster.world().kernel().now();
         return untold.contains(belief)
                 || now - believedAt.getOrDefault(belief, -AFTERMATH) < AFTERMATH
+                || now - listlessAt.getOrDefault(belief.host, -AFTERMATH) < AFTERMATH
                 || cluster.machine(belief.host).disk().clustered().isEmpty();
     }
 }

@@ -1,14 +1,12 @@
 package io.drover.sim.shell;
 
-import io.drover.model.BalanceMode;
-import java.time.temporal.ChronoUnit;
-
 import io.drover.coordination.RecordKind;
 import io.drover.engine.coordinator.failover.FencingDuties;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.engine.lease.LeaseVoter;
+import io.drover.model.BalanceMode;
 import io.drover.model.DesiredState;
 import io.drover.model.GuestStatus;
 import io.drover.model.LeaseState;
@@ -23,6 +21,7 @@ import io.drover.node.lease.LeaseKeeper;
 import io.drover.sim.kernel.Kernel;
 import io.drover.sim.world.Machine;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -190,9 +189,14 @@ final class IdleSkipper {
 
     /** An automatic balance begins only in the first seconds of a minute, so no skip passes them. */
     private long untilBalance(SimAgent leader, long most) {
-        return leader.node().seat().view()
+        return leader.node()
+                .seat()
+                .view()
                 .filter(view -> view.settings().placement().balance() == BalanceMode.AUTOMATIC)
-                .map(view -> Duration.between(view.now(), view.now().truncatedTo(ChronoUnit.MINUTES).plus(Duration.ofMinutes(1))).toNanos())
+                .map(view -> Duration.between(
+                                view.now(),
+                                view.now().truncatedTo(ChronoUnit.MINUTES).plus(Duration.ofMinutes(1)))
+                        .toNanos())
                 .map(nanos -> Math.min(nanos, most))
                 .orElse(most);
     }

@@ -135,6 +135,9 @@ final class OutsideActs {
                     ? store(record.withOutsideAct(Kind.DOUBLED, finder), "is on " + core.self + " and on " + finder)
                     : store(record.stopped(core.self), "is given up by " + core.self + ", because it is on " + finder);
         }
+        if (vm.hasCopy && vm.seen == null && core.followsOthers()) {
+            return store(record.stopped(core.self), "is given back, because " + core.self + " has another copy of it");
+        }
         if (isHeld) {
             return Optional.empty();
         }

@@ -1,8 +1,7 @@
 package io.drover.engine.agent;
 
-import io.drover.model.FeatureLevel;
-
 import io.drover.model.FailoverPolicy;
+import io.drover.model.FeatureLevel;
 import io.drover.model.GuestState;
 import io.drover.model.Phase;
 import io.drover.model.VmRecord;

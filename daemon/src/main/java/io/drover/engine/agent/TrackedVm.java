@@ -1,9 +1,8 @@
 package io.drover.engine.agent;
 
-import io.drover.model.GuestReport;
-
 import io.drover.model.Assignment;
 import io.drover.model.BackOff;
+import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.HostedVm;

@@ -80,10 +80,12 @@ final class VmReconciler {
             vm.evaluateAt = notBefore;
             return;
         }
-        vm.isCleared |= seen.record().phase() instanceof Phase.Assigned && !vm.is(GuestState.RUNNING) && seen.record().phase().nodes().contains(core.self);
- vm.awaitsClearance = false;
- followIfLeaving(vm, seen);
- Optional<Duty> duty = duty(vm, seen);
+        vm.isCleared |= seen.record().phase() instanceof Phase.Assigned
+                && !vm.is(GuestState.RUNNING)
+                && seen.record().phase().nodes().contains(core.self);
+        vm.awaitsClearance = false;
+        followIfLeaving(vm, seen);
+        Optional<Duty> duty = duty(vm, seen);
         if (duty.filter(VmReconciler::saysThatItIsOff).isPresent()
                 && (vm.isOff() || vm.is(GuestState.SAVED))
                 && core.now.isBefore(offIsSureFrom)) {
@@ -91,8 +93,9 @@ final class VmReconciler {
             return;
         }
         duty.filter(due -> !isStartOfAssigned(vm, seen, due) || starts.hasSlot(vm))
-                .filter(due -> !(due instanceof Duty.Start) || starts.isInOrder(vm, seen.record().spec()))
-.ifPresent(due -> actions.perform(vm, seen, due));
+                .filter(due -> !(due instanceof Duty.Start)
+                        || starts.isInOrder(vm, seen.record().spec()))
+                .ifPresent(due -> actions.perform(vm, seen, due));
     }
 
     /** Returns whether the duty claims a VM to start it. A VM already running here is claimed immediately. */

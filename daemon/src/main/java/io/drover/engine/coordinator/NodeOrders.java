@@ -25,7 +25,7 @@ public record NodeOrders(
         List<String> sampleDisks,
         List<VmId> orphans,
         Optional<WindowsOrder> windows,
- List<VmId> cleared) {
+        List<VmId> cleared) {
     public static final NodeOrders NONE =
             new NodeOrders(List.of(), new TreeSet<>(), List.of(), List.of(), Optional.empty(), List.of());
 
@@ -34,6 +34,6 @@ public record NodeOrders(
         listings = Collections.unmodifiableSortedSet(new TreeSet<>(listings));
         sampleDisks = List.copyOf(sampleDisks);
         orphans = List.copyOf(orphans);
- cleared = List.copyOf(cleared);
+        cleared = List.copyOf(cleared);
     }
 }

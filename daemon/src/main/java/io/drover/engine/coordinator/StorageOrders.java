@@ -1,9 +1,7 @@
 package io.drover.engine.coordinator;
 
-import io.drover.engine.coordinator.view.NodeView;
-import java.util.Optional;
-
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.VmIndex;
 import io.drover.model.FencingState;
 import io.drover.model.GuestReport;
@@ -16,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -54,7 +53,9 @@ public final class StorageOrders {
             return waiting;
         }
         ClusterView view = cluster.get();
-        return waiting.stream().filter(vm -> view.vm(vm).filter(record -> isOrphan(view, record)).isPresent())
+        return waiting.stream()
+                .filter(vm ->
+                        view.vm(vm).filter(record -> isOrphan(view, record)).isPresent())
                 .toList();
     }
 
@@ -74,7 +75,9 @@ public final class StorageOrders {
     private static boolean isNoLivingHost(ClusterView view, String computer) {
         return view.nodes().values().stream()
                 .filter(node -> !isFenced(node) && !node.record().witness())
-                .allMatch(node -> computerOf(node).filter(other -> !other.equalsIgnoreCase(computer)).isPresent());
+                .allMatch(node -> computerOf(node)
+                        .filter(other -> !other.equalsIgnoreCase(computer))
+                        .isPresent());
     }
 
     private static boolean isFenced(NodeView node) {

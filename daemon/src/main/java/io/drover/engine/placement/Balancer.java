@@ -1,7 +1,5 @@
 package io.drover.engine.placement;
 
-import java.util.function.Predicate;
-
 import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
 import io.drover.model.VmSpec;
@@ -12,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
@@ -31,9 +30,9 @@ public final class Balancer {
     private static final double LEAST_GAIN = 0.005;
 
     /** The search ends after this many moves that are not allowed. */
- private static final int REFUSED_MAX = 40;
+    private static final int REFUSED_MAX = 40;
 
- private static final Comparator<Host> EMPTIEST_FIRST =
+    private static final Comparator<Host> EMPTIEST_FIRST =
             Comparator.comparingDouble(Balancer::use).thenComparing(Host::id);
 
     private final List<Host> hosts = new ArrayList<>();
@@ -41,7 +40,7 @@ public final class Balancer {
     private final Affinity affinity;
     private final Function<NodeId, List<VmSpec>> movable;
     private final Predicate<List<PlanChecker.Move>> isAllowed;
- private final List<Shift> shifts = new ArrayList<>();
+    private final List<Shift> shifts = new ArrayList<>();
     private int refused;
 
     /**
@@ -56,17 +55,21 @@ public final class Balancer {
      *
      * @param all closed hosts are left alone
      * @param movable returns the VMs on a host that can migrate live now
- * @param isAllowed judges all moves so far together; it may be slow
- */
-    public Balancer(List<Host> all, Affinity affinity, Function<NodeId, List<VmSpec>> movable, Predicate<List<PlanChecker.Move>> isAllowed) {
- all.stream()
+     * @param isAllowed judges all moves so far together; it may be slow
+     */
+    public Balancer(
+            List<Host> all,
+            Affinity affinity,
+            Function<NodeId, List<VmSpec>> movable,
+            Predicate<List<PlanChecker.Move>> isAllowed) {
+        all.stream()
                 .filter(host -> host.closed().isEmpty())
                 .sorted(EMPTIEST_FIRST)
                 .forEach(hosts::add);
         this.closed = all.stream().filter(host -> host.closed().isPresent()).toList();
         this.affinity = affinity;
         this.movable = movable;
- this.isAllowed = isAllowed;
+        this.isAllowed = isAllowed;
     }
 
     /** Returns the moves. Call it once. */
@@ -133,7 +136,8 @@ public final class Balancer {
 
     private boolean mayAdd(PlanChecker.Move move) {
         boolean may = refused < REFUSED_MAX
-                && isAllowed.test(Stream.concat(shifts.stream().map(Shift::move), Stream.of(move)).toList());
+                && isAllowed.test(Stream.concat(shifts.stream().map(Shift::move), Stream.of(move))
+                        .toList());
         refused += may ? 0 : 1;
         return may;
     }

@@ -84,8 +84,12 @@ public final class Placement {
     public static boolean keepsWishes(List<PlanChecker.Move> moves, List<Host> hosts, Affinity affinity) {
         Party party = new Party(moves.stream().map(PlanChecker.Move::vm).toList(), Set.of());
         Wishes wishes = new Wishes(party, hosts, affinity);
-        ToIntFunction<NodeId> displeasure = node -> hosts.stream().filter(host -> host.id().equals(node)).mapToInt(wishes::displeasure).sum();
-        return displeasure.applyAsInt(moves.get(0).target()) <= displeasure.applyAsInt(moves.get(0).source());
+        ToIntFunction<NodeId> displeasure = node -> hosts.stream()
+                .filter(host -> host.id().equals(node))
+                .mapToInt(wishes::displeasure)
+                .sum();
+        return displeasure.applyAsInt(moves.get(0).target())
+                <= displeasure.applyAsInt(moves.get(0).source());
     }
 
     /** Returns whether a VM would rather be on some hosts than on others. */

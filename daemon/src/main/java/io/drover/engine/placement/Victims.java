@@ -1,14 +1,14 @@
 package io.drover.engine.placement;
 
-import java.util.ArrayList;
-import java.util.function.BiFunction;
-import java.util.Comparator;
-import java.util.function.Function;
-import java.util.List;
 import io.drover.model.NodeId;
-import java.util.Optional;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * Chooses the running VMs to shut down so that waiting VMs of one priority can start. It plans for all of them together,
@@ -48,7 +48,8 @@ public final class Victims {
     public List<Victim> toPlace(List<Demand> waiting, BiFunction<Demand, NodeId, List<VmSpec>> stoppable) {
         Layout layout = new Layout(plan(chosen).hosts(), affinity);
         waiting.stream()
-                .sorted(Comparator.comparingLong(Demand::memory).thenComparing(demand -> demand.first().id()))
+                .sorted(Comparator.comparingLong(Demand::memory)
+                        .thenComparing(demand -> demand.first().id()))
                 .limit(TRIED_MAX)
                 .forEach(demand -> layout.tightest(demand)
                         .or(() -> clear(layout, demand, node -> stoppable.apply(demand, node)))
@@ -76,7 +77,8 @@ public final class Victims {
         List<Victim> candidates = new ArrayList<>(chosen);
         candidates.sort(Comparator.comparing(Victim::vm, VmSpec.MOST_IMPORTANT_FIRST));
         for (Victim victim : candidates) {
-            List<Victim> others = chosen.stream().filter(other -> !other.equals(victim)).toList();
+            List<Victim> others =
+                    chosen.stream().filter(other -> !other.equals(victim)).toList();
             if (plan(others).left().isEmpty()) {
                 chosen.remove(victim);
             }
@@ -85,7 +87,8 @@ public final class Victims {
 
     private Solution plan(List<Victim> victims) {
         List<Host> cleared = new ArrayList<>(hosts);
-        victims.forEach(victim -> cleared.replaceAll(host -> host.id().equals(victim.host()) ? host.without(victim.vm()) : host));
+        victims.forEach(victim ->
+                cleared.replaceAll(host -> host.id().equals(victim.host()) ? host.without(victim.vm()) : host));
         return new Planner(cleared, affinity, node -> List.of(), EFFORT).plan(placed);
     }
 }

@@ -1,7 +1,5 @@
 package io.drover.engine.placement;
 
-import java.util.TreeSet;
-
 import io.drover.model.FailureImpact;
 import io.drover.model.NodeId;
 import io.drover.model.VmSpec;
@@ -9,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -64,12 +63,12 @@ public final class WhatIf {
         int[] chosen = IntStream.range(0, count).toArray();
         FailureImpact worst = null;
         Set<VmSpec> barred = new TreeSet<>(Comparator.comparing(VmSpec::id));
- long spent = 0;
+        long spent = 0;
         boolean isMore;
         do {
             List<Host> lost = IntStream.of(chosen).mapToObj(largestFirst::get).toList();
             FailureImpact loss = loss(lost);
- barred.addAll(loss.barred());
+            barred.addAll(loss.barred());
             worst = worst == null || WORST_FIRST.compare(loss, worst) < 0 ? loss : worst;
             // Copying the hosts for a plan costs about as much as placing one VM for every 32 of them.
             spent += lost.stream().mapToInt(Host::guests).sum() + hosts.size() / 32 + 1;

@@ -1,7 +1,5 @@
 package io.drover.node.seat;
 
-import io.drover.engine.coordinator.scheduling.targets.StartOrder;
-
 import io.drover.coordination.CommitOutcome;
 import io.drover.coordination.Election;
 import io.drover.coordination.Epoch;
@@ -14,6 +12,7 @@ import io.drover.engine.coordinator.requests.AwaitedReports;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
+import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.NodeId;
@@ -266,7 +265,7 @@ public final class CoordinatorSeat implements Election.Listener {
                 report.abilities().computer().isEmpty() ? List.of() : samples.at(instant(), view),
                 StorageOrders.orphans(view, report),
                 report.windows().flatMap(unused -> WindowsDrains.order(view.get(), node)),
- StartOrder.cleared(view, report));
+                StartOrder.cleared(view, report));
     }
 
     /** Re-evaluates everything, starting with deferred requests. */

@@ -1,18 +1,17 @@
 package io.drover.engine.coordinator;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.drover.model.FeatureLevel;
 import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
 import io.drover.model.HostAbilities;
-import java.util.List;
 import io.drover.model.NodeReport;
-import java.util.Optional;
+import io.drover.model.NodeReportBuilder;
 import io.drover.model.VmId;
 import io.drover.model.VmTraits;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.drover.model.NodeReportBuilder;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -29,14 +28,17 @@ class StorageOrdersTest {
     }
 
     private void failOverFromFirstHost(String describedBy) {
-        cluster.running(Specs.of("db", 4).withTraits(VmTraits.UNKNOWN.withHost(describedBy)), "hv1").ticks(2);
+        cluster.running(Specs.of("db", 4).withTraits(VmTraits.UNKNOWN.withHost(describedBy)), "hv1")
+                .ticks(2);
         cluster.host("hv1").powerOff();
         cluster.ticks(15);
     }
 
     private List<VmId> orphans() {
         GuestReport waiting = new GuestReport(DB, GuestState.OFF, 0, "", Optional.empty(), true, true, "its files");
-        NodeReport report = NodeReportBuilder.builder(cluster.host("hv2").report()).guests(List.of(waiting)).build();
+        NodeReport report = NodeReportBuilder.builder(cluster.host("hv2").report())
+                .guests(List.of(waiting))
+                .build();
         return StorageOrders.orphans(cluster::view, report);
     }
 

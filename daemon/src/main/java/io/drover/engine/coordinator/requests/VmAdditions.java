@@ -1,11 +1,10 @@
 package io.drover.engine.coordinator.requests;
 
-import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
-
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.Destinations;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.scheduling.targets.Remedies;
+import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.scheduling.targets.Starts;
 import io.drover.engine.coordinator.view.ClusterView;
@@ -50,6 +49,12 @@ final class VmAdditions {
         Optional<Verdict> mistake = namesake(view, id)
                 .map(known -> Verdicts.refused(
                         what, "the cluster has a VM of that name", "drover vm show " + known.argument()))
+                .or(() -> view.vms()
+                        .withIdentifier(request.spec().hypervisorId())
+                        .map(twin -> Verdicts.refused(
+                                what,
+                                "it has the GUID of VM " + twin.id() + ", and no host can have both",
+                                "if it is a copy that you need, import it in Hyper-V with a new GUID")))
                 .or(() -> Verdicts.unlessStorable(view, what, id))
                 .or(() -> Verdicts.unlessOrderly(view, what, request.spec()))
                 .or(() -> Degrees.unlessStorable(view, what, request.spec()))
@@ -206,7 +211,7 @@ final class VmAdditions {
                     "or add it with --state off");
         }
         Choice.Chosen best = (Choice.Chosen) choice;
- Choice.Chosen chosen = wanted.isEmpty() ? SpareRoom.sparing(round, vm, best) : best;
+        Choice.Chosen chosen = wanted.isEmpty() ? SpareRoom.sparing(round, vm, best) : best;
         Optional<Verdict> refusal = Verdicts.unlessSpare(view, what, vm, chosen.target());
         if (refusal.isPresent()) {
             return refusal.get();

@@ -1,17 +1,16 @@
 package io.drover.engine.coordinator.status;
 
-import io.drover.model.Rack;
-import io.drover.model.Racks;
-import io.drover.model.RuleScope;
-import io.drover.model.text.Words;
-
 import io.drover.engine.coordinator.failover.Voters;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.NodeId;
 import io.drover.model.NodeState;
+import io.drover.model.Rack;
+import io.drover.model.Racks;
+import io.drover.model.RuleScope;
 import io.drover.model.VoterSet;
+import io.drover.model.text.Words;
 import java.util.List;
 import java.util.Optional;
 
@@ -59,7 +58,14 @@ public record QuorumView(
                 ? Optional.of("version " + set.version() + " is being made known to the voters")
                 : Voters.next(view).map(Voters.Change::why);
         return new QuorumView(
-                voters, set.version(), set.known(), set.majority(), alive, spare, text(voters, set, spare) + fatalPlace(view, voters).orElse(""), change);
+                voters,
+                set.version(),
+                set.known(),
+                set.majority(),
+                alive,
+                spare,
+                text(voters, set, spare) + fatalPlace(view, voters).orElse(""),
+                change);
     }
 
     /**
@@ -104,14 +110,20 @@ public record QuorumView(
     /** Names a site or a rack with more voters than may fail, unless all nodes are there. */
     private static Optional<String> fatalPlace(ClusterView view, List<Voter> voters) {
         Racks racks = view.settings().placement().racks();
-        List<NodeId> alive = voters.stream().filter(Voter::alive).map(Voter::node).toList();
+        List<NodeId> alive =
+                voters.stream().filter(Voter::alive).map(Voter::node).toList();
         int spare = alive.size() - view.voters().majority();
         for (RuleScope scope : spare > 0 ? List.of(RuleScope.RACK, RuleScope.SITE) : List.<RuleScope>of()) {
             for (NodeId voter : alive) {
-                List<NodeId> near = alive.stream().filter(other -> racks.share(scope, voter, other)).toList();
-                if (near.size() > spare && !view.nodes().keySet().stream().allMatch(node -> racks.share(scope, voter, node))) {
+                List<NodeId> near = alive.stream()
+                        .filter(other -> racks.share(scope, voter, other))
+                        .toList();
+                if (near.size() > spare
+                        && !view.nodes().keySet().stream().allMatch(node -> racks.share(scope, voter, node))) {
                     Rack rack = racks.rackOf(voter).orElseThrow();
-                    return Optional.of("; the loss of " + Words.of(scope) + " " + (scope == RuleScope.RACK ? rack.name() : rack.site()) + ", with " + near + ", stops the cluster");
+                    return Optional.of("; the loss of " + Words.of(scope) + " "
+                            + (scope == RuleScope.RACK ? rack.name() : rack.site()) + ", with " + near
+                            + ", stops the cluster");
                 }
             }
         }

@@ -228,4 +228,13 @@ public final class VmIndex extends AbstractMap<VmId, VmRecord> {
     public Set<Entry<VmId, VmRecord>> entrySet() {
         return all.entrySet();
     }
+
+    /** Returns the VM that its hypervisor knows by this identifier, in any case. Goes through all VMs. */
+    public Optional<VmRecord> withIdentifier(String identifier) {
+        return identifier.isEmpty()
+                ? Optional.empty()
+                : values().stream()
+                        .filter(vm -> vm.spec().hypervisorId().equalsIgnoreCase(identifier))
+                        .findFirst();
+    }
 }

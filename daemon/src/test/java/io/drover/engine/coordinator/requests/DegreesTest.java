@@ -1,25 +1,24 @@
 package io.drover.engine.coordinator.requests;
 
-import io.drover.model.Care;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.drover.engine.coordinator.ClusterModel;
+import io.drover.engine.coordinator.Requests;
+import io.drover.engine.coordinator.Specs;
+import io.drover.engine.coordinator.status.VmStates;
+import io.drover.model.Care;
 import io.drover.model.FeatureLevel;
 import io.drover.model.GuestState;
-import java.util.List;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
 import io.drover.model.OperationState;
-import java.util.Optional;
 import io.drover.model.Phase;
 import io.drover.model.Problem;
-import io.drover.engine.coordinator.Specs;
 import io.drover.model.Tie;
 import io.drover.model.VmSpec;
-import io.drover.engine.coordinator.status.VmStates;
 import io.drover.model.VmTraits;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.drover.engine.coordinator.Requests;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** What an operator may ask under each degree of care. */
@@ -68,7 +67,8 @@ class DegreesTest {
 
     @Test
     void aClusterThatAdmitsOlderVersionsKeepsEveryVmProtected() {
-        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.CARE - 1)).running("db", "hv1", 4);
+        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.CARE - 1))
+                .running("db", "hv1", 4);
 
         assertThat(cluster.refused(Requests.set("db", "care", "watched")).remedies())
                 .containsExactly("once all nodes run this version: drover upgrade commit");
@@ -102,7 +102,8 @@ class DegreesTest {
         assertThat(drain.message())
                 .isEqualTo("1 of 3 moved; left: stranger (it is not in the cluster), db (it is only watched)");
 
-        Request again = new Request.Drain(Requests.ADMIN, new NodeId("hv1"), Optional.empty(), Optional.empty(), false, true);
+        Request again =
+                new Request.Drain(Requests.ADMIN, new NodeId("hv1"), Optional.empty(), Optional.empty(), false, true);
         assertThat(cluster.end(cluster.begin(again)).state()).isEqualTo(OperationState.COMPLETED);
         assertThat(cluster.nodeOf("db")).isEqualTo("hv1");
     }

@@ -86,7 +86,7 @@ class BalanceTest extends AffinityRulesFixture {
 
         assertThat(plan.moves()).extracting(move -> move.vm().value()).containsExactly("free");
         assertThat(plan.blocked()).isEmpty();
-        assertThat(plan.notes().get(0)).endsWith("bound by owners and rules");
+        assertThat(plan.notes().get(0)).endsWith("bound by owners, rules or the spare room");
     }
 
     @Test

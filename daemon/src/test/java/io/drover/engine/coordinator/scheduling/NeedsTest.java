@@ -1,23 +1,21 @@
 package io.drover.engine.coordinator.scheduling;
 
-import io.drover.model.GuestState;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.ClusterModel;
-import io.drover.model.DiskSpec;
-import io.drover.model.HostAbilities;
-import java.util.List;
-import java.util.Map;
-import io.drover.model.Need;
-import java.util.Set;
-import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
+import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
+import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
+import io.drover.model.DiskSpec;
+import io.drover.model.GuestState;
+import io.drover.model.HostAbilities;
+import io.drover.model.Need;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import io.drover.model.VmTraits;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.drover.engine.coordinator.Requests;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,7 +70,10 @@ class NeedsTest {
         cluster.host("hv3").offers(lacking);
         cluster.running(vm, "hv1").ticks(2);
 
-        assertThat(SpareRoom.worstLosses(cluster.view()).get(0).barred()).as(why).extracting(VmSpec::id).containsExactly(vm.id());
+        assertThat(SpareRoom.worstLosses(cluster.view()).get(0).barred())
+                .as(why)
+                .extracting(VmSpec::id)
+                .containsExactly(vm.id());
     }
 
     @Test

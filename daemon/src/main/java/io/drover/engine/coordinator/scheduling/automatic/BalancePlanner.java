@@ -1,11 +1,10 @@
 package io.drover.engine.coordinator.scheduling.automatic;
 
-import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
-
 import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.CheckedPlan;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
+import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.placement.Balancer;
 import io.drover.model.BalanceMode;
@@ -80,8 +79,8 @@ public final class BalancePlanner {
                 node -> round.vms().placedOn(node).stream()
                         .filter(vm -> !resting.contains(vm.id()) && AutoMoves.isSteady(round, vm))
                         .map(VmRecord::spec)
-.toList(),
- moves -> SpareRoom.allows(round, moves));
+                        .toList(),
+                moves -> SpareRoom.allows(round, moves));
     }
 
     /** Stores the operation that carries out a plan. A new kind of operation would be unreadable for older agents. */

@@ -97,7 +97,6 @@ public final class JointPlan {
         for (Solution.Placed placed : plan.placed()) {
             placed.demand().party().movers().forEach(vm -> round.reserve(vm.id(), placed.target()));
         }
-        
     }
 
     /** Returns the plan for emptying one node, or empty if placing one VM after the other will do. */
@@ -110,8 +109,7 @@ public final class JointPlan {
     public static boolean makesRoom(Round round, VmSpec vm) {
         List<Host> hosts = round.hosts();
         Solution plan = RoomMaking.plan(round, hosts, Demand.of(List.of(vm), hosts, round.affinity()));
-        boolean preempts = plan.left().stream()
-                .anyMatch(demand -> Preemptions.helps(round, demand, hosts));
+        boolean preempts = plan.left().stream().anyMatch(demand -> Preemptions.helps(round, demand, hosts));
         return !NodeStates.isSettling(round.view())
                 && (preempts || !plan.shifts().isEmpty());
     }

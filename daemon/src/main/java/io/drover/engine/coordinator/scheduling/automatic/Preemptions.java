@@ -1,26 +1,19 @@
 package io.drover.engine.coordinator.scheduling.automatic;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.time.Duration;
-import java.time.Instant;
-import io.drover.model.OperationState;
-import io.drover.engine.coordinator.view.Reports;
-import java.util.stream.Stream;
-import io.drover.engine.placement.Victims;
-import io.drover.model.VmSpec;
-
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
+import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.placement.Demand;
 import io.drover.engine.placement.Host;
 import io.drover.engine.placement.Placement;
 import io.drover.engine.placement.Preemption;
 import io.drover.engine.placement.Solution;
+import io.drover.engine.placement.Victims;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
 import io.drover.model.OperationKind;
+import io.drover.model.OperationState;
 import io.drover.model.OperationStep;
 import io.drover.model.Phase;
 import io.drover.model.Priority;
@@ -31,13 +24,16 @@ import io.drover.model.StopRequest;
 import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
-import java.util.Comparator;
+import io.drover.model.VmSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Shuts down VMs of lower priority for a VM that is to start and finds no room, if {@code placement.preempt} is set.
@@ -47,7 +43,7 @@ final class Preemptions {
 
     private static final Duration REPORTED = Reports.NEXT_REPORT.multipliedBy(3);
 
- private Preemptions() {}
+    private Preemptions() {}
 
     /**
      * Makes room for the VMs of the highest priority that a plan leaves out and that can be helped.
@@ -63,13 +59,15 @@ final class Preemptions {
         plan.left().stream()
                 .filter(demand -> isStart(round, demand))
                 .filter(demand -> Placement.isPossible(demand, plan.hosts(), round.affinity()))
-                .forEach(demand -> waiting.computeIfAbsent(demand.first().priority(), unused -> new ArrayList<>()).add(demand));
+                .forEach(demand -> waiting.computeIfAbsent(demand.first().priority(), unused -> new ArrayList<>())
+                        .add(demand));
         Set<VmId> stubborn = stubborn(round);
         for (Map.Entry<Priority, List<Demand>> ofPriority : waiting.entrySet()) {
             // A lesser VM that only waits gives up its place before one that runs does.
             List<Demand> placed = plan.placed().stream()
                     .map(Solution.Placed::demand)
-                    .filter(demand -> !isStart(round, demand) || demand.first().priority().compareTo(ofPriority.getKey()) <= 0)
+                    .filter(demand ->
+                            !isStart(round, demand) || demand.first().priority().compareTo(ofPriority.getKey()) <= 0)
                     .toList();
             List<Victims.Victim> victims = new Victims(hosts, round.affinity(), placed)
                     .toPlace(ofPriority.getValue(), (demand, node) -> stoppable(round, demand, node, stubborn));
@@ -85,7 +83,8 @@ final class Preemptions {
     static boolean helps(Round round, Demand demand, List<Host> hosts) {
         Set<VmId> stubborn = stubborn(round);
         return isAllowed(round)
-                && Preemption.find(demand, hosts, round.affinity(), node -> stoppable(round, demand, node, stubborn)).isPresent();
+                && Preemption.find(demand, hosts, round.affinity(), node -> stoppable(round, demand, node, stubborn))
+                        .isPresent();
     }
 
     private static boolean isAllowed(Round round) {
@@ -100,13 +99,16 @@ final class Preemptions {
     private static boolean isRoomUnreported(Round round) {
         Instant lately = round.view().now().minus(REPORTED);
         return preemptions(round)
-                .anyMatch(operation -> operation.finishedAt()
+                .anyMatch(operation -> operation
+                        .finishedAt()
                         .map(lately::isBefore)
                         .orElseGet(() -> operation.steps().stream().noneMatch(step -> isStillRunning(round, step))));
     }
 
     private static boolean isStillRunning(Round round, OperationStep step) {
-        return step.source().filter(node -> Reports.isRunningOn(round.view(), step.vm(), node)).isPresent();
+        return step.source()
+                .filter(node -> Reports.isRunningOn(round.view(), step.vm(), node))
+                .isPresent();
     }
 
     /** Returns the VMs that have lately not stopped when they should. */
@@ -114,7 +116,8 @@ final class Preemptions {
         Instant lately = round.view().now().minus(AutoMoves.LONGEST_REST);
         return preemptions(round)
                 .filter(operation -> operation.state() == OperationState.FAILED)
-                .filter(operation -> operation.finishedAt().filter(lately::isBefore).isPresent())
+                .filter(operation ->
+                        operation.finishedAt().filter(lately::isBefore).isPresent())
                 .flatMap(operation -> operation.vm().stream())
                 .collect(Collectors.toSet());
     }

@@ -25,7 +25,7 @@ final class RoomMaking {
 
     private static final int CHOICES_TRIED = 4;
 
- private RoomMaking() {}
+    private RoomMaking() {}
 
     /** Plans places for the demands, with the moves of running VMs that this takes. */
     static Solution plan(Round round, List<Host> hosts, List<Demand> demands) {
@@ -50,7 +50,9 @@ final class RoomMaking {
      */
     static void clearWayFor(Round round, List<List<VmRecord>> choices) {
         // Nothing reserves the room, so the last moves must have ended and be in the reports.
-        if (choices.isEmpty() || !OperationHistory.movedAutomatically(round, Operation.IDLE_LIMIT).isEmpty()) {
+        if (choices.isEmpty()
+                || !OperationHistory.movedAutomatically(round, Operation.IDLE_LIMIT)
+                        .isEmpty()) {
             return;
         }
         List<Host> hosts = round.hosts();
@@ -58,7 +60,8 @@ final class RoomMaking {
                 .flatMap(vms -> vms.stream()
                         .limit(CHOICES_TRIED)
                         .map(vm -> new Demand(Party.of(vm.spec()), vm.phase().nodes(), Set.of()))
-                        .filter(demand -> plan(round, hosts, List.of(demand)).left().isEmpty())
+                        .filter(demand ->
+                                plan(round, hosts, List.of(demand)).left().isEmpty())
                         .findFirst()
                         .stream())
                 .toList();

@@ -52,7 +52,8 @@ public final class RuleRepair {
         for (SortedSet<VmId> component : Repair.components(linked(round, concerned), round.affinity())) {
             if (component.stream().anyMatch(concerned::contains) && !repair(round, round.hosts(), component)) {
                 stuck.add(component.stream()
-                        .filter(vm -> concerned.contains(vm) && !round.affinity().isGrouped(vm))
+                        .filter(vm ->
+                                concerned.contains(vm) && !round.affinity().isGrouped(vm))
                         .map(vm -> round.vm(vm).orElseThrow())
                         .filter(vm -> AutoMoves.isSteady(round, vm))
                         .sorted(Comparator.comparingLong(vm -> vm.spec().memory()))

@@ -9,6 +9,7 @@ import io.drover.engine.coordinator.view.Whereabouts;
 import io.drover.model.DesiredState;
 import io.drover.model.FencingState;
 import io.drover.model.GuestReport;
+import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.OutsideAct;
 import io.drover.model.Phase;
@@ -83,10 +84,11 @@ public final class Strays {
             standsOn.add(placed.owner());
         }
         boolean isStarted = wasOff || vm.phase().node().equals(Optional.of(finder.id()));
+        VmRecord owned = Starts.ownedBy(
+                wanted, new Whereabouts.Runs(finder.id(), finder.record().incarnation()));
+        boolean staysSaved = guest.state() == GuestState.SAVED && vm.has(OutsideAct.Kind.TAKEN_AWAY);
         round.put(
-                Starts.ownedBy(
-                        wanted,
-                        new Whereabouts.Runs(finder.id(), finder.record().incarnation())),
+                staysSaved ? owned.withOutsideAct(OutsideAct.Kind.SAVED, finder.id()) : owned,
                 standsOn,
                 Reason.of(
                         Severity.INFO,

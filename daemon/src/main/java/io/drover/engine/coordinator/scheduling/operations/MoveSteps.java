@@ -1,10 +1,9 @@
 package io.drover.engine.coordinator.scheduling.operations;
 
-import io.drover.engine.coordinator.view.ClusterView;
-
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
+import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.DesiredState;
 import io.drover.model.GuestReport;

@@ -1,7 +1,5 @@
 package io.drover.engine.coordinator.scheduling.operations;
 
-import io.drover.model.StepState;
-
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
@@ -15,6 +13,7 @@ import io.drover.model.NodeState;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
 import io.drover.model.OperationKind;
+import io.drover.model.StepState;
 import io.drover.model.TimeOrder;
 import io.drover.model.WindowsCluster;
 import io.drover.model.WindowsMembership;

@@ -1,7 +1,5 @@
 package io.drover.engine.coordinator.scheduling.targets;
 
-import io.drover.model.MoveKind;
-
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.FailureHistory;
 import io.drover.engine.coordinator.view.NodeStates;
@@ -12,6 +10,7 @@ import io.drover.engine.placement.Host;
 import io.drover.engine.placement.Party;
 import io.drover.engine.placement.Placement;
 import io.drover.model.DesiredState;
+import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.NodeState;
 import io.drover.model.Operation;
@@ -228,7 +227,9 @@ public final class Destinations {
 
     /** A Hyper-V host that returns after a failover still has its former VMs registered, and cannot receive them. */
     private static boolean hasStaleRegistration(NodeView node, OperationStep step) {
-        return node.report().filter(report -> !report.abilities().computer().isEmpty()).isPresent()
+        return node.report()
+                        .filter(report -> !report.abilities().computer().isEmpty())
+                        .isPresent()
                 && step.kind() == MoveKind.LIVE
                 && node.guest(step.vm()).filter(guest -> !guest.isInMemory()).isPresent();
     }

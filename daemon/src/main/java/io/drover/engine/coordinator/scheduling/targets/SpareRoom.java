@@ -1,15 +1,10 @@
 package io.drover.engine.coordinator.scheduling.targets;
 
-import io.drover.engine.placement.Choice;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
-import io.drover.engine.placement.PlanChecker;
-import java.util.Set;
-import io.drover.model.VmId;
-
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.placement.Choice;
 import io.drover.engine.placement.Host;
+import io.drover.engine.placement.PlanChecker;
 import io.drover.engine.placement.WhatIf;
 import io.drover.model.ByteCount;
 import io.drover.model.DesiredState;
@@ -17,14 +12,17 @@ import io.drover.model.FailureImpact;
 import io.drover.model.Limits;
 import io.drover.model.NodeId;
 import io.drover.model.Priority;
+import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
 import io.drover.model.text.Summaries;
-import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Finds out for how many host failures the cluster has room, and guards the room that {@code placement.spareHosts}
@@ -40,7 +38,7 @@ public final class SpareRoom {
 
     private static final int NODES_TRIED = 8;
 
- private SpareRoom() {}
+    private SpareRoom() {}
 
     /** Returns the worst loss of one host, of two and so on, up to the first that leaves VMs without room. */
     public static List<FailureImpact> worstLosses(ClusterView view) {
@@ -57,7 +55,8 @@ public final class SpareRoom {
         Round round = new Round(view);
         round.put(vm.assignedTo(node));
         return shortage(round, List.of())
-                .map(loss -> "placement.spareHosts is " + view.settings().placement().spareHosts() + ", and with it, " + text(loss));
+                .map(loss -> "placement.spareHosts is "
+                        + view.settings().placement().spareHosts() + ", and with it, " + text(loss));
     }
 
     /** Returns the chosen node if a start there leaves the spare room alone, else the best that does, else the chosen. */
@@ -77,7 +76,9 @@ public final class SpareRoom {
     /** Returns whether moves that nothing forces leave the spare room alone, or what is left of it. */
     public static boolean allows(Round round, List<PlanChecker.Move> moves) {
         return shortage(round, moves)
-                .filter(after -> shortage(round, List.of()).filter(before -> !isWorse(after, before)).isEmpty())
+                .filter(after -> shortage(round, List.of())
+                        .filter(before -> !isWorse(after, before))
+                        .isEmpty())
                 .isEmpty();
     }
 
@@ -100,7 +101,8 @@ public final class SpareRoom {
 
     private static String text(FailureImpact loss) {
         return "a failure of " + Summaries.names(loss.nodes()) + " would leave " + ByteCount.text(loss.homelessMemory())
-                + " without room: " + Summaries.names(loss.homeless().stream().map(VmSpec::id).toList());
+                + " without room: "
+                + Summaries.names(loss.homeless().stream().map(VmSpec::id).toList());
     }
 
     private static WhatIf capacity(Round round, List<PlanChecker.Move> moves, long placements) {
@@ -118,7 +120,8 @@ public final class SpareRoom {
                 node -> Objects.requireNonNull(hosts.get(node)).vms().stream()
                         .flatMap(name -> round.vm(name).stream())
                         // A VM that is about to move is counted on both hosts.
-                        .filter(vm -> moved.contains(vm.id()) || vm.phase().nodes().contains(node))
+                        .filter(vm ->
+                                moved.contains(vm.id()) || vm.phase().nodes().contains(node))
                         .filter(vm -> vm.desired() == DesiredState.RUNNING
                                 && vm.spec().priority() != Priority.NO_AUTO_START)
                         .map(vm -> vm.spec().atRest())

@@ -1,13 +1,11 @@
 package io.drover.engine.coordinator.scheduling.targets;
 
-import io.drover.model.GuestReport;
-import io.drover.model.NodeReport;
-import io.drover.engine.coordinator.view.NodeStates;
-import java.util.function.Supplier;
-
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.StartSlots;
+import io.drover.model.GuestReport;
+import io.drover.model.NodeReport;
 import io.drover.model.Phase;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
@@ -21,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Holds a VM back until the VMs in its {@code startAfter} are ready. One that is off and not about to start holds
@@ -54,7 +53,9 @@ public final class StartOrder {
         }
         Round round = new Round(cluster.get());
         return waiting.stream()
-                .filter(name -> round.vm(name).filter(vm -> awaited(round, vm.spec()).isEmpty()).isPresent())
+                .filter(name -> round.vm(name)
+                        .filter(vm -> awaited(round, vm.spec()).isEmpty())
+                        .isPresent())
                 .toList();
     }
 
@@ -73,7 +74,12 @@ public final class StartOrder {
 
     /** A VM that is not failed over stays with its dead host, perhaps for good. */
     private static boolean waitsForItsHost(Round round, VmRecord vm) {
-        return vm.spec().isUnleased() && vm.phase().node().flatMap(round::node).filter(NodeStates::isGone).isPresent();
+        return vm.spec().isUnleased()
+                && vm.phase()
+                        .node()
+                        .flatMap(round::node)
+                        .filter(NodeStates::isGone)
+                        .isPresent();
     }
 
     /** Returns the VMs that this one starts after, directly or through others. */

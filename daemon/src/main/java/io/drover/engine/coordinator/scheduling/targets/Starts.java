@@ -1,7 +1,5 @@
 package io.drover.engine.coordinator.scheduling.targets;
 
-import io.drover.model.OutsideAct;
-
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.FailureHistory;
@@ -15,6 +13,7 @@ import io.drover.model.FailoverPolicy;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
+import io.drover.model.OutsideAct;
 import io.drover.model.Phase;
 import io.drover.model.Priority;
 import io.drover.model.Reason;
@@ -76,7 +75,9 @@ public final class Starts {
                                         Severity.INFO,
                                         Topic.VM,
                                         vm.id(),
-                                        vm.has(OutsideAct.Kind.TAKEN_AWAY) ? OutsideAct.followed("moved to", node) : "is given to " + node + " (it runs there already)")));
+                                        vm.has(OutsideAct.Kind.TAKEN_AWAY)
+                                                ? OutsideAct.followed("moved to", node)
+                                                : "is given to " + node + " (it runs there already)")));
             }
         }
     }
