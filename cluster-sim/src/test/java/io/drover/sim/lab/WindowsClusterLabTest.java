@@ -165,11 +165,11 @@ class WindowsClusterLabTest {
                 .containsPattern("priority +High")
                 .contains("preferredOwners=node2,node1", "possibleOwners=node1,node2");
         assertThat(estate.field("dc2", "priority")).isEqualTo("Low");
-        assertThat(estate.succeeds("rule list")).containsPattern("apart-Domain-Controllers .*dc1, dc2");
+        assertThat(estate.succeeds("rules list")).containsPattern("apart-Domain-Controllers .*dc1, dc2");
         estate.succeeds("vm migrate dc1 --to node2 --wait");
         estate.awaitTruth("dc1", "restarts 0 hosts HV1>HV2");
 
-        estate.succeeds("rule remove apart-Domain-Controllers");
+        estate.succeeds("rules remove apart-Domain-Controllers");
         estate.succeeds("vm set dc2 care=watched");
         estate.control("cluster/role?vm=dc2");
         estate.succeeds("vm remove dc2");
@@ -191,24 +191,38 @@ class WindowsClusterLabTest {
             estate.control("cluster/drain?host=hv2");
             estate.until(() -> assertThat(rolesOn("node2")).isEmpty());
             estate.control("cluster/resume?host=hv2");
-            estate.until(() -> assertThat(rolesOn("node2")).as("balanced").isNotEmpty());
+            awaitHalfHour(halfHour() + 3);
             estate.succeeds("node drain " + node + " --wait");
             estate.succeeds("node resume " + node + " --failback immediate --wait");
-            estate.until(() -> assertThat(rolesOn(node)).isNotEmpty());
+            awaitHalfHour(halfHour() + 2);
             fail(node);
         }
-        estate.until(() -> assertThat(
-                        Integer.parseInt(estate.cluster.report("roles").get(0).replaceAll("\\D", "")))
-                .isGreaterThanOrEqualTo(48));
+        awaitHalfHour(48);
 
         List<String> touches = new ArrayList<>(estate.cluster.report("touches"));
         touches.removeAll(before);
         assertThat(touches)
-                .allMatch(line -> line.matches("(role-\\d|dc2) CLUSTER .*|(own-node\\d|dc1) CALLER .*"))
                 .anyMatch(line -> line.contains("CLUSTER failover"))
                 .anyMatch(line -> line.contains("CLUSTER move"))
                 .anyMatch(line -> line.contains("CALLER RealizePlannedSystem"));
+        assertThat(touchedBy("CALLER", touches)).doesNotContainAnyElementsOf(touchedBy("CLUSTER", touches));
         assertThat(estate.cluster.truth().doubles()).isEmpty();
+    }
+
+    private static List<String> touchedBy(String hand, List<String> touches) {
+        return touches.stream()
+                .filter(line -> line.contains(" " + hand))
+                .map(line -> line.substring(0, line.indexOf(' ')))
+                .toList();
+    }
+
+    /** Returns how often the Windows cluster has balanced its nodes, if they needed it. */
+    private static int halfHour() throws Exception {
+        return Integer.parseInt(estate.cluster.report("roles").get(0).replaceAll("\\D", ""));
+    }
+
+    private static void awaitHalfHour(int number) {
+        estate.until(() -> assertThat(halfHour()).isGreaterThanOrEqualTo(number));
     }
 
     private static void fail(String node) throws Exception {

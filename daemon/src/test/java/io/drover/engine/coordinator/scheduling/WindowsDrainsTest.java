@@ -63,7 +63,10 @@ class WindowsDrainsTest {
         windowsSays(WindowsCluster.DRAINING, "role");
 
         cluster.ticks(600);
-assertThat(cluster.operation(drain).steps()).singleElement().satisfies(step -> assertThat(step.message()).isEqualTo("waiting for the Windows cluster to move its roles"));
+        assertThat(cluster.operation(drain).steps())
+                .singleElement()
+                .satisfies(step ->
+                        assertThat(step.message()).isEqualTo("waiting for the Windows cluster to move its roles"));
 
         assertThat(cluster.operation(drain).state()).isEqualTo(OperationState.RUNNING);
         windowsSays(WindowsCluster.DRAINED);
@@ -73,17 +76,18 @@ assertThat(cluster.operation(drain).steps()).singleElement().satisfies(step -> a
     }
 
     @Test
-void aWindowsDrainThatHangsDoesNotKeepDroversVmsUntilTheDeadline() {
-windowsSays(WindowsCluster.DRAINING, "role");
+    void aWindowsDrainThatHangsDoesNotKeepDroversVmsUntilTheDeadline() {
+        windowsSays(WindowsCluster.DRAINING, "role");
 
-OperationId drain = cluster.begin(Requests.drainWithin("hv1", Duration.ofMinutes(2)));
+        OperationId drain = cluster.begin(Requests.drainWithin("hv1", Duration.ofMinutes(2)));
 
-assertThat(cluster.ticks(50).host("hv1").guest("vm1")).isPresent();
-assertThat(cluster.ticks(30).host("hv1").guest("vm1")).isEmpty();
-assertThat(cluster.end(drain).state()).isEqualTo(OperationState.FAILED);
-}
+        assertThat(cluster.ticks(50).host("hv1").guest("vm1")).isPresent();
+        assertThat(cluster.ticks(30).host("hv1").guest("vm1")).isEmpty();
+        assertThat(cluster.end(drain).state()).isEqualTo(OperationState.FAILED);
+    }
 
-@Test void aLaterCoordinatorResumesTheNodeOnceWithTheFailbackThatIsAskedFor() {
+    @Test
+    void aLaterCoordinatorResumesTheNodeOnceWithTheFailbackThatIsAskedFor() {
         windowsSays(WindowsCluster.UP, "role");
         OperationId drain = drainUntilOrdered();
         windowsSays(WindowsCluster.DRAINED);
@@ -91,9 +95,9 @@ assertThat(cluster.end(drain).state()).isEqualTo(OperationState.FAILED);
         cluster.newCoordinator().ticks(5);
 
         OperationId resume = cluster.begin(Requests.resume("hv1", FailbackMode.IMMEDIATE));
-cluster.tick();
-assertThat(order()).as("vm1 returns first").isEmpty();
-cluster.ticks(20);
+        cluster.tick();
+        assertThat(order()).as("vm1 returns first").isEmpty();
+        cluster.ticks(20);
 
         assertThat(cluster.operation(resume).state()).isEqualTo(OperationState.RUNNING);
         obeyed = order();
