@@ -204,12 +204,15 @@ final class HypervCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        Command.Result down = droverProcess("local", "down", "--directory", directory.toString());
-        for (Process agent : restarted.values()) {
-            List<ProcessHandle> children = agent.descendants().toList();
-            agent.destroyForcibly();
-            children.forEach(ProcessHandle::destroyForcibly);
+        // The command knows nothing of a restarted agent's children, and they outlive it.
+        List<ProcessHandle> unlisted = restarted.values().stream()
+                .flatMap(agent -> Stream.concat(Stream.of(agent.toHandle()), agent.descendants()))
+                .toList();
+        try {
+            Command.Result down = droverProcess("local", "down", "--directory", directory.toString());
+            assertThat(down.code()).as(down.all()).isZero();
+        } finally {
+            unlisted.forEach(ProcessHandle::destroyForcibly);
         }
-        assertThat(down.code()).as(down.all()).isZero();
     }
 }
