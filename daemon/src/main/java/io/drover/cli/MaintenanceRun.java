@@ -360,7 +360,8 @@ final class MaintenanceRun {
         if (host.getState() == NodeState.NODE_STATE_UP) {
             return;
         }
-        if (ownDrain.filter(own -> !own.equals(host.getDrainOperation())).isPresent()) {
+        String lastDrain = host.getDrainOperation();
+ if (!lastDrain.isEmpty() && ownDrain.filter(own -> !own.equals(lastDrain)).isPresent()) {
             note(node + " stays drained, because " + host.getActor() + " has drained it meanwhile");
             return;
         }

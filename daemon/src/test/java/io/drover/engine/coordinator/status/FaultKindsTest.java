@@ -1,5 +1,9 @@
 package io.drover.engine.coordinator.status;
 
+import io.drover.model.PlacementPolicy;
+import io.drover.model.Rack;
+import io.drover.model.Racks;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.api.StatusResponses;
@@ -41,6 +45,40 @@ class FaultKindsTest extends AffinityRulesFixture {
 
         cluster.ticks(30);
         assertThat(faults()).containsExactlyInAnyOrder("quorum_at_risk/", "node_down/hv3");
+    }
+
+    @Test
+    void aDrainedNodeThatGoesAwayWakesNobody() {
+        cluster.end(cluster.begin(Requests.drain("hv3")));
+        cluster.host("hv3").powerOff();
+
+        for (int second = 0; second < 30; second++) {
+            assertThat(faults()).doesNotContain("node_down/hv3");
+            cluster.tick();
+        }
+        assertThat(faults()).containsExactlyInAnyOrder("quorum_at_risk/", "node_away/hv3");
+    }
+
+    @Test
+    void theSpareRoomIsMissedOnlyWhileAllNodesAreUp() {
+        with(cluster, PlacementPolicy.DEFAULTS.withSpareHosts(1)).running("a", "hv1", 40).running("b", "hv2", 40).ticks(2);
+        assertThat(faults()).isEmpty();
+
+        cluster.running("c", "hv3", 30).ticks(2);
+        assertThat(faults()).containsExactly("no_spare_room/");
+
+        cluster.ask(Requests.drain("hv3"));
+        assertThat(faults()).doesNotContain("no_spare_room/");
+    }
+
+    @Test
+    void theQuorumNamesARackThatItWouldNotSurvive() {
+        Rack left = new Rack("left", "", List.of(new NodeId("hv1"), new NodeId("hv2")), 0, 0);
+        with(cluster, PlacementPolicy.DEFAULTS.withRacks(Racks.of(List.of(left))));
+        assertThat(QuorumView.of(cluster.view()).text()).endsWith("the loss of rack left, with [hv1, hv2], stops the cluster");
+
+        with(cluster, PlacementPolicy.DEFAULTS.withRacks(Racks.of(List.of(left.withNodes(List.of(new NodeId("hv1")))))));
+        assertThat(QuorumView.of(cluster.view()).text()).doesNotContain("rack");
     }
 
     @Test
