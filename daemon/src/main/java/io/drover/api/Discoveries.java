@@ -27,7 +27,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Judges what the hosts have against the cluster's records: who manages each VM, and how much care it can get. Pure. */
+/**
+ * Judges what the hosts have against the cluster's records: who manages each VM, and how much care it can get. Pure.
+ */
 public final class Discoveries {
     private Discoveries() {}
 
@@ -136,7 +138,9 @@ public final class Discoveries {
                 .or(() -> host.abilities().lack(vm.atRest()).map(HostAbilities.Lack::why));
     }
 
-    /** Returns a specification with what a host says about the VM. On QEMU, whoever gives the memory defines it anew. */
+    /**
+     * Returns a specification with what a host says about the VM. On QEMU, whoever gives the memory defines it anew.
+     */
     static io.drover.proto.v1.VmSpec described(DiscoveredVm vm, io.drover.proto.v1.VmSpec asked) {
         io.drover.proto.v1.VmSpec.Builder spec = asked.toBuilder().setName(vm.getName());
         if (!vm.hasTraits() && (asked.getMemory() > 0 || !vm.hasDefinedAs())) {

@@ -72,7 +72,8 @@ public final class StatusResponses {
     /**
      * Builds the full status.
      *
-     * @param since when a node or VM entered its current state, by kind and name; empty if this coordinator did not see it
+     * @param since when a node or VM entered its current state, by kind and name; empty if this coordinator did not see
+     *     it
      */
     public static GetStatusResponse.Builder of(ClusterView view, Function<String, Optional<Instant>> since) {
         GetStatusResponse.Builder answer = GetStatusResponse.newBuilder()
@@ -84,14 +85,12 @@ public final class StatusResponses {
         List<String> problems = new ArrayList<>();
         QuorumView quorum = QuorumView.of(view);
         answer.setQuorum(toProto(quorum));
-        problems.addAll(clusterProblems(view, quorum));
+        problems.addAll(StatusProblems.ofCluster(view, quorum));
         view.nodes().values().forEach(node -> {
             NodeStatus.Builder status = node(node, view);
             since.apply("node/" + node.id()).ifPresent(at -> status.setSince(Times.toProto(at)));
             answer.addNodes(status);
-            plannedAbsence(node, view)
-                    .or(() ->
-                            nodeProblem(status, NodeStates.leaseless(node, view).compareTo(NodeStates.SILENCE) >= 0))
+            StatusProblems.ofNode(node, status, view)
                     .ifPresent(problems::add);
         });
         VmStates states = new VmStates(view);
@@ -104,7 +103,7 @@ public final class StatusResponses {
                             : Optional.empty())
                     .ifPresent(at -> status.setSince(Times.toProto(at)));
             answer.addVms(status);
-            vmProblem(vm, status).ifPresent(problems::add);
+            StatusProblems.ofVm(vm, status).ifPresent(problems::add);
         });
         WindowsResponses.addTo(answer, view, problems);
         operations(view).forEach(operation -> answer.addOperations(OperationCodec.toProto(operation)));
@@ -115,72 +114,6 @@ public final class StatusResponses {
         return answer;
     }
 
-    private static List<String> clusterProblems(ClusterView view, QuorumView quorum) {
-        List<String> problems = new ArrayList<>();
-        if (quorum.isAtRisk()) {
-            problems.add(quorum.text());
-        }
-        view.settings()
-                .forcedQuorum()
-                .ifPresent(forced -> problems.add("the quorum is " + forced.reason()
-                        + "; start the missing hosts only where they can reach this one, or remove them"));
-        FailoverPolicy failover = view.settings().failover();
-        if (!failover.isArmed(view.now())) {
-            problems.add("the cluster is disarmed"
-                    + failover.armedAgainAt()
-                            .map(at -> " until " + at.truncatedTo(ChronoUnit.SECONDS))
-                            .orElse("")
-                    + (failover.disarmReason().isEmpty() ? "" : " (" + failover.disarmReason() + ")")
-                    + ": automatic fencing, starts and moves are off");
-        } else if (!Suspicion.all(view).isEmpty()) {
-            Suspicion.hindrance(view).ifPresent(why -> problems.add("fencing is on hold: " + why));
-        }
-        view.unreadable()
-                .forEach((path, why) -> problems.add(path + " is left alone, because the coordinator cannot read it ("
-                        + why + "); update Drover on all nodes"));
-        view.nodes().values().stream()
-                .flatMap(node -> clockProblem(node).stream())
-                .forEach(problems::add);
-        view.nodes().values().stream()
-                .flatMap(node -> node.report().stream())
-                .filter(report -> report.featureLevel() < view.settings().featureLevel())
-                .forEach(report -> problems.add(
-                        "node " + report.node() + " is too old for the cluster's feature level: upgrade it"));
-        view.nodes().values().forEach(node -> problems.addAll(pathProblems(node, view)));
-        List<String> controllers =
-                ColdStart.neededFirst(view).stream().map(VmId::value).toList();
-        if (!controllers.isEmpty()) {
-            problems.add(
-                    "no VM would start after a power failure: the agents need a domain controller, and all are VMs of this cluster ("
-                            + String.join(", ", controllers)
-                            + "); take one out and let Hyper-V start it, or log in by certificate");
-        }
-        // A drain or a failure may use that room, and shows by itself.
-        if (view.settings().placement().spareHosts() > 0
-                && view.nodes().values().stream().allMatch(node -> NodeStates.of(node, view) == NodeState.UP)) {
-            SpareRoom.shortage(view)
-                    .ifPresent(why -> problems.add("the spare room is gone: " + why + "; see: drover capacity"));
-        }
-        RuleStates.broken(view)
-                .forEach(broken -> problems.add("rule " + broken.rule().name() + " does not hold: " + broken.where()
-                        + (broken.why().isEmpty() ? "" : "; " + broken.why())));
-        return problems;
-    }
-
-    /** A voter that nobody hears is a problem of its own, and the ways to it are not listed. */
-    private static List<String> pathProblems(NodeView node, ClusterView view) {
-        Instant lately = view.now().minus(Reports.NEXT_REPORT.multipliedBy(3).dividedBy(2));
-        return node.report().filter(report -> NodeStates.isHeard(node, view.now())).stream()
-                .flatMap(report -> report.brokenPaths().stream())
-                .filter(path -> view.node(path.voter())
-                        .flatMap(NodeView::heard)
-                        .filter(heard -> heard.at().isAfter(lately))
-                        .isPresent())
-                .map(path -> "the way from " + node.id() + " to " + path.voter() + " at " + path.address()
-                        + " is broken: lease renewals get no answer")
-                .toList();
-    }
-
     private static Optional<String> leaseAdvice(LeaseTerms lease) {
         Duration usual = LeaseTerms.DEFAULTS.blip();
         return lease.blip().compareTo(usual) >= 0
@@ -188,17 +121,6 @@ public final class StatusResponses {
                 : Optional.of("an outage of more than " + DurationText.format(lease.blip())
                         + " can pause VMs; unless failover has to be this fast: drover config set lease.blip="
                         + DurationText.format(usual));
-    }
-
-    private static Optional<String> clockProblem(NodeView node) {
-        return node.report()
-                .map(NodeReport::clockAhead)
-                .filter(ahead -> !ahead.isZero())
-                .map(ahead -> "the clock of node " + node.id() + " is "
-                        + DurationText.format(
-                                Duration.ofSeconds(ahead.abs().plusMillis(500).toSeconds()))
-                        + (ahead.isNegative() ? " behind" : " ahead of")
-                        + " that of most voters: set it, and start the agent there again");
     }
 
     private static QuorumStatus toProto(QuorumView quorum) {
@@ -367,57 +289,6 @@ public final class StatusResponses {
                 .orElse("");
         return operation.kind().name().toLowerCase(java.util.Locale.ROOT) + " " + operation.id() + ": " + done + " of "
                 + operation.steps().size() + " VMs" + waits;
-    }
-
-    /** A node that was drained and has no VM may go away without anybody being woken. */
-    private static Optional<String> plannedAbsence(NodeView node, ClusterView view) {
-        NodeRecord record = node.record();
-        NodeState state = NodeStates.of(node, view);
-        boolean isAway = (state == NodeState.DOWN || state == NodeState.ISOLATED)
-                && record.mode() == NodeMode.PAUSED
-                && record.drainStatus() == DrainStatus.COMPLETED
-                && view.vms().on(node.id()).isEmpty();
-        return isAway
-                ? Optional.of("node " + node.id() + " is away after its drain"
-                        + (record.reason().isEmpty() ? "" : " (" + record.reason() + ")"))
-                : Optional.empty();
-    }
-
-    private static Optional<String> nodeProblem(NodeStatus.Builder status, boolean getsNoLease) {
-        boolean bad = switch (status.getState()) {
-            case NODE_STATE_UP, NODE_STATE_PAUSED, NODE_STATE_JOINING ->
-                status.getHealthValue()
-                                > Enums.HEALTH_LEVEL
-                                        .toProto(HealthLevel.HEALTHY)
-                                        .getNumber()
-                        || status.getDrainStatus() == io.drover.proto.v1.DrainStatus.DRAIN_STATUS_FAILED
-                        || status.getClosedForCount() > 0
-                        || getsNoLease;
-            case NODE_STATE_ISOLATED, NODE_STATE_QUARANTINED, NODE_STATE_DOWN, NODE_STATE_UNSPECIFIED, UNRECOGNIZED ->
-                true;
-        };
-        String what = "node " + status.getName() + " is "
-                + status.getState().name().substring("NODE_STATE_".length()).toLowerCase(java.util.Locale.ROOT);
-        return bad
-                ? Optional.of(what + (status.getMessage().isEmpty() ? "" : ": " + status.getMessage()))
-                : Optional.empty();
-    }
-
-    private static Optional<String> vmProblem(VmRecord vm, VmStatus.Builder status) {
-        VmState state = Enums.VM_STATE.fromProto(status.getState());
-        boolean waits = state == VmState.OFF && vm.desired() == io.drover.model.DesiredState.RUNNING;
-        if (state == VmState.FAILED || state == VmState.UNMONITORED || waits) {
-            return Optional.of("VM " + vm.id() + " is " + state.name().toLowerCase(java.util.Locale.ROOT) + ": "
-                    + status.getMessage());
-        }
-        VmSpec spec = vm.spec();
-        if (spec.care() == Care.PROTECTED
-                && !spec.isProtected()
-                && vm.desired() == io.drover.model.DesiredState.RUNNING) {
-            return Optional.of("VM " + vm.id() + " is not protected: " + status.getObstacle()
-                    + "; to accept that: drover vm set " + vm.id().argument() + " care=" + Words.of(spec.degree()));
-        }
-        return Optional.empty();
     }
 
     public static VmStatus.Builder vm(VmRecord vm, ClusterView view) {

@@ -105,7 +105,7 @@ final class MaintenanceCommand {
                     .setRunner(run.name())
                     .setStage(MaintenanceStage.MAINTENANCE_STAGE_WAITING)
                     .addAllPending(hosts);
-            List<String> obstacles = isDryRun() ? run.obstacles(hosts) : List.of();
+            List<String> obstacles = isDryRun() ? run.steps().obstacles(hosts) : List.of();
             obstacles.forEach(program()::note);
             ExitCode code = store(client, "work on " + String.join(", ", hosts) + ", one after the other", first)
                     .orElseGet(run::proceed);

@@ -58,8 +58,7 @@ final class MaintenanceRun {
     private final Work work;
     private final String name;
 
-    /** The drain of the current host; empty if another process has made it. */
-    private Optional<String> ownDrain = Optional.empty();
+    private final MaintenanceSteps steps;
 
     /** What to do on each host. It is not stored: it may hold secrets, and would run under another person's account. */
     static final class Work {
@@ -69,15 +68,15 @@ final class MaintenanceRun {
                 required = true,
                 paramLabel = "COMMAND",
                 description = "Runs here in a shell, with the host's name in DROVER_NODE. Exit code 0 means success.")
-        private String line = "";
+        String line = "";
 
         @Option(
                 names = "--reboots",
                 description = "The command restarts the host or its agent: wait until that has happened.")
-        private boolean reboots;
+        boolean reboots;
 
         @Option(names = "--leave-others", description = NodeCommand.LEAVE_OTHERS)
-        private boolean leaveOthers;
+        boolean leaveOthers;
 
         @Option(
                 names = "--max-failures",
@@ -90,7 +89,7 @@ final class MaintenanceRun {
                 paramLabel = "DURATION",
                 converter = Durations.class,
                 description = "The longest time for the command, for a drain and for each wait. Default: 1h.")
-        private Duration limit = Duration.ofHours(1);
+        Duration limit = Duration.ofHours(1);
     }
 
     MaintenanceRun(WriteCommand command, ClusterClient client, Work work) {
@@ -104,6 +103,7 @@ final class MaintenanceRun {
         this.command = command;
         this.client = client;
         this.work = work;
+ this.steps = new MaintenanceSteps(command, client, work);
         this.name = command.program().surroundings().account() + ", process "
                 + ProcessHandle.current().pid() + " ("
                 + UUID.randomUUID().toString().substring(0, 8) + ")";
@@ -112,6 +112,10 @@ final class MaintenanceRun {
     /** Returns what identifies this process in the record. */
     String name() {
         return name;
+    }
+
+    MaintenanceSteps steps() {
+        return steps;
     }
 
     /** Reads the record, and waits for a coordinator as a write does. */
@@ -166,16 +170,16 @@ final class MaintenanceRun {
                 note(node + ": draining");
                 yield next(
                         node,
-                        drain(node),
+                        steps.drain(node),
                         next -> next.setStage(MaintenanceStage.MAINTENANCE_STAGE_WORKING)
-                                .setIncarnation(status(client.status(), node).getIncarnation()));
+                                .setIncarnation(steps.status(node).getIncarnation()));
             }
             case MAINTENANCE_STAGE_WORKING -> work(node);
             case MAINTENANCE_STAGE_RETURNING -> {
                 note(node + ": waiting for it to return");
                 yield next(
                         node,
-                        takeBack(node, run.getIncarnation()),
+                        steps.takeBack(node, run.getIncarnation()),
                         next -> finish(next).addDone(node));
             }
             default -> begin(node);
@@ -183,10 +187,10 @@ final class MaintenanceRun {
     }
 
     private MaintenanceRecord begin(String node) {
-        awaitQuorum(node).ifPresent(why -> {
+        steps.awaitQuorum(node).ifPresent(why -> {
             throw stopped(node, why);
         });
-        NodeStatus host = status(client.status(), node);
+        NodeStatus host = steps.status(node);
         Optional<String> isTaken = host.getState() == NodeState.NODE_STATE_PAUSED
                 ? Optional.of(LEFT_ALONE + ", because " + host.getActor() + " has paused it"
                         + (host.getReason().isEmpty() ? "" : ": " + host.getReason()))
@@ -200,34 +204,12 @@ final class MaintenanceRun {
 
     /** A drain may take an hour, so what allowed it is checked again before the command. */
     private MaintenanceRecord work(String node) {
-        awaitQuorum(node).ifPresent(why -> {
-            resume(node);
+        steps.awaitQuorum(node).ifPresent(why -> {
+            steps.resume(node);
             update(next -> next.setStage(MaintenanceStage.MAINTENANCE_STAGE_WAITING));
             throw stopped(node, why);
         });
-        Optional<String> failure = newcomer(client.status(), node).or(() -> {
-            note(node + ": running the command");
-            return new ShellCommand(work.line, command.program().surroundings())
-                    .run(Map.of("DROVER_NODE", node), work.limit)
-                    .map(why -> "the command " + why + "; it stays drained");
-        });
-        return next(node, failure, next -> next.setStage(MaintenanceStage.MAINTENANCE_STAGE_RETURNING));
-    }
-
-    private Optional<String> newcomer(GetStatusResponse status, String node) {
-        NodeStatus host = status(status, node);
-        if (host.getState() == NodeState.NODE_STATE_UP) {
-            return Optional.of("the command was not run, because somebody has taken the host back into service");
-        }
-        return host.getOtherVmsList().stream()
-                .filter(vm -> !work.leaveOthers)
-                .findFirst()
-                .map(vm -> "the command was not run, because VM " + vm + " runs there now; it stays drained");
-    }
-
-    private Optional<String> awaitQuorum(String node) {
-        lackOfQuorum(client.status(), node).ifPresent(why -> note(node + ": waiting, because " + why));
-        return await(status -> lackOfQuorum(status, node));
+        return next(node, steps.runCommand(node), next -> next.setStage(MaintenanceStage.MAINTENANCE_STAGE_RETURNING));
     }
 
     private static CommandException stopped(String node, String why) {
@@ -237,19 +219,6 @@ final class MaintenanceRun {
                 why,
                 "drover quorum show",
                 "then: drover maintenance resume --command C");
-    }
-
-    /** Tries the drain of each host as the cluster is now, and returns what would stay. */
-    List<String> obstacles(List<String> hosts) {
-        List<String> found = new ArrayList<>();
-        for (String node : hosts) {
-            requestDrain(node, true)
-                    .getPlan()
-                    .getBlockedList()
-                    .forEach(blocked ->
-                            found.add(node + ": " + blocked.getVm() + " would stay: " + blocked.getReason()));
-        }
-        return found;
     }
 
     private MaintenanceRecord next(String node, Optional<String> failure, Consumer<MaintenanceRecord.Builder> success) {
@@ -263,150 +232,6 @@ final class MaintenanceRun {
     private static MaintenanceRecord.Builder finish(MaintenanceRecord.Builder run) {
         List<String> rest = List.copyOf(run.getPendingList().subList(1, run.getPendingCount()));
         return run.clearPending().addAllPending(rest).setStage(MaintenanceStage.MAINTENANCE_STAGE_WAITING);
-    }
-
-    /** A host may go only if all voters are there, or it can be spared. */
-    private static Optional<String> lackOfQuorum(GetStatusResponse status, String node) {
-        QuorumStatus quorum = status.getQuorum();
-        boolean votes = quorum.getVotersList().stream()
-                .anyMatch(voter -> voter.getAlive() && voter.getNode().equals(node));
-        boolean isSafe = !status.getCoordinator().isEmpty()
-                && (quorum.getSpare() >= (votes ? 1 : 0) || quorum.getAlive() == quorum.getVotersCount());
-        return isSafe ? Optional.empty() : Optional.of(quorum.getText());
-    }
-
-    /** Returns why the host is not empty. It then goes back into service. */
-    private Optional<String> drain(String node) {
-        GetStatusResponse status = client.status();
-        NodeStatus before = status(status, node);
-        try {
-            boolean hasBegun = before.getDrainStatus() == DrainStatus.DRAIN_STATUS_IN_PROGRESS;
-            Optional<String> inTheWay = hasBegun ? Optional.empty() : otherVmInTheWay(status, node);
-            if (inTheWay.isPresent()) {
-                return inTheWay;
-            }
-            String id = hasBegun
-                    ? before.getDrainOperation()
-                    : requestDrain(node, false).getOperation().getId();
-            ownDrain = Optional.of(id);
-            OperationRecord drain = new OperationWatch(command.program(), client).untilEnd(id);
-            if (drain.getState() == OperationState.OPERATION_STATE_COMPLETED) {
-                return Optional.empty();
-            }
-            resume(node);
-            return Optional.of("it was not drained: " + drain.getMessage());
-        } catch (CommandException e) {
-            if (e.code() != ExitCode.REFUSED && e.code() != ExitCode.USAGE) {
-                throw e;
-            }
-            return Optional.of(e.getMessage() + ": " + e.why());
-        }
-    }
-
-    /** A VM that Drover does not move would fail the drain at its end, so the others need not leave and return. */
-    private Optional<String> otherVmInTheWay(GetStatusResponse status, String node) {
-        Set<String> others = new HashSet<>(status(status, node).getOtherVmsList());
-        status.getVmsList().stream()
-                .filter(vm -> vm.getCare() == Care.CARE_WATCHED && vm.getNode().equals(node))
-                .forEach(vm -> others.add(vm.getName()));
-        if (others.isEmpty()) {
-            return Optional.empty();
-        }
-        return requestDrain(node, true).getPlan().getBlockedList().stream()
-                .filter(blocked -> others.contains(blocked.getVm()))
-                .findFirst()
-                .map(blocked -> "it was not drained: VM " + blocked.getVm() + " would stay, because "
-                        + blocked.getReason() + "; see --leave-others");
-    }
-
-    private DrainNodeResponse requestDrain(String node, boolean isDryRun) {
-        DrainNodeRequest.Builder request = DrainNodeRequest.newBuilder()
-                .setNode(node)
-                .setLeaveOthers(work.leaveOthers)
-                .setDeadline(Times.toProto(work.limit));
-        return command.write(
-                client,
-                (stub, context) -> stub.drainNode(request.setContext(context).build()),
-                isDryRun);
-    }
-
-    private Optional<String> takeBack(String node, long incarnation) {
-        Optional<String> absence = await(status -> absence(status, node, incarnation));
-        if (absence.isEmpty()) {
-            resume(node);
-        }
-        return absence.map(why -> "it has not returned: " + why + "; it stays drained");
-    }
-
-    private Optional<String> absence(GetStatusResponse status, String node, long incarnation) {
-        NodeStatus host = status(status, node);
-        if (work.reboots && host.getIncarnation() <= incarnation) {
-            return Optional.of("its agent has not restarted");
-        }
-        boolean isBack = !status.getCoordinator().isEmpty()
-                && (host.getState() == NodeState.NODE_STATE_PAUSED || host.getState() == NodeState.NODE_STATE_UP)
-                && host.getLease() == LeaseState.LEASE_STATE_HELD
-                && host.getClosedForCount() == 0
-                && host.getHealthValue() < HealthLevel.HEALTH_LEVEL_CRITICAL_VALUE;
-        return isBack
-                ? Optional.empty()
-                : Optional.of("it is " + StateLabels.lower(host.getState())
-                        + (host.getMessage().isEmpty() ? "" : ", " + host.getMessage()));
-    }
-
-    /** A VM that fails to move back runs on where it is, so that is no failure of the host. */
-    private void resume(String node) {
-        NodeStatus host = status(client.status(), node);
-        if (host.getState() == NodeState.NODE_STATE_UP) {
-            return;
-        }
-        String lastDrain = host.getDrainOperation();
- if (!lastDrain.isEmpty() && ownDrain.filter(own -> !own.equals(lastDrain)).isPresent()) {
-            note(node + " stays drained, because " + host.getActor() + " has drained it meanwhile");
-            return;
-        }
-        ResumeNodeRequest.Builder request =
-                ResumeNodeRequest.newBuilder().setNode(node).setFailback(FailbackMode.FAILBACK_MODE_IMMEDIATE);
-        String id = command.write(
-                        client,
-                        (stub, context) ->
-                                stub.resumeNode(request.setContext(context).build()),
-                        false)
-                .getOperation()
-                .getId();
-        Predicate<OperationRecord> isUnderWay = operation ->
-                operation.getId().equals(id) && operation.getState() == OperationState.OPERATION_STATE_RUNNING;
-        await(status -> status.getOperationsList().stream()
-                        .filter(isUnderWay)
-                        .findFirst()
-                        .map(OperationRecord::getId))
-                .ifPresent(late -> {
-                    note(node + ": its VMs have not all returned within the limit; the others stay where they are");
-                    command.write(
-                            client,
-                            (stub, context) -> stub.cancelOperation(CancelOperationRequest.newBuilder()
-                                    .setContext(context)
-                                    .setId(id)
-                                    .build()),
-                            false);
-                });
-    }
-
-    private static NodeStatus status(GetStatusResponse status, String node) {
-        return status.getNodesList().stream()
-                .filter(each -> each.getName().equals(node))
-                .findFirst()
-                .orElse(NodeStatus.getDefaultInstance());
-    }
-
-    /** Returns what is still missing when the limit passes. */
-    private Optional<String> await(Function<GetStatusResponse, Optional<String>> missing) {
-        try {
-            new ClusterPoller("the cluster", client::status, work.limit, () -> {}).until(missing);
-            return Optional.empty();
-        } catch (CommandException e) {
-            return Optional.of(e.why());
-        }
     }
 
     /** Changes the record, as long as the run belongs to this process. Somebody may pause it at the same moment. */

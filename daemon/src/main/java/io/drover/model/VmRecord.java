@@ -149,8 +149,8 @@ public record VmRecord(
     }
 
     /**
-     * Returns the record after the source has taken the VM back. A guest that was lost may have run on the target as the
-     * next generation, so it starts as the one after that.
+     * Returns the record after the source has taken the VM back. A guest that was lost may have run on the target as
+     * the next generation, so it starts as the one after that.
      */
     public VmRecord takenBackBy(NodeId source, long incarnation, MigrationResult result) {
         boolean isLost = result.outcome() == MigrationResult.Outcome.LOST;
@@ -239,7 +239,10 @@ public record VmRecord(
         return VmRecordBuilder.builder(this).revision(revision + 1);
     }
 
-    /** Starts the next revision in a phase. A storage move and an outside act are kept only while the VM stays where it is. */
+    /**
+     * Starts the next revision in a phase. A storage move and an outside act are kept only while the VM stays where it
+     * is.
+     */
     private VmRecordBuilder next(Phase phase) {
         boolean stays = phase instanceof Phase.Placed && phase.node().equals(this.phase.node());
         return next().phase(phase)

@@ -139,7 +139,10 @@ public final class Node {
         reporting.closedFor(why);
     }
 
-    /** Notes the {@linkplain io.drover.model.NodeReport#loginServers domain controllers} that the node needs. Thread-safe. */
+    /**
+     * Notes the {@linkplain io.drover.model.NodeReport#loginServers domain controllers} that the node needs.
+     * Thread-safe.
+     */
     public void loginServersAre(List<String> names) {
         reporting.loginServersAre(names);
     }

@@ -151,7 +151,9 @@ final class Reporting {
         }
     }
 
-    /** With an older figure of free memory, the coordinator would count a guest that came or went twice or not at all. */
+    /**
+     * With an older figure of free memory, the coordinator would count a guest that came or went twice or not at all.
+     */
     private void reportChange() {
         isDue = false;
         if (inMemory().equals(measuredWith)) {

@@ -125,7 +125,10 @@ public final class LivenessCheck {
         return Optional.empty();
     }
 
-    /** Returns whether the status shows that a VM meant to be off is running. An operator must then decide, unless the cluster follows others. */
+    /**
+     * Returns whether the status shows that a VM meant to be off is running. An operator must then decide, unless the
+     * cluster follows others.
+     */
     private static boolean isTold(SimCluster cluster, VmRecord vm) {
         boolean follows =
                 cluster.world().hasRegistrations() && cluster.plan().settings().featureLevel() >= FeatureLevel.CARE;

@@ -162,7 +162,10 @@ public final class SimAgent {
         return lease.keeper().state(node.incarnation());
     }
 
-    /** Returns whether its voter grants renewals at all. One that lost its disk, or could not write it at its start, does not. */
+    /**
+     * Returns whether its voter grants renewals at all. One that lost its disk, or could not write it at its start,
+     * does not.
+     */
     public boolean isVoting() {
         return lease.localVoter().votersOnDisk() > 0 && isOpen;
     }

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A guest is listed before its record is first acted on, and therefore before it is started or received here. A
  * guest that is already running when added to the cluster is listed before it has a record. A guest is removed when a
- * lookup finds no record, or one that {@linkplain VmSpec#isUnleased does not rely on the lease}. A lost list is never guessed at: without one, every guest counts as clustered.
+ * lookup finds no record, or one that {@linkplain VmSpec#isUnleased does not rely on the lease}. A lost list is never
+ * guessed at: without one, every guest counts as clustered.
  */
 final class ClusteredGuests {
     private static final long FIRST_INCARNATION = 1;

@@ -15,7 +15,8 @@ import java.util.Set;
 
 /**
  * Limits how many VMs assigned to this host start at once, most important first. Waiting VMs are not yet claimed, so
- * they can be reassigned to another host without any proof. A VM that starts again where it is, after a crash or a boot, waits for its dependencies here.
+ * they can be reassigned to another host without any proof. A VM that starts again where it is, after a crash or a
+ * boot, waits for its dependencies here.
  */
 final class StartQueue {
     private static final Comparator<TrackedVm> ORDER =

@@ -15,9 +15,9 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * Finds a few moves that even out the share of memory in use. Each takes a VM from the fullest host to the emptiest that
- * suits it at least as well. A host either gives or takes, so the moves can run in any order, and a VM moves once. VMs that
- * an enforced rule keeps together stay. Used by one thread, for one plan.
+ * Finds a few moves that even out the share of memory in use. Each takes a VM from the fullest host to the emptiest
+ * that suits it at least as well. A host either gives or takes, so the moves can run in any order, and a VM moves once.
+ * VMs that an enforced rule keeps together stay. Used by one thread, for one plan.
  */
 public final class Balancer {
     /** Hosts whose shares of memory in use differ by no more than this are even. */

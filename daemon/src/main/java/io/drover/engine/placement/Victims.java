@@ -11,8 +11,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Chooses the running VMs to shut down so that waiting VMs of one priority can start. It plans for all of them together,
- * because the room that is made for one often has space for the next. Used by one thread, for one plan.
+ * Chooses the running VMs to shut down so that waiting VMs of one priority can start. It plans for all of them
+ * together, because the room that is made for one often has space for the next. Used by one thread, for one plan.
  */
 public final class Victims {
     /** The most VMs that are looked at. A full cluster repeats the search in every round. */

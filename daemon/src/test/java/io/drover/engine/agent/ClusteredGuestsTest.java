@@ -83,7 +83,9 @@ class ClusteredGuestsTest {
         assertThat(world.clustered).hasValueSatisfying(list -> assertThat(list).containsExactly(CLUSTERED));
     }
 
-    /** Found by the simulator: seeds 789 and 1743, where the guest arrived, ran, and its agent died before it had read. */
+    /**
+     * Found by the simulator: seeds 789 and 1743, where the guest arrived, ran, and its agent died before it had read.
+     */
     @Test
     void aGuestThatIsReceivedIsOnTheListBeforeItsRecordIsRead() {
         world.started();

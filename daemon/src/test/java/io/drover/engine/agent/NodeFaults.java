@@ -116,7 +116,9 @@ final class NodeFaults extends NodeWorld {
         }
     }
 
-    /** A call that is not answered in time counts as a failure, and a failure may be counted twice if its write is lost. */
+    /**
+     * A call that is not answered in time counts as a failure, and a failure may be counted twice if its write is lost.
+     */
     private void excuse(NodeDecision lost) {
         if (lost instanceof NodeDecision.Start start) {
             excuses.merge(start.vm(), 1, Integer::sum);

@@ -31,8 +31,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
- * One node's core in a small world: a store, a hypervisor and a lease that do what they are told, when they are told to.
- * What must never happen is checked as it happens.
+ * One node's core in a small world: a store, a hypervisor and a lease that do what they are told, when they are told
+ * to. What must never happen is checked as it happens.
  */
 class NodeWorld {
     static final NodeId SELF = new NodeId("hv1");

@@ -33,8 +33,8 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * A random history of a cluster: operators ask for things, moves fail, nodes go and come, coordinators follow each other,
- * and writes are lost. The same seed gives the same history.
+ * A random history of a cluster: operators ask for things, moves fail, nodes go and come, coordinators follow each
+ * other, and writes are lost. The same seed gives the same history.
  */
 final class History {
     /** Longer than any operation may take once nothing goes wrong any more. */
@@ -310,7 +310,9 @@ final class History {
         return Requests.cancel(known.isEmpty() ? new OperationId("0-1") : any(known));
     }
 
-    /** Removes what is off, and adds it again: what a node out of contact runs is known to nobody once it is removed. */
+    /**
+     * Removes what is off, and adds it again: what a node out of contact runs is known to nobody once it is removed.
+     */
     private Request removeOrAdd(String vm) {
         Optional<VmRecord> record = cluster.vm(new VmId(vm));
         if (record.isEmpty()) {

@@ -99,7 +99,10 @@ final class FencingRequests {
         return Verdicts.put(view, request.context(), confirmed(record, proof, view), Fencing.told(record, proof));
     }
 
-    /** Returns the record of a node that an operator has confirmed to be off. That covers its guests without a lease too. */
+    /**
+     * Returns the record of a node that an operator has confirmed to be off. That covers its guests without a lease
+     * too.
+     */
     static NodeRecord confirmed(NodeRecord node, String proof, ClusterView view) {
         return NodeRecordBuilder.builder(Fencing.fenced(node, proof, view.now()))
                 .unmanaged(new UnmanagedGuests(node.incarnation(), new TreeSet<>()))

@@ -118,8 +118,8 @@ final class VmRequests {
     }
 
     /**
-     * Notes the removed VM as unmanaged in its owner's record, because it may keep running without a lease. An owner that
-     * seems gone may have rejoined and be starting the VM, so its record must be unchanged.
+     * Notes the removed VM as unmanaged in its owner's record, because it may keep running without a lease. An owner
+     * that seems gone may have rejoined and be starting the VM, so its record must be unchanged.
      */
     private static Optional<Proposal.Put> ofOwner(ClusterView view, VmRecord vm) {
         return vm.phase() instanceof Phase.Placed placed

@@ -159,7 +159,9 @@ public final class VmIndex extends AbstractMap<VmId, VmRecord> {
                 && (!vm.spec().mayRunOn(placed.owner()) || Placement.preferenceRank(vm.spec(), placed.owner()) > 0);
     }
 
-    /** Returns the VMs that have failed, are asked to stop, or are not placed or stopped as their desired state says. */
+    /**
+     * Returns the VMs that have failed, are asked to stop, or are not placed or stopped as their desired state says.
+     */
     public Collection<VmRecord> unsettled() {
         return unsettled.values();
     }

@@ -210,7 +210,9 @@ public final class Destinations {
                 .findFirst();
     }
 
-    /** Returns the nodes that permanently refused any member of a VM's group during this operation, or that are sure to. */
+    /**
+     * Returns the nodes that permanently refused any member of a VM's group during this operation, or that are sure to.
+     */
     public static Set<NodeId> refusedBy(Round round, Operation operation, OperationStep step) {
         Set<NodeId> refused = new HashSet<>(step.refusedBy());
         round.view().nodes().values().stream()

@@ -59,7 +59,9 @@ public final class SpareRoom {
                         + view.settings().placement().spareHosts() + ", and with it, " + text(loss));
     }
 
-    /** Returns the chosen node if a start there leaves the spare room alone, else the best that does, else the chosen. */
+    /**
+     * Returns the chosen node if a start there leaves the spare room alone, else the best that does, else the chosen.
+     */
     public static Choice.Chosen sparing(Round round, VmRecord vm, Choice.Chosen first) {
         Set<NodeId> barred = new HashSet<>();
         Choice next = first;
