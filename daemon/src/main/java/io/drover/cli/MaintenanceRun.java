@@ -1,44 +1,21 @@
 package io.drover.cli;
 
 import io.drover.cli.client.ClusterClient;
-import io.drover.cli.local.ClusterPoller;
-import io.drover.cli.output.StateLabels;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.Durations;
 import io.drover.cli.shell.ExitCode;
-import io.drover.cli.shell.ShellCommand;
 import io.drover.model.text.Summaries;
-import io.drover.platform.messages.Times;
-import io.drover.proto.v1.CancelOperationRequest;
-import io.drover.proto.v1.Care;
-import io.drover.proto.v1.DrainNodeRequest;
-import io.drover.proto.v1.DrainNodeResponse;
-import io.drover.proto.v1.DrainStatus;
-import io.drover.proto.v1.FailbackMode;
 import io.drover.proto.v1.GetConfigRequest;
-import io.drover.proto.v1.GetStatusResponse;
-import io.drover.proto.v1.HealthLevel;
-import io.drover.proto.v1.LeaseState;
 import io.drover.proto.v1.MaintenanceRecord;
 import io.drover.proto.v1.MaintenanceStage;
 import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.NodeStatus;
-import io.drover.proto.v1.OperationRecord;
-import io.drover.proto.v1.OperationState;
-import io.drover.proto.v1.QuorumStatus;
-import io.drover.proto.v1.ResumeNodeRequest;
 import io.drover.proto.v1.SetMaintenanceRequest;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import picocli.CommandLine.Option;
 
 /**
@@ -103,7 +80,7 @@ final class MaintenanceRun {
         this.command = command;
         this.client = client;
         this.work = work;
- this.steps = new MaintenanceSteps(command, client, work);
+        this.steps = new MaintenanceSteps(command, client, work);
         this.name = command.program().surroundings().account() + ", process "
                 + ProcessHandle.current().pid() + " ("
                 + UUID.randomUUID().toString().substring(0, 8) + ")";

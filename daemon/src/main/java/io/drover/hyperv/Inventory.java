@@ -32,7 +32,10 @@ import java.util.stream.Collectors;
 final class Inventory {
     private static final Pattern GUID = Pattern.compile("[0-9A-Fa-f]{8}(?:-[0-9A-Fa-f]{4}){3}-[0-9A-Fa-f]{12}");
 
-    /** Name, ElementName, processors, state, load, memory, heartbeat, health, operational status, memory available, replication mode. */
+    /**
+     * Name, ElementName, processors, state, load, memory, heartbeat, health, operational status, memory available,
+     * replication mode.
+     */
     private static final List<Integer> ASKED = List.of(0, 1, 4, 100, 101, 103, 104, 109, 110, 112, 114);
 
     private static final CimQuery SUMMARIES = CimQuery.of(

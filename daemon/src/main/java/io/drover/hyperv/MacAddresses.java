@@ -28,7 +28,10 @@ final class MacAddresses {
         this.calls = calls;
     }
 
-    /** Makes those addresses static that this host would replace. The VM is off or planned, and starts even if this fails. */
+    /**
+     * Makes those addresses static that this host would replace. The VM is off or planned, and starts even if this
+     * fails.
+     */
     void keep(VmId vm, String guid) {
         try {
             List<InstanceText> changes = foreign(guid);

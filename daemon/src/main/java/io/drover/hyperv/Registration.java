@@ -201,7 +201,9 @@ final class Registration {
         throw last;
     }
 
-    /** Repairs the network connections, and ejects DVD images if files are missing. A VM should not stay down for those. */
+    /**
+     * Repairs the network connections, and ejects DVD images if files are missing. A VM should not stay down for those.
+     */
     private void validate(VmSpec vm) {
         connections.mend(vm.id(), vm.hypervisorId());
         new MacAddresses(calls).keep(vm.id(), vm.hypervisorId());

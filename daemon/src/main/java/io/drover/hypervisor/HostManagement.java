@@ -12,7 +12,8 @@ import java.util.Optional;
  */
 public interface HostManagement {
     /**
-     * Reads all VMs of the host, with a number of queries that does not depend on how many there are. It also asks for the guardians of up to fifty TPMs that it has not seen within the hour.
+     * Reads all VMs of the host, with a number of queries that does not depend on how many there are. It also asks for
+     * the guardians of up to fifty TPMs that it has not seen within the hour.
      *
      * @param withGuests whether to ask for the guests' names and addresses too
      */

@@ -1,8 +1,5 @@
 package io.drover.cli;
 
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.List;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.proto.v1.BlockedMove;
@@ -34,6 +31,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,7 +50,8 @@ class MaintenanceRunTest {
 
     /** Three voters. A drain ends at once, and so does a resume unless it is to be slow. */
     private static final class Cluster extends ClusterServiceGrpc.ClusterServiceImplBase {
-        private final GetStatusResponse.Builder status = GetStatusResponse.newBuilder().setCoordinator("node2");
+        private final GetStatusResponse.Builder status =
+                GetStatusResponse.newBuilder().setCoordinator("node2");
         private final List<String> calls = new CopyOnWriteArrayList<>();
         private MaintenanceRecord run = MaintenanceRecord.getDefaultInstance();
         private volatile Runnable duringDrain = () -> {};
@@ -60,22 +60,37 @@ class MaintenanceRunTest {
 
         Cluster() {
             for (String name : List.of("node1", "node2", "node3")) {
-                status.addNodesBuilder().setName(name).setState(NodeState.NODE_STATE_UP).setLease(LeaseState.LEASE_STATE_HELD);
+                status.addNodesBuilder()
+                        .setName(name)
+                        .setState(NodeState.NODE_STATE_UP)
+                        .setLease(LeaseState.LEASE_STATE_HELD);
                 status.getQuorumBuilder().addVotersBuilder().setNode(name).setAlive(true);
             }
             status.getQuorumBuilder().setAlive(3).setSpare(1);
         }
 
         synchronized NodeStatus.Builder node(String name) {
-            return status.getNodesBuilderList().stream().filter(node -> node.getName().equals(name)).findFirst().orElseThrow();
+            return status.getNodesBuilderList().stream()
+                    .filter(node -> node.getName().equals(name))
+                    .findFirst()
+                    .orElseThrow();
         }
 
         synchronized void pause(String name, String operation) {
-            node(name).setState(NodeState.NODE_STATE_PAUSED).setDrainOperation(operation).setActor("ada").setReason("bad memory");
+            node(name)
+                    .setState(NodeState.NODE_STATE_PAUSED)
+                    .setDrainOperation(operation)
+                    .setActor("ada")
+                    .setReason("bad memory");
         }
 
         synchronized void loseThirdVoter() {
-            status.getQuorumBuilder().setAlive(2).setSpare(0).setText("2 of 3 voters answer").getVotersBuilder(2).setAlive(false);
+            status.getQuorumBuilder()
+                    .setAlive(2)
+                    .setSpare(0)
+                    .setText("2 of 3 voters answer")
+                    .getVotersBuilder(2)
+                    .setAlive(false);
         }
 
         private static <T> void answer(StreamObserver<T> out, T answer) {
@@ -98,7 +113,8 @@ class MaintenanceRunTest {
         }
 
         @Override
-        public synchronized void setMaintenance(SetMaintenanceRequest request, StreamObserver<SetMaintenanceResponse> out) {
+        public synchronized void setMaintenance(
+                SetMaintenanceRequest request, StreamObserver<SetMaintenanceResponse> out) {
             run = request.getContext().getDryRun() ? run : request.getMaintenance();
             answer(out, SetMaintenanceResponse.getDefaultInstance());
         }
@@ -107,11 +123,13 @@ class MaintenanceRunTest {
         public synchronized void drainNode(DrainNodeRequest request, StreamObserver<DrainNodeResponse> out) {
             DrainNodeResponse.Builder response = DrainNodeResponse.newBuilder();
             if (!request.getContext().getDryRun()) {
-                calls.add("drain " + request.getNode() + " within " + request.getDeadline().getSeconds());
+                calls.add("drain " + request.getNode() + " within "
+                        + request.getDeadline().getSeconds());
                 pause(request.getNode(), "1-1");
                 response.setOperation(operation("1-1", OperationState.OPERATION_STATE_RUNNING));
             } else if (isBlocked) {
-                response.getPlanBuilder().addBlocked(BlockedMove.newBuilder().setVm("dc1").setReason("a rule keeps it apart"));
+                response.getPlanBuilder()
+                        .addBlocked(BlockedMove.newBuilder().setVm("dc1").setReason("a rule keeps it apart"));
             }
             answer(out, response.build());
         }
@@ -119,7 +137,11 @@ class MaintenanceRunTest {
         @Override
         public void watchOperation(WatchOperationRequest request, StreamObserver<WatchOperationResponse> out) {
             duringDrain.run();
-            answer(out, WatchOperationResponse.newBuilder().setOperation(operation(request.getId(), OperationState.OPERATION_STATE_COMPLETED)).build());
+            answer(
+                    out,
+                    WatchOperationResponse.newBuilder()
+                            .setOperation(operation(request.getId(), OperationState.OPERATION_STATE_COMPLETED))
+                            .build());
         }
 
         @Override
@@ -142,7 +164,10 @@ class MaintenanceRunTest {
 
     @BeforeEach
     void serve() throws IOException {
-        server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)).addService(cluster).build().start();
+        server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                .addService(cluster)
+                .build()
+                .start();
     }
 
     @AfterEach
@@ -151,7 +176,9 @@ class MaintenanceRunTest {
     }
 
     private Run.Result run(String options) {
-        return new Run(home).agents("127.0.0.1:" + server.getPort()).drover(("maintenance run --command cd " + options).split(" ", -1));
+        return new Run(home)
+                .agents("127.0.0.1:" + server.getPort())
+                .drover(("maintenance run --command cd " + options).split(" ", -1));
     }
 
     @Test
@@ -161,7 +188,9 @@ class MaintenanceRunTest {
         Run.Result result = run("--nodes node1 --limit 1s");
 
         assertThat(result.exit()).isEqualTo(3);
-        assertThat(result.err()).contains("node1: waiting, because 2 of 3 voters answer").doesNotContain(WORK);
+        assertThat(result.err())
+                .contains("node1: waiting, because 2 of 3 voters answer")
+                .doesNotContain(WORK);
         assertThat(cluster.calls).containsExactly("drain node1 within 1", "resume node1");
     }
 
@@ -173,7 +202,8 @@ class MaintenanceRunTest {
 
         assertThat(result.exit()).isOne();
         assertThat(result.out()).contains("it was left alone, because ada has paused it: bad memory");
-        assertThat(cluster.calls).containsExactly("drain node1 within 60", "resume node1", "drain node3 within 60", "resume node3");
+        assertThat(cluster.calls)
+                .containsExactly("drain node1 within 60", "resume node1", "drain node3 within 60", "resume node3");
     }
 
     @Test
@@ -188,7 +218,9 @@ class MaintenanceRunTest {
     void aVmThatAppearsAfterTheDrainKeepsTheCommandFromRunning() {
         cluster.duringDrain = () -> cluster.node("node1").addOtherVms("stranger");
 
-        assertThat(run("--nodes node1").err()).contains("VM stranger runs there now").doesNotContain(WORK);
+        assertThat(run("--nodes node1").err())
+                .contains("VM stranger runs there now")
+                .doesNotContain(WORK);
     }
 
     @Test

@@ -19,7 +19,9 @@ import java.util.stream.Collectors;
 /**
  * A loopback endpoint that injects faults into running hosts: {@code POST /misbehave?name=NAME[&host=HOST][&on=false]},
  * {@code POST /fail-next?host=HOST&work=WORK[&message=NUMBER][&hresult=0xHEX]}, {@code POST /restart?host=HOST},
- * {@code /power-off} and {@code /power-on}. {@code GET /truth} reports what the guests did, {@code /touches} who changed them, and {@code /roles} where a Windows cluster has its roles. {@link EstateControls} has the other requests.
+ * {@code /power-off} and {@code /power-on}. {@code GET /truth} reports what the guests did, {@code /touches} who
+ * changed them, and {@code /roles} where a Windows cluster has its roles. {@link EstateControls} has the other
+ * requests.
  */
 final class ControlEndpoint implements AutoCloseable {
     private final EmulatedHosts hosts;

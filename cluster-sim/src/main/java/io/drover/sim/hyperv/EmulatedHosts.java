@@ -203,7 +203,9 @@ public final class EmulatedHosts implements AutoCloseable {
         return address(fileServerEndpoint.port());
     }
 
-    /** Returns what the hosts share: their file server, their Windows cluster, and the record of who touched their VMs. */
+    /**
+     * Returns what the hosts share: their file server, their Windows cluster, and the record of who touched their VMs.
+     */
     public Site site() {
         return site;
     }

@@ -36,8 +36,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Every number by which a host is known to say why it failed, through the adapter: the right kind, cause and remedy, and the
- * VM where it was. Hosts of any language have to pass it, since only numbers count.
+ * Every number by which a host is known to say why it failed, through the adapter: the right kind, cause and remedy,
+ * and the VM where it was. Hosts of any language have to pass it, since only numbers count.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class HostNumbersContract {

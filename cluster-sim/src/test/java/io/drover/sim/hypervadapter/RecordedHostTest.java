@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A recording of a host is worth as much to the adapter's reads as the host: so one of a real host can become a test. */
+/**
+ * A recording of a host is worth as much to the adapter's reads as the host: so one of a real host can become a test.
+ */
 @Tag("integration")
 class RecordedHostTest {
     @TempDir

@@ -23,7 +23,10 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.stream.Stream;
 
-/** Three nodes on emulated Hyper-V hosts, brought up and asked by the commands that people type. HV1 is the host of node1. */
+/**
+ * Three nodes on emulated Hyper-V hosts, brought up and asked by the commands that people type. HV1 is the host of
+ * node1.
+ */
 final class HypervCluster implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
 

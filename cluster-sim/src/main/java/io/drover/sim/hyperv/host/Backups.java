@@ -62,7 +62,9 @@ public final class Backups {
         }
     }
 
-    /** Begins a whole backup by checkpoint, which reads for the given time. The death of the host leaves the checkpoint. */
+    /**
+     * Begins a whole backup by checkpoint, which reads for the given time. The death of the host leaves the checkpoint.
+     */
     public void byCheckpoint(Duration reading) {
         goTo(Step.CHECKPOINT);
         then(STEP, Step.READ);

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The Windows failover cluster of a site. It drains, balances and fails over its roles by itself, as long as most of its
- * nodes are up. Its public methods take the site lock.
+ * The Windows failover cluster of a site. It drains, balances and fails over its roles by itself, as long as most of
+ * its nodes are up. Its public methods take the site lock.
  */
 public final class EmulatedCluster {
     static final String NAME = "WINCLUSTER";
@@ -85,7 +85,8 @@ public final class EmulatedCluster {
     /**
      * Resumes a node.
      *
-     * @param failback which of the roles that its drain has moved come back: 0 none, 1 all, 2 those whose policy says so
+     * @param failback which of the roles that its drain has moved come back: 0 none, 1 all, 2 those whose policy says
+     *     so
      */
     public void resume(EmulatedHost host, long failback) {
         synchronized (site.lock()) {

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * The file server of a site, with the handles that it keeps for dead hosts. Callers of the {@link Repository} and {@link
- * Methods} interfaces must hold the site lock.
+ * The file server of a site, with the handles that it keeps for dead hosts. Callers of the {@link Repository} and
+ * {@link Methods} interfaces must hold the site lock.
  */
 public final class FileServer implements Repository, Methods {
     /** The folders above a path in a share: that of all servers, the server's and the share's. */

@@ -42,7 +42,9 @@ final class RoleMoves {
                 .ifPresent(role -> role.target = best(role));
     }
 
-    /** Starts the roles of a node that has lost its power, there if it is back. Returns whether all have found a node. */
+    /**
+     * Starts the roles of a node that has lost its power, there if it is back. Returns whether all have found a node.
+     */
     boolean failOver(ClusterNode node) {
         boolean isDone = true;
         for (ClusterRole role : on(node.host)) {

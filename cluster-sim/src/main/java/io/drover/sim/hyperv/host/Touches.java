@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Records who has changed which VM, or has tried to: callers of WS-Management, and the Windows cluster. Thread-safe. */
+/**
+ * Records who has changed which VM, or has tried to: callers of WS-Management, and the Windows cluster. Thread-safe.
+ */
 public final class Touches {
     private static final Pattern GUID = Pattern.compile("[0-9A-F]{8}(?:-[0-9A-F]{4}){3}-[0-9A-F]{12}");
 

@@ -90,7 +90,10 @@ public enum Misbehaviour {
     ACCESS_DENIED,
     /** The host is in no domain. */
     WORKGROUP,
-    /** The host runs Windows Server 2025 and the cluster service, whose certificates authenticate migrations in a workgroup. */
+    /**
+     * The host runs Windows Server 2025 and the cluster service, whose certificates authenticate migrations in a
+     * workgroup.
+     */
     CLUSTER_SERVICE,
     /** A VM cannot be paused during a backup or a merge either. */
     BUSY_VMS_DO_NOT_PAUSE,

@@ -1,9 +1,5 @@
 package io.drover.engine.coordinator.status;
 
-import io.drover.model.PlacementPolicy;
-import io.drover.model.Rack;
-import io.drover.model.Racks;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.api.StatusResponses;
@@ -16,6 +12,9 @@ import io.drover.model.DesiredState;
 import io.drover.model.Fault;
 import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
+import io.drover.model.PlacementPolicy;
+import io.drover.model.Rack;
+import io.drover.model.Racks;
 import io.drover.model.VmRecord;
 import io.drover.model.VoterPath;
 import java.time.Duration;
@@ -61,7 +60,10 @@ class FaultKindsTest extends AffinityRulesFixture {
 
     @Test
     void theSpareRoomIsMissedOnlyWhileAllNodesAreUp() {
-        with(cluster, PlacementPolicy.DEFAULTS.withSpareHosts(1)).running("a", "hv1", 40).running("b", "hv2", 40).ticks(2);
+        with(cluster, PlacementPolicy.DEFAULTS.withSpareHosts(1))
+                .running("a", "hv1", 40)
+                .running("b", "hv2", 40)
+                .ticks(2);
         assertThat(faults()).isEmpty();
 
         cluster.running("c", "hv3", 30).ticks(2);
@@ -75,9 +77,12 @@ class FaultKindsTest extends AffinityRulesFixture {
     void theQuorumNamesARackThatItWouldNotSurvive() {
         Rack left = new Rack("left", "", List.of(new NodeId("hv1"), new NodeId("hv2")), 0, 0);
         with(cluster, PlacementPolicy.DEFAULTS.withRacks(Racks.of(List.of(left))));
-        assertThat(QuorumView.of(cluster.view()).text()).endsWith("the loss of rack left, with [hv1, hv2], stops the cluster");
+        assertThat(QuorumView.of(cluster.view()).text())
+                .endsWith("the loss of rack left, with [hv1, hv2], stops the cluster");
 
-        with(cluster, PlacementPolicy.DEFAULTS.withRacks(Racks.of(List.of(left.withNodes(List.of(new NodeId("hv1")))))));
+        with(
+                cluster,
+                PlacementPolicy.DEFAULTS.withRacks(Racks.of(List.of(left.withNodes(List.of(new NodeId("hv1")))))));
         assertThat(QuorumView.of(cluster.view()).text()).doesNotContain("rack");
     }
 
