@@ -18,13 +18,14 @@ public final class Checks implements Truth, Ensemble.Observer {
     private static final long LOOK_EVERY = 50_000_000L;
 
     private final SimCluster cluster;
+    private final Executions executions;
     private final List<Invariant> invariants = new ArrayList<>();
     private final List<Violation> violations = new ArrayList<>();
     private long lookedAt;
 
     private Checks(SimCluster cluster) {
         this.cluster = cluster;
-        Executions executions = new Executions(cluster);
+        this.executions = new Executions(cluster);
         BiConsumer<String, String> report = this::report;
         invariants.add(executions);
         invariants.add(new NeverTwo(cluster, executions, report));
@@ -82,7 +83,8 @@ public final class Checks implements Truth, Ensemble.Observer {
 
     @Override
     public void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isLate) {
-        invariants.forEach(each -> each.executes(vm, host, isExecuting, why, isLate));
+        boolean isExcused = isLate || executions.isByHand(vm, host);
+        invariants.forEach(each -> each.executes(vm, host, isExecuting, why, isExcused));
     }
 
     @Override

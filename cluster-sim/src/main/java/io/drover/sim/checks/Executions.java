@@ -58,7 +58,7 @@ final class Executions extends Invariant {
     @Override
     void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isLate) {
         if (isExecuting) {
-            of(vm).put(host, new Execution(cluster.world().kernel().now(), why, isLate || isByHand(vm, host)));
+            of(vm).put(host, new Execution(cluster.world().kernel().now(), why, isLate));
         } else {
             of(vm).remove(host);
         }

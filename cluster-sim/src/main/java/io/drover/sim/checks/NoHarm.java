@@ -97,11 +97,15 @@ final class NoHarm extends Invariant {
                 .isPresent();
     }
 
+    /** A host with a new disk learns a voter's further addresses only from an answer in the first network. */
     private boolean grants(NodeId voter, NodeId node) {
+        boolean isReached = cluster.machine(node).disk().wasWiped()
+                ? cluster.network().carriesRenewalsInFirstNetwork(node, voter)
+                : cluster.network().carriesRenewals(node, voter);
         return cluster.agent(voter)
                         .filter(agent -> answers(agent) && agent.isVoting())
                         .isPresent()
-                && cluster.network().carriesRenewals(node, voter);
+                && isReached;
     }
 
     private static boolean answers(SimAgent agent) {

@@ -65,9 +65,13 @@ public final class AgentNetwork {
 
     /** Returns whether a node's renewals reach a voter and are answered, in any network. */
     public boolean carriesRenewals(NodeId node, NodeId voter) {
-        return node.equals(voter)
-                || carriesRenewals(node, AgentCalls.addressOf(voter))
+        return carriesRenewalsInFirstNetwork(node, voter)
                 || furtherAddresses(voter).stream().anyMatch(address -> carriesRenewals(node, address));
+    }
+
+    /** Returns whether a node's renewals reach a voter and are answered, in the network of its record. */
+    public boolean carriesRenewalsInFirstNetwork(NodeId node, NodeId voter) {
+        return node.equals(voter) || carriesRenewals(node, AgentCalls.addressOf(voter));
     }
 
     /** Returns whether a node's renewals reach an address and are answered. */

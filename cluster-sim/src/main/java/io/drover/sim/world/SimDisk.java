@@ -69,6 +69,11 @@ public final class SimDisk implements Disk {
         return voter.memory();
     }
 
+    /** Returns whether the disk was ever replaced by an empty one. */
+    public boolean wasWiped() {
+        return isWiped;
+    }
+
     /** Returns whether the voter has lost its state and has not been sent it again. */
     public boolean hasForgottenVoters() {
         return isWiped && voter().voters().version() == 0;
