@@ -18,10 +18,12 @@ import com.fasterxml.jackson.databind.ser.std.NullSerializer;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.model.Care;
 import io.drover.model.DiskSpec;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
+import io.drover.model.VmTraits;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -48,7 +50,7 @@ import java.util.stream.Stream;
  * locks. All access happens under one cross-process lock.
  */
 final class SharedFolder {
-    /** The files of earlier versions lack some lists, texts and durations. These are read as empty and zero. */
+    /** The files of earlier versions lack some fields. These are read as empty, zero or the default. */
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .withConfigOverride(List.class, list -> list.setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)))
@@ -56,7 +58,11 @@ final class SharedFolder {
                     String.class, text -> text.setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)))
             .addModule(new SimpleModule()
                     .addSerializer(Optional.class, NullSerializer.instance)
-                    .addDeserializer(Optional.class, new NoMachine())
+                    .addDeserializer(Optional.class, new Always<>(Optional.empty()))
+                    .addSerializer(Care.class, NullSerializer.instance)
+                    .addDeserializer(Care.class, new Always<>(Care.PROTECTED))
+                    .addSerializer(VmTraits.class, NullSerializer.instance)
+                    .addDeserializer(VmTraits.class, new Always<>(VmTraits.UNKNOWN))
                     .addSerializer(Duration.class, ToStringSerializer.instance)
                     .addDeserializer(Duration.class, new DurationReader()))
             .build();
@@ -234,17 +240,23 @@ final class SharedFolder {
         }
     }
 
-    /** The only optional part of a specification is its machine, which a simulated guest never has. */
-    private static final class NoMachine extends JsonDeserializer<Optional<?>> {
-        @Override
-        public Optional<?> deserialize(JsonParser parser, DeserializationContext context) throws IOException {
-            parser.skipChildren();
-            return Optional.empty();
+    /** Reads a part of a VM's record that a simulated host does not keep: its machine, its care or its traits. */
+    private static final class Always<T> extends JsonDeserializer<T> {
+        private final T value;
+
+        Always(T value) {
+            this.value = value;
         }
 
         @Override
-        public Optional<?> getNullValue(DeserializationContext context) {
-            return Optional.empty();
+        public T deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+            parser.skipChildren();
+            return value;
+        }
+
+        @Override
+        public T getNullValue(DeserializationContext context) {
+            return value;
         }
     }
 }
