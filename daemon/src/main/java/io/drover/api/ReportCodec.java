@@ -141,7 +141,8 @@ public final class ReportCodec {
                 .setMessage(guest.message())
                 .setListed(guest.isListed())
                 .setExpected(guest.isExpected())
-                .setWaitsFor(guest.waitsFor());
+                .setWaitsFor(guest.waitsFor())
+                .setWarmingUp(guest.isWarmingUp());
         guest.move().ifPresent(move -> message.setMove(VmCodec.toProto(move)));
         return message.build();
     }
@@ -215,7 +216,8 @@ public final class ReportCodec {
                 move,
                 !message.hasListed() || message.getListed(),
                 !message.hasExpected() || message.getExpected(),
-                message.getWaitsFor());
+                message.getWaitsFor(),
+                message.getWarmingUp());
     }
 
     private static ProbeStatus fromProto(io.drover.proto.v1.ProbeStatus message) {

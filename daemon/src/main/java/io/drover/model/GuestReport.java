@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param isExpected whether the node was notified of the guest, so that it stays listed without a record for long
  *     enough to write one
  * @param waitsFor what has to end before it can be started or moved, such as "a backup"; empty if nothing
+ * @param isWarmingUp whether the node started it less than its {@code readyAfter} ago
  */
 public record GuestReport(
         VmId vm,
@@ -24,7 +25,8 @@ public record GuestReport(
         Optional<MoveProgress> move,
         boolean isListed,
         boolean isExpected,
-        String waitsFor) {
+        String waitsFor,
+        boolean isWarmingUp) {
     /** What a guest {@link #waitsFor} until the coordinator says that the VMs in its {@code startAfter} are ready. */
     public static final String DEPENDENCIES = "the VMs that it starts after";
 
@@ -35,7 +37,7 @@ public record GuestReport(
 
     /** Creates a report for a guest covered by the node's lease. */
     public GuestReport(VmId vm, GuestState state, long memory, String message, Optional<MoveProgress> move) {
-        this(vm, state, memory, message, move, true, true, "");
+        this(vm, state, memory, message, move, true, true, "", false);
     }
 
     /** Whether the guest takes memory on its node. */

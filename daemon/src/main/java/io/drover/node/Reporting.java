@@ -232,7 +232,8 @@ final class Reporting {
                     moves.progress(guest.vm()).or(() -> storageMoves.progress(guest.vm())),
                     keeper.isListed(guest.vm()),
                     keeper.isExpected(guest.vm()),
-                    keeper.waitsFor(guest.vm())));
+                    keeper.waitsFor(guest.vm()),
+                    keeper.isWarmingUp(guest.vm())));
         }
         return new NodeReport(
                 self.id(),

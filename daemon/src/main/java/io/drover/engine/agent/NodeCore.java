@@ -428,6 +428,13 @@ public final class NodeCore {
         return known(vm).map(TrackedVm::waitsFor).orElse("");
     }
 
+    /** Returns whether this node started a VM less than its {@code readyAfter} ago. */
+    public boolean isWarmingUp(VmId vm) {
+        return known(vm)
+                .filter(found -> found.is(GuestState.RUNNING) && core.now.isBefore(found.readyAt))
+                .isPresent();
+    }
+
     private List<VmId> names(Predicate<TrackedVm> which) {
         return core.vms.values().stream().filter(which).map(vm -> vm.id).toList();
     }

@@ -123,6 +123,9 @@ final class TrackedVm {
     /** The coordinator has given that word, or has assigned the VM, since the guest last ran. */
     boolean isCleared;
 
+    /** When the guest that this node started is ready for its dependents; {@link Instant#MAX} until it runs. */
+    Instant readyAt = Instant.MIN;
+
     /** The guest has been registered here during this stay, so the registration is not stale. */
     boolean isRegisteredAnew;
 

@@ -72,6 +72,9 @@ final class VmReconciler {
         if (vm.is(GuestState.RUNNING)) {
             vm.memory = vm.memory.withStartable(false);
             vm.isCleared = false;
+            if (vm.readyAt.equals(Instant.MAX)) {
+                vm.readyAt = core.in(seen.record().spec().readyAfter());
+            }
         } else if (core.now.isBefore(vm.mayShutDownUntil)) {
             vm.memory = vm.memory.withStartable(true);
         }
@@ -95,7 +98,12 @@ final class VmReconciler {
         duty.filter(due -> !isStartOfAssigned(vm, seen, due) || starts.hasSlot(vm))
                 .filter(due -> !(due instanceof Duty.Start)
                         || starts.isInOrder(vm, seen.record().spec()))
-                .ifPresent(due -> actions.perform(vm, seen, due));
+                .ifPresent(due -> {
+                    if (due instanceof Duty.Start) {
+                        vm.readyAt = Instant.MAX;
+                    }
+                    actions.perform(vm, seen, due);
+                });
     }
 
     /** Returns whether the duty claims a VM to start it. A VM already running here is claimed immediately. */

@@ -281,6 +281,11 @@ public final class GuestKeeper {
         return core.waitsFor(vm);
     }
 
+    /** See {@link NodeCore#isWarmingUp}. */
+    public boolean isWarmingUp(VmId vm) {
+        return core.isWarmingUp(vm);
+    }
+
     /** See {@link NodeCore#awaiting}. */
     public List<VmId> awaiting() {
         return core.awaiting();

@@ -330,7 +330,8 @@ public final class FakeHost {
                         Optional.empty(),
                         !unlisted.contains(guest.getKey()),
                         !unlisted.contains(guest.getKey()),
-                        ""))
+                        "",
+                        false))
                 .toList();
         return new NodeReport(
                 id,

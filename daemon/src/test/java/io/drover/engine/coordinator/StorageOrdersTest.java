@@ -35,7 +35,8 @@ class StorageOrdersTest {
     }
 
     private List<VmId> orphans() {
-        GuestReport waiting = new GuestReport(DB, GuestState.OFF, 0, "", Optional.empty(), true, true, "its files");
+        GuestReport waiting =
+                new GuestReport(DB, GuestState.OFF, 0, "", Optional.empty(), true, true, "its files", false);
         NodeReport report = NodeReportBuilder.builder(cluster.host("hv2").report())
                 .guests(List.of(waiting))
                 .build();

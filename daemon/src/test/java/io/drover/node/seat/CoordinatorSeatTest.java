@@ -332,7 +332,7 @@ class CoordinatorSeatTest {
 
     private NodeOrders report(long sequence, boolean isListed) {
         GuestReport guest =
-                new GuestReport(OWN, GuestState.RUNNING, 1L << 20, "", Optional.empty(), isListed, isListed, "");
+                new GuestReport(OWN, GuestState.RUNNING, 1L << 20, "", Optional.empty(), isListed, isListed, "", false);
         return seat.heard(UsualReport.of(SELF, 1)
                         .sequence(sequence)
                         .guests(List.of(guest))

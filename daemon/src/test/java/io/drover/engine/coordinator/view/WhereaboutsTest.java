@@ -76,7 +76,8 @@ class WhereaboutsTest {
 
     private static ClusterView view(boolean isListed, int silentSeconds, Map<VmId, VmRecord> vms) {
         Instant now = ClusterModel.START;
-        GuestReport guest = new GuestReport(VM.id(), GuestState.RUNNING, 0, "", Optional.empty(), isListed, false, "");
+        GuestReport guest =
+                new GuestReport(VM.id(), GuestState.RUNNING, 0, "", Optional.empty(), isListed, false, "", false);
         NodeView.Heard heard = new NodeView.Heard(
                 UsualReport.of(HOST, 1).guests(List.of(guest)).build(), now.minusSeconds(silentSeconds));
         NodeView node = new NodeView(NodeRecord.unseen(HOST, true).joined(), Optional.empty(), Optional.of(heard));

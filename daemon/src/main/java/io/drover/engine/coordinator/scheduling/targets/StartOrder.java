@@ -3,6 +3,7 @@ package io.drover.engine.coordinator.scheduling.targets;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.StartSlots;
 import io.drover.model.GuestReport;
 import io.drover.model.NodeReport;
@@ -66,10 +67,20 @@ public final class StartOrder {
         if (isComing) {
             return Optional.of(" does not run yet");
         }
-        return round.view().findings().warmingUp().contains(vm.id())
+        return isWarmingUp(round.view(), vm)
                 ? Optional.of(
                         " has not run for " + DurationText.format(vm.spec().readyAfter()) + " yet")
                 : Optional.empty();
+    }
+
+    /** After a power cut no coordinator has seen the start, so the node's word counts too. */
+    private static boolean isWarmingUp(ClusterView view, VmRecord vm) {
+        return view.findings().warmingUp().contains(vm.id())
+                || vm.phase()
+                        .node()
+                        .flatMap(node -> Reports.guest(view, vm.id(), node))
+                        .filter(GuestReport::isWarmingUp)
+                        .isPresent();
     }
 
     /** A VM that is not failed over stays with its dead host, perhaps for good. */
