@@ -8,11 +8,13 @@ import io.drover.model.NodeRecord;
 import io.drover.model.VmId;
 import io.drover.model.VoterSet;
 import io.drover.node.guard.GuardPage;
+import io.drover.sim.shell.Namesakes;
 import io.drover.sim.shell.SimAgent;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.Machine;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +38,10 @@ final class NoHarm extends Invariant {
     private static final long AFTERMATH = 90 * SECOND;
 
     private final Map<NodeId, Contact> contacts = new HashMap<>();
+
+    /** The nodes whose names another machine has taken. Their own hosts are no members, and are not asked. */
+    private final Set<NodeId> displaced = new HashSet<>();
+
     private LeaseTerms terms;
     private long lookedAt;
     private long allExcusedUntil = -1;
@@ -91,7 +97,7 @@ final class NoHarm extends Invariant {
         Optional<VoterSet> voters =
                 cluster.agent(machine.id()).filter(NoHarm::answers).map(SimAgent::voters);
         return voters.filter(set -> set.members().stream()
-                                .filter(voter -> grants(voter, machine.id()))
+                                .filter(voter -> !displaced.contains(voter) && grants(voter, machine.id()))
                                 .count()
                         >= set.majority())
                 .isPresent();
@@ -117,6 +123,12 @@ final class NoHarm extends Invariant {
     void committed(NodeId writer, Optional<Long> epoch, List<Ensemble.Changed> changed) {
         long until = cluster.world().kernel().now() + AFTERMATH;
         for (Ensemble.Changed change : changed) {
+            if (change.after() instanceof NodeRecord node) {
+                displaced.remove(node.id());
+                if (Namesakes.isCopy(node.home())) {
+                    displaced.add(node.id());
+                }
+            }
             if (change.after() instanceof NodeRecord node
                     && node.fencing() == FencingState.FENCING
                     && !node.fencingProof().isEmpty()) {
