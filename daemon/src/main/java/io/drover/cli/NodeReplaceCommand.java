@@ -6,10 +6,13 @@ import io.drover.cli.shell.ExitCode;
 import io.drover.model.text.NameMatch;
 import io.drover.proto.v1.CertificateStatus;
 import io.drover.proto.v1.CreateJoinTokenRequest;
+import io.drover.proto.v1.GetConfigRequest;
 import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.NodeStatus;
+import io.drover.proto.v1.Rack;
 import io.drover.tls.AccessRole;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -54,6 +57,11 @@ final class NodeReplaceCommand extends WriteCommand.OfNode {
         }
         String next = successor == null ? name : successor;
         createToken(client, next, true);
+        // Asked now, because the caller's credentials may be revoked by the end.
+        List<Rack> racks = client.read(stub -> stub.getConfig(GetConfigRequest.getDefaultInstance()))
+                .getRacksList();
+        List<String> leftOut =
+                Inheritance.leftOut(name, next, racks, client.status().getVmsList());
         removal.planRevocation(name, AccessRole.AGENT);
         removal.plan(
                 "create a token for 'drover node join' on " + next, () -> token = createToken(client, next, false));
@@ -62,6 +70,7 @@ final class NodeReplaceCommand extends WriteCommand.OfNode {
         if (!removal.carryOut(isDryRun())) {
             return ExitCode.FAILED;
         }
+        leftOut.forEach(program()::note);
         program()
                 .printer()
                 .print(
