@@ -35,6 +35,8 @@ import java.util.Optional;
 
 /** Words the problems that a status lists. {@link io.drover.model.FaultKind} knows each by how it begins. Pure. */
 final class StatusProblems {
+    private static final Duration RECENT = Duration.ofMinutes(10);
+
     private StatusProblems() {}
 
     static List<String> ofCluster(ClusterView view, QuorumView quorum) {
@@ -168,5 +170,14 @@ final class StatusProblems {
                     + "; to accept that: drover vm set " + vm.id().argument() + " care=" + Words.of(spec.degree()));
         }
         return Optional.empty();
+    }
+
+    /** Returns the sentence for a VM that has crashed lately. The loss of its node is told as the node's problem. */
+    static Optional<String> recentCrash(VmRecord vm, Instant now) {
+        return vm.failures().stream()
+                .filter(failure -> !failure.isFailover() && failure.at().isAfter(now.minus(RECENT)))
+                .reduce((earlier, later) -> later)
+                .map(last -> "VM " + vm.id() + " runs again after a failure in the last " + DurationText.format(RECENT)
+                        + ", on " + last.node() + ": " + last.reason());
     }
 }

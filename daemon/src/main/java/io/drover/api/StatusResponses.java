@@ -51,6 +51,8 @@ import java.util.function.Function;
 
 /** Builds status responses from the coordinator's view. Pure. */
 public final class StatusResponses {
+    private static final int CRASHES_MAX = 50;
+
     /** How many finished operations a status shows. */
     private static final int RECENT = 10;
 
@@ -90,6 +92,10 @@ public final class StatusResponses {
                     .ifPresent(at -> status.setSince(Times.toProto(at)));
             answer.addVms(status);
             StatusProblems.ofVm(vm, status).ifPresent(problems::add);
+            if (status.getState() == io.drover.proto.v1.VmState.VM_STATE_RUNNING
+                    && answer.getRecentCrashesCount() < CRASHES_MAX) {
+                StatusProblems.recentCrash(vm, view.now()).ifPresent(answer::addRecentCrashes);
+            }
         });
         WindowsResponses.addTo(answer, view, problems);
         operations(view).forEach(operation -> answer.addOperations(OperationCodec.toProto(operation)));

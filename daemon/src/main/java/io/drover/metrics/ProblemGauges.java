@@ -22,7 +22,7 @@ final class ProblemGauges {
     /** Registers the gauges, which read the current scrape's snapshot. */
     static void register(PrometheusRegistry registry, Supplier<GetStatusResponse> picture) {
         // Only a coordinator has these figures, so it can never count its own absence.
-        Set<FaultKind> kinds = EnumSet.complementOf(EnumSet.of(FaultKind.NO_COORDINATOR));
+        Set<FaultKind> kinds = EnumSet.complementOf(EnumSet.of(FaultKind.NO_COORDINATOR, FaultKind.VM_RESTARTED));
         GaugeWithCallback.builder()
                 .name("drover_problems")
                 .help("Problems that the status lists: "

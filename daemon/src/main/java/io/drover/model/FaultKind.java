@@ -35,6 +35,9 @@ public enum FaultKind {
     VM_DOWN(true, "VM (.+?) is (?:failed|off):"),
     VM_UNMONITORED(false, "VM (.+?) is unmonitored:"),
     VM_UNPROTECTED(false, "VM (.+?) is not protected:"),
+
+    /** Not a problem, because the VM is well again, but worth a notification. */
+    VM_RESTARTED(false, "VM (.+?) runs again after a failure"),
     WINDOWS_CLUSTER(false, "the Windows cluster of node (\\S+) "),
     UNREADABLE_RECORD(false, "(.+?) is left alone, because "),
 

@@ -23,6 +23,7 @@ import io.drover.model.TimeOrder;
 import io.drover.model.Topic;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.GetStatusRequest;
+import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.ListEventsRequest;
 import io.drover.runtime.process.Closing;
 import io.drover.runtime.process.EventLoop;
@@ -41,6 +42,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Connects notifiers to this agent. An agent without the section {@code notifications} never loads it. */
 record Notifications(
@@ -139,8 +141,9 @@ record Notifications(
         // Every page lists the problems, and the VMs are not needed.
         GetStatusRequest request = GetStatusRequest.newBuilder().setPageSize(1).build();
         try {
-            return Optional.of(StatusPages.call(service, ClusterServiceGrpc.getGetStatusMethod(), request)
-                    .getProblemsList());
+            GetStatusResponse status = StatusPages.call(service, ClusterServiceGrpc.getGetStatusMethod(), request);
+            return Optional.of(Stream.concat(status.getProblemsList().stream(), status.getRecentCrashesList().stream())
+                    .toList());
         } catch (ProblemException | CompletionException | RejectedExecutionException e) {
             return Optional.empty();
         }

@@ -36,7 +36,7 @@ class AlertRulesTest {
     void everyKindOfProblemHasAnAlertAndEveryAlertATest() throws IOException {
         assertThat(inRules("kind=\"(\\w+)\""))
                 .containsExactlyInAnyOrderElementsOf(Arrays.stream(FaultKind.values())
-                        .filter(kind -> kind != FaultKind.NO_COORDINATOR)
+                        .filter(kind -> kind != FaultKind.NO_COORDINATOR && kind != FaultKind.VM_RESTARTED)
                         .map(FaultKind::label)
                         .toList());
         assertThat(FOLDER.resolve("drover.rules.test.yml")).content().contains(inRules("alert: (\\w+)"));

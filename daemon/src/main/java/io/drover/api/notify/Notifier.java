@@ -45,7 +45,7 @@ public final class Notifier {
 
         Instant now();
 
-        /** Returns the cluster's problems as the status words them; empty if there is no answer. */
+        /** Returns the cluster's problems and recent crashes as the status words them; empty if there is no answer. */
         Optional<List<String>> problems();
 
         /** Whether the agent at this host:port answers. */

@@ -163,6 +163,11 @@ public final class StatusView {
             lines.add(line(label, Colour.RED.paint(problem, colours)));
             label = "";
         }
+        label = "lately";
+        for (String crash : status.getRecentCrashesList()) {
+            lines.add(line(label, Colour.YELLOW.paint(crash, colours)));
+            label = "";
+        }
         status.getAdviceList().forEach(advice -> lines.add(line("advice", advice)));
         return lines;
     }

@@ -15,9 +15,11 @@ import io.drover.model.NodeId;
 import io.drover.model.PlacementPolicy;
 import io.drover.model.Rack;
 import io.drover.model.Racks;
+import io.drover.model.VmFailure;
 import io.drover.model.VmRecord;
 import io.drover.model.VoterPath;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -44,6 +46,29 @@ class FaultKindsTest extends AffinityRulesFixture {
 
         cluster.ticks(30);
         assertThat(faults()).containsExactlyInAnyOrder("quorum_at_risk/", "node_down/hv3");
+    }
+
+    @Test
+    void aCrashIsToldForTenMinutesButIsNoProblem() {
+        VmRecord vm = cluster.view().vms().values().iterator().next();
+        Instant at = cluster.view().now();
+        cluster.put(vm.withFailure(VmFailure.failover(at, new NodeId("hv1"), 0)))
+                .ticks(2);
+        assertThat(crashes()).isEmpty();
+
+        cluster.put(vm.withFailure(new VmFailure(at, new NodeId("hv3"), "was found not running")))
+                .ticks(2);
+        assertThat(crashes()).containsExactly("vm_restarted/vm1");
+        assertThat(faults()).isEmpty();
+
+        cluster.until(() -> crashes().isEmpty(), Duration.ofMinutes(11));
+        assertThat(cluster.view().now()).isAfterOrEqualTo(at.plus(Duration.ofMinutes(10)));
+    }
+
+    private List<String> crashes() {
+        return StatusResponses.of(cluster.view(), key -> Optional.empty()).getRecentCrashesList().stream()
+                .map(crash -> Fault.of(crash).key())
+                .toList();
     }
 
     @Test
