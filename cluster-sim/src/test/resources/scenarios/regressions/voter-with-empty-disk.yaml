@@ -1,4 +1,4 @@
-# A voter loses its disk just before an unreachable one is added. It cannot grant a lease, so it must not count.
+# A voter loses its disk just before an unreachable one counts. It cannot grant a lease, so it must not count.
 name: voter-with-empty-disk
 seed: 2
 nodes:
@@ -16,7 +16,7 @@ vms:
   - {name: vm1, memory: 1GiB, owner: node1}
 timeline:
   - {at: 25s, partition: {groups: [[node1, node3, node4, node6], [node2, node5]]}}
-  - {at: 33.522s, process: {node: node3, action: kill}, wipeDisk: {node: node3}}
-  - {at: 33.928s, network: {node: node6, up: false}}
+  - {at: 30.126s, network: {node: node6, up: false}}
+  - {at: 30.129s, process: {node: node3, action: kill}, wipeDisk: {node: node3}}
 repairAt: 45s
 until: 135s
