@@ -2,6 +2,7 @@ package io.drover.transport.lease;
 
 import io.drover.proto.v1.LeaseServiceGrpc;
 import io.drover.proto.v1.LeaseServiceGrpc.LeaseServiceStub;
+import io.grpc.ConnectivityState;
 import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The connections to one voter. Thread-safe.
  *
  * <p>When an answer is overdue, either the voter is busy or the connection is stuck in retransmission backoff after an
- * outage. A busy voter needs timeout and a stuck connection needs replacing, and the two cannot be told apart. So the
+ * outage. A busy voter needs time and a stuck connection needs replacing, and the two cannot be told apart. So the
  * main connection is kept, and calls are also sent over a spare one that is replaced after each timeout. All calls to a
  * voter are idempotent.
  */
@@ -31,8 +32,8 @@ final class VoterLink {
     private final AtomicReference<@Nullable Deadline> overdueAt = new AtomicReference<>();
 
     VoterLink(Supplier<ManagedChannel> main, Supplier<ManagedChannel> spare) {
-        this.main = new Connection(main);
-        this.spare = new Connection(spare);
+        this.main = new Connection(main, true);
+        this.spare = new Connection(spare, false);
     }
 
     /** Starts a unary call on a stub. */
@@ -61,10 +62,14 @@ final class VoterLink {
     private static final class Connection {
         private final Supplier<ManagedChannel> channel;
 
+        /** Whether it may take its time to connect. A busy voter would never finish a handshake that is begun anew. */
+        private final boolean isPatient;
+
         /** Counts replacements, so that a timeout on an earlier connection does not drop its successor. */
         private final AtomicLong generation = new AtomicLong();
 
-        Connection(Supplier<ManagedChannel> channel) {
+        Connection(Supplier<ManagedChannel> channel, boolean isPatient) {
+            this.isPatient = isPatient;
             this.channel = channel;
         }
 
@@ -86,7 +91,9 @@ final class VoterLink {
                 Status.Code code = failure == null
                         ? Status.Code.OK
                         : Status.fromThrowable(failure).getCode();
-                if (code == Status.Code.DEADLINE_EXCEEDED && generation.compareAndSet(used, used + 1)) {
+                if (code == Status.Code.DEADLINE_EXCEEDED
+                        && !(isPatient && open.getState(false) == ConnectivityState.CONNECTING)
+                        && generation.compareAndSet(used, used + 1)) {
                     open.enterIdle();
                 } else if (code == Status.Code.UNAVAILABLE) {
                     open.resetConnectBackoff();

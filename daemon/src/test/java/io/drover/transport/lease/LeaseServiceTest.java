@@ -19,6 +19,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -162,6 +163,26 @@ class LeaseServiceTest {
         assertThat(get(client.renew(address(), REQUEST, Duration.ofSeconds(2))).granted())
                 .as("no wait for the next try to connect")
                 .isTrue();
+    }
+
+    @Test
+    void slowHandshakeIsNotBegunAnew() throws Exception {
+
+        try (ServerSocket busy = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            for (int i = 0; i < 2; i++) {
+                assertThatThrownBy(() ->
+                                get(client.renew("127.0.0.1:" + busy.getLocalPort(), REQUEST, Duration.ofMillis(500))))
+                        .hasMessageContaining("DEADLINE");
+            }
+
+            busy.setSoTimeout(200);
+            try (Socket main = busy.accept();
+                    Socket spare = busy.accept()) {
+                assertThatThrownBy(busy::accept)
+                        .as("no connection besides %s and %s", main, spare)
+                        .isInstanceOf(SocketTimeoutException.class);
+            }
+        }
     }
 
     @Test
