@@ -63,10 +63,10 @@ class UpgradeLabTest {
         upgrade(level);
         assertThat(guards).as("the old guards").noneMatch(ProcessHandle::isAlive);
         assertThat(backup()).isEqualTo(stored);
-        List<OperationRecord> operations = lab.operations();
+        List<OperationRecord> operations = operations();
         lab.nodes().forEach(node -> restart(node, OLD));
         assertThat(backup()).isEqualTo(stored);
-        assertThat(lab.operations()).containsAll(operations);
+        assertThat(operations()).containsAll(operations);
 
         upgrade(level);
         assertThat(lab.drover("upgrade", "status").out())
@@ -79,11 +79,11 @@ class UpgradeLabTest {
 
     private void upgrade(int level) {
         for (LabNode node : lab.nodes()) {
-            if (level < FeatureLevel.NEWEST) {
-                assertThat(lab.drover("upgrade", "commit").code())
-                        .as("a commit before %s is upgraded", node)
-                        .isNotZero();
-            }
+            // An old coordinator that is at its own newest level answers that nothing has to change.
+            String answer = lab.drover("upgrade", "commit").all();
+            assertThat(Math.max(FeatureLevel.FIRST, lab.status().getSettings().getFeatureLevel()))
+                    .as("the level after a commit before %s is upgraded: %s", node, answer)
+                    .isEqualTo(level);
             restart(node, NEW);
         }
     }
@@ -110,6 +110,13 @@ class UpgradeLabTest {
                 .filter(each -> each.getName().equals(node.name()))
                 .mapToLong(NodeStatus::getIncarnation)
                 .sum();
+    }
+
+    /** Leaves out the purpose, which earlier releases keep in the record, but do not show. */
+    private List<OperationRecord> operations() {
+        return lab.operations().stream()
+                .map(operation -> operation.toBuilder().clearPurpose().build())
+                .toList();
     }
 
     private String backup() throws IOException {
