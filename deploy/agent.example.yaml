@@ -81,6 +81,9 @@ hypervisor:
   migrationHost: hv1.example
   # Total memory available to guests. Default: the machine's memory
 ##  memory: 64GiB
+  # For all types: the folder on the host's own disks for VMs without shared storage. They take their files from one
+  # host's folder to another's when they move. Default: none, so such VMs stay
+  # localFolder: /srv/vms
   #
   # With type: simulated the keys are directory (required; shared by the simulated hosts), memory (required) and
   # cpus (default 4).

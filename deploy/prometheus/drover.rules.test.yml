@@ -84,6 +84,8 @@ tests:
       - {series: 'drover_problem{job="drover", instance="a", kind="no_spare_room"}', values: 1x60}
       - {series: 'drover_problem{job="drover", instance="a", kind="node_away", subject="hv1"}', values: 1x60}
       - {series: 'drover_problem{job="drover", instance="a", kind="disarmed"}', values: 1x60}
+      - {series: 'drover_problem{job="drover", instance="a", kind="cluster_stopped"}', values: 1x60}
+      - {series: 'drover_problem{job="drover", instance="a", kind="vm_kept", subject="vm1"}', values: 1x60}
       - {series: 'drover_problem{job="drover", instance="a", kind="quorum_forced"}', values: 1x60}
     promql_expr_test:
       - expr: *firing
@@ -114,6 +116,8 @@ tests:
           - {labels: '{alertname="DroverRuleBroken"}', value: 1}
           - {labels: '{alertname="DroverNoSpareRoom"}', value: 1}
           - {labels: '{alertname="DroverDisarmed"}', value: 1}
+          - {labels: '{alertname="DroverClusterStopped"}', value: 1}
+          - {labels: '{alertname="DroverVmKept"}', value: 1}
           - {labels: '{alertname="DroverNodeAway"}', value: 1}
           - {labels: '{alertname="DroverQuorumForced"}', value: 1}
 

@@ -94,6 +94,22 @@ groups:
           summary: 'The cluster is still disarmed'
           description: 'No VM fails over until "drover arm".'
 
+      - alert: DroverClusterStopped
+        expr: max by (job, subject) (drover_problem{kind="cluster_stopped"})
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: 'The cluster is still stopped'
+          description: 'No VM runs until its hosts have restarted, or until "drover cluster start".'
+
+      - alert: DroverVmKept
+        expr: max by (job, subject) (drover_problem{kind="vm_kept"})
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: 'VM {{ $labels.subject }} still waits for its host'
+          description: 'A drain has saved it or shut it down. It runs again after "drover node resume".'
+
       - alert: DroverNodeQuarantined
         expr: max by (job, subject) (drover_problem{kind="node_quarantined"})
         for: 1m

@@ -6,6 +6,8 @@ vms:
   - {name: dc, owner: node1, readyAfter: 5s}
   - {name: app, owner: node1, startAfter: [dc]}
 timeline:
+  - {at: 20s, stopCluster: {}}
+  - {at: 22s, cancelOperation: {id: 1-1}}
   - {at: 30s, commitUpgrade: {}}
   - {at: 35s, config: {migrationsPerNode: 1, failover.suspectAfter: 2500ms}}
   - {at: 40s, setRack: {name: b, nodes: [node3], link: 10Gbit}}
@@ -21,7 +23,6 @@ timeline:
   - {at: 160s, balance: {}}
   - {at: 180s, evacuate: {node: node2}}
   - {at: 210s, drain: {node: node1}}
-  - {at: 211s, cancelOperation: {id: 1-1}}
   - {at: 240s, resume: {node: node1, failback: none}}
   - {at: 250s, disarm: {for: 1h}}
   - {at: 255s, arm: {}}

@@ -8,6 +8,7 @@ import io.drover.model.NodeId;
 import io.drover.model.VmSpec;
 import io.drover.proto.v1.GetCapacityResponse;
 import io.drover.proto.v1.HostLoss;
+import io.drover.proto.v1.PlaceLoss;
 import java.util.List;
 
 /** Builds the response that says how many hosts may fail. Pure. */
@@ -25,14 +26,24 @@ public final class CapacityResponses {
                 .setToleratedByRoom(byRoom)
                 .setToleratedByQuorum(byQuorum)
                 .setSpareHosts(view.settings().placement().spareHosts());
-        worst.forEach(loss -> answer.addWorst(HostLoss.newBuilder()
+        worst.forEach(loss -> answer.addWorst(toProto(loss)));
+        SpareRoom.lossesOfPlaces(view)
+                .forEach((place, loss) -> answer.addPlaces(PlaceLoss.newBuilder()
+                        .setPlace(place)
+                        .setLoss(toProto(loss))
+                        .setKeepsQuorum(QuorumView.survives(view, loss.nodes()))));
+        return answer.build();
+    }
+
+    private static HostLoss toProto(FailureImpact loss) {
+        return HostLoss.newBuilder()
                 .addAllNodes(loss.nodes().stream().map(NodeId::value).toList())
                 .addAllHomeless(names(loss.homeless()))
                 .setHomelessMemory(loss.homelessMemory())
                 .addAllBarred(names(loss.barred()))
                 .setMemoryFree(loss.memoryFree())
-                .setExhaustive(loss.isExhaustive())));
-        return answer.build();
+                .setExhaustive(loss.isExhaustive())
+                .build();
     }
 
     private static List<String> names(List<VmSpec> vms) {

@@ -93,6 +93,7 @@ public final class ReportCodec {
                 .setFeatureLevel(report.featureLevel())
                 .setKeepsSavedGuests(report.keepsSavedGuests())
                 .setTransport(report.transport())
+                .setEnsembleSize(report.ensembleSize())
                 .setLeaseVoterSetVersion(report.leaseVotersVersion())
                 .setVoters(PolicyCodec.toProto(report.voters()));
         message.addAllClosedFor(report.closedFor()).addAllLoginServers(report.loginServers());
@@ -202,7 +203,8 @@ public final class ReportCodec {
                 message.getLoginServersList(),
                 TraitsCodec.fromProto(message.getAbilities()),
                 strays,
-                message.hasWindows() ? Optional.of(WindowsCodec.fromProto(message.getWindows())) : Optional.empty());
+                message.hasWindows() ? Optional.of(WindowsCodec.fromProto(message.getWindows())) : Optional.empty(),
+                message.getEnsembleSize());
     }
 
     private static GuestReport fromProto(io.drover.proto.v1.GuestReport message) {

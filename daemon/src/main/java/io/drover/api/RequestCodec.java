@@ -11,6 +11,7 @@ import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.model.AffinityRule;
 import io.drover.model.DesiredState;
 import io.drover.model.FailbackMode;
+import io.drover.model.Immovable;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
@@ -57,6 +58,7 @@ import io.drover.proto.v1.SetMaintenanceRequest;
 import io.drover.proto.v1.SetRackRequest;
 import io.drover.proto.v1.SetVmRequest;
 import io.drover.proto.v1.StartVmRequest;
+import io.drover.proto.v1.StopClusterRequest;
 import io.drover.proto.v1.StopVmRequest;
 import io.drover.proto.v1.VmSpec;
 import io.grpc.MethodDescriptor;
@@ -96,6 +98,7 @@ public final class RequestCodec {
         reader(ClusterServiceGrpc.getAddVoterMethod(), RequestCodec::addVoter);
         reader(ClusterServiceGrpc.getRemoveVoterMethod(), RequestCodec::removeVoter);
         reader(ClusterServiceGrpc.getForceQuorumMethod(), RequestCodec::forceQuorum);
+        reader(ClusterServiceGrpc.getStopClusterMethod(), RequestCodec::stopCluster);
         reader(ClusterServiceGrpc.getArmMethod(), RequestCodec::arm);
         reader(ClusterServiceGrpc.getDisarmMethod(), RequestCodec::disarm);
         reader(ClusterServiceGrpc.getCommitUpgradeMethod(), RequestCodec::commitUpgrade);
@@ -132,19 +135,28 @@ public final class RequestCodec {
     }
 
     private static Request drain(DrainNodeRequest message) {
-
-        Optional<Duration> deadline =
-                message.hasDeadline() ? Optional.of(Times.fromProto(message.getDeadline())) : Optional.empty();
-        deadline.filter(length -> length.isNegative() || length.isZero()).ifPresent(length -> {
-            throw new IllegalArgumentException("drain deadline: " + length + " (expected: > PT0S)");
-        });
         return new Request.Drain(
                 context(message.getContext()),
                 NodeId.typed(message.getNode()),
                 optionalNode(message.getTarget()),
-                deadline,
+                message.hasDeadline() ? deadline("drain", message.getDeadline()) : Optional.empty(),
                 message.getForce(),
-                message.getLeaveOthers());
+                message.getLeaveOthers(),
+                message.getImmovableValue() == 0 ? Immovable.FAIL : Enums.IMMOVABLE.fromProto(message.getImmovable()));
+    }
+
+    private static Request stopCluster(StopClusterRequest message) {
+        return new Request.StopCluster(
+                context(message.getContext()),
+                message.hasDeadline() ? deadline("stop", message.getDeadline()) : Optional.empty());
+    }
+
+    private static Optional<Duration> deadline(String of, com.google.protobuf.Duration message) {
+        Duration length = Times.fromProto(message);
+        if (length.isNegative() || length.isZero()) {
+            throw new IllegalArgumentException(of + " deadline: " + length + " (expected: > PT0S)");
+        }
+        return Optional.of(length);
     }
 
     private static Request resume(ResumeNodeRequest message) {

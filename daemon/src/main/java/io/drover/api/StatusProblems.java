@@ -1,6 +1,7 @@
 package io.drover.api;
 
 import io.drover.coordination.codec.Enums;
+import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
 import io.drover.engine.coordinator.status.ColdStart;
 import io.drover.engine.coordinator.status.QuorumView;
@@ -14,6 +15,8 @@ import io.drover.model.Care;
 import io.drover.model.DrainStatus;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.HealthLevel;
+import io.drover.model.Maintenance;
+import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
 import io.drover.model.NodeReport;
@@ -48,6 +51,10 @@ final class StatusProblems {
                 .forcedQuorum()
                 .ifPresent(forced -> problems.add("the quorum is " + forced.reason()
                         + "; start the missing hosts only where they can reach this one, or remove them"));
+        view.clusterStop()
+                .ifPresent(stop -> problems.add("the cluster is stopped by " + stop.actor()
+                        + (stop.reason().isEmpty() ? "" : " (" + stop.reason() + ")")
+                        + "; its VMs start when the hosts have restarted, or with: drover cluster start"));
         FailoverPolicy failover = view.settings().failover();
         if (!failover.isArmed(view.now())) {
             problems.add("the cluster is disarmed"
@@ -121,16 +128,16 @@ final class StatusProblems {
                 .or(() -> nodeProblem(status, NodeStates.leaseless(node, view).compareTo(NodeStates.SILENCE) >= 0));
     }
 
-    /** A node that was drained and has no VM may go away without anybody being woken. */
+    /** A node that was drained and runs no VM may go away without anybody being woken. */
     private static Optional<String> plannedAbsence(NodeView node, ClusterView view) {
         NodeRecord record = node.record();
         NodeState state = NodeStates.of(node, view);
+        boolean isDrained = record.mode() == NodeMode.PAUSED && record.drainStatus() == DrainStatus.COMPLETED;
         boolean isAway = (state == NodeState.DOWN || state == NodeState.ISOLATED)
-                && record.mode() == NodeMode.PAUSED
-                && record.drainStatus() == DrainStatus.COMPLETED
-                && view.vms().on(node.id()).isEmpty();
+                && (isDrained || view.clusterStop().isPresent())
+                && view.vms().on(node.id()).stream().allMatch(VmRecord::isParked);
         return isAway
-                ? Optional.of("node " + node.id() + " is away after its drain"
+                ? Optional.of("node " + node.id() + (isDrained ? " is away after its drain" : " is away")
                         + (record.reason().isEmpty() ? "" : " (" + record.reason() + ")"))
                 : Optional.empty();
     }
@@ -155,9 +162,17 @@ final class StatusProblems {
                 : Optional.empty();
     }
 
-    static Optional<String> ofVm(VmRecord vm, VmStatus.Builder status) {
+    static Optional<String> ofVm(VmRecord vm, VmStatus.Builder status, ClusterView view) {
         VmState state = Enums.VM_STATE.fromProto(status.getState());
         boolean waits = state == VmState.OFF && vm.desired() == io.drover.model.DesiredState.RUNNING;
+        if (waits && view.clusterStop().isPresent()) {
+            return Optional.empty();
+        }
+        Optional<NodeId> host = waits || state == VmState.SAVED ? ShutdownRules.keptFor(view, vm) : Optional.empty();
+        if (host.isPresent()) {
+            return Optional.of(
+                    "VM " + vm.id() + " waits for its host; to bring it back: drover node resume " + host.get());
+        }
         if (state == VmState.FAILED || state == VmState.UNMONITORED || waits) {
             return Optional.of("VM " + vm.id() + " is " + state.name().toLowerCase(java.util.Locale.ROOT) + ": "
                     + status.getMessage());
@@ -170,6 +185,16 @@ final class StatusProblems {
                     + "; to accept that: drover vm set " + vm.id().argument() + " care=" + Words.of(spec.degree()));
         }
         return Optional.empty();
+    }
+
+    /** Returns the sentence for a maintenance run that has lately ended, or has stopped without being paused. */
+    static Optional<String> endOf(Maintenance run, Instant now) {
+        boolean isOver = run.runner().isEmpty() && !run.isPaused();
+        return run.changedAt()
+                .filter(at -> isOver && at.isAfter(now.minus(RECENT)))
+                .map(at -> "the maintenance run has " + (run.pending().isEmpty() ? "ended" : "stopped") + " at "
+                        + at.truncatedTo(ChronoUnit.SECONDS) + " with " + run.counts()
+                        + "; see: drover maintenance status");
     }
 
     /** Returns the sentence for a VM that has crashed lately. The loss of its node is told as the node's problem. */

@@ -91,12 +91,16 @@ public final class StatusResponses {
                             : Optional.empty())
                     .ifPresent(at -> status.setSince(Times.toProto(at)));
             answer.addVms(status);
-            StatusProblems.ofVm(vm, status).ifPresent(problems::add);
+            StatusProblems.ofVm(vm, status, view).ifPresent(problems::add);
             if (status.getState() == io.drover.proto.v1.VmState.VM_STATE_RUNNING
-                    && answer.getRecentCrashesCount() < CRASHES_MAX) {
-                StatusProblems.recentCrash(vm, view.now()).ifPresent(answer::addRecentCrashes);
+                    && answer.getNewsCount() < CRASHES_MAX) {
+                StatusProblems.recentCrash(vm, view.now()).ifPresent(answer::addNews);
             }
         });
+        view.settings()
+                .maintenance()
+                .flatMap(run -> StatusProblems.endOf(run, view.now()))
+                .ifPresent(answer::addNews);
         WindowsResponses.addTo(answer, view, problems);
         operations(view).forEach(operation -> answer.addOperations(OperationCodec.toProto(operation)));
         answer.addAllProblems(problems);

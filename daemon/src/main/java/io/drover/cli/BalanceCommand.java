@@ -10,8 +10,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "balance",
         description = {
-            "Evens out the nodes' memory use with at most 20 live migrations.",
-            "It acts on differences above 10 points. It breaks no rule, and takes no VM to a node that it prefers less."
+            "Moves at most 20 VMs live: first to where their rules and preferred owners want them, and then to even out the nodes' memory use.",
+            "It evens out differences above 10 points, and takes no VM to a node that it prefers less for that."
         })
 final class BalanceCommand extends WriteCommand {
     @Option(names = "--wait", description = "Show progress until the moves have ended.")

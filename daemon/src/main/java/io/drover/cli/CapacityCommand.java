@@ -9,6 +9,7 @@ import io.drover.model.text.Summaries;
 import io.drover.proto.v1.GetCapacityRequest;
 import io.drover.proto.v1.GetCapacityResponse;
 import io.drover.proto.v1.HostLoss;
+import io.drover.proto.v1.PlaceLoss;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "capacity",
         description = {
-            "Shows how many hosts may fail at once, and which failures would be the worst.",
+            "Shows how many hosts may fail at once, which failures would be the worst, and what the loss of a rack or a site means.",
             "Exit code 1: fewer than placement.spareHosts have room."
         })
 final class CapacityCommand extends BaseCommand.Client {
@@ -30,27 +31,47 @@ final class CapacityCommand extends BaseCommand.Client {
     }
 
     private List<String> lines(GetCapacityResponse answer) {
-        Table table = new Table()
-                .column("WORST LOSS")
-                .numbers("FREE AFTERWARDS")
-                .column("WITHOUT ROOM")
-                .column("NO OTHER HOST SUITS");
-        for (HostLoss loss : answer.getWorstList()) {
-            table.row(
-                    String.join(", ", loss.getNodesList()) + (loss.getExhaustive() ? "" : " (of those tried)"),
-                    Quantities.bytes(loss.getMemoryFree()),
-                    loss.getHomelessCount() == 0
-                            ? ""
-                            : Summaries.names(loss.getHomelessList()) + " ("
-                                    + Quantities.bytes(loss.getHomelessMemory()) + ")",
-                    Summaries.names(loss.getBarredList()));
-        }
+        boolean colours = program().printer().colours();
         List<String> lines = new ArrayList<>();
         lines.add(Quantities.count(answer.getTolerated(), "host") + " may fail at once: there is room for the VMs of "
                 + answer.getToleratedByRoom() + ", and the quorum survives " + answer.getToleratedByQuorum()
                 + "; placement.spareHosts is " + answer.getSpareHosts());
+        Table worst = table("WORST LOSS");
+        for (HostLoss loss : answer.getWorstList()) {
+            addRow(
+                    worst,
+                    String.join(", ", loss.getNodesList()) + (loss.getExhaustive() ? "" : " (of those tried)"),
+                    loss);
+        }
         lines.add("");
-        lines.addAll(table.lines(program().printer().colours()));
+        lines.addAll(worst.lines(colours));
+        Table places = table("LOSS OF");
+        for (PlaceLoss place : answer.getPlacesList()) {
+            addRow(places, place.getPlace() + (place.getKeepsQuorum() ? "" : " (stops the cluster)"), place.getLoss());
+        }
+        if (!places.isEmpty()) {
+            lines.add("");
+            lines.addAll(places.lines(colours));
+        }
         return lines;
+    }
+
+    private static Table table(String firstColumn) {
+        return new Table()
+                .column(firstColumn)
+                .numbers("FREE AFTERWARDS")
+                .column("WITHOUT ROOM")
+                .column("NO OTHER HOST SUITS");
+    }
+
+    private static void addRow(Table table, String lost, HostLoss loss) {
+        table.row(
+                lost,
+                Quantities.bytes(loss.getMemoryFree()),
+                loss.getHomelessCount() == 0
+                        ? ""
+                        : Summaries.names(loss.getHomelessList()) + " (" + Quantities.bytes(loss.getHomelessMemory())
+                                + ")",
+                Summaries.names(loss.getBarredList()));
     }
 }

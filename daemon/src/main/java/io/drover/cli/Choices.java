@@ -5,6 +5,7 @@ import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.Disk;
 import io.drover.proto.v1.DiskPlace;
 import io.drover.proto.v1.FailbackMode;
+import io.drover.proto.v1.Immovable;
 import io.drover.proto.v1.MoveKind;
 import io.drover.proto.v1.RuleScope;
 import java.io.File;
@@ -36,6 +37,21 @@ final class Choices {
                 case "none" -> FailbackMode.FAILBACK_MODE_NONE;
                 default ->
                     throw new TypeConversionException("failback '" + text + "' (expected: immediate, policy or none)");
+            };
+        }
+    }
+
+    /** What a drain does with a VM that cannot leave. */
+    static final class IfImmovable implements ITypeConverter<Immovable> {
+        @Override
+        public Immovable convert(String text) {
+            return switch (word(text, "fail", "run", "save", "shut-down")) {
+                case "fail" -> Immovable.IMMOVABLE_FAIL;
+                case "run" -> Immovable.IMMOVABLE_RUN;
+                case "save" -> Immovable.IMMOVABLE_SAVE;
+                case "shut-down" -> Immovable.IMMOVABLE_SHUT_DOWN;
+                default ->
+                    throw new TypeConversionException("choice '" + text + "' (expected: fail, run, save or shut-down)");
             };
         }
     }

@@ -18,7 +18,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code drover cluster}, and the two commands of {@code drover node} that add a host. */
-@Command(name = "cluster", description = "Creates a cluster.", subcommands = ClusterCommand.Create.class)
+@Command(
+        name = "cluster",
+        description = "Creates a cluster, or stops and starts all of it.",
+        subcommands = {ClusterCommand.Create.class, ClusterPowerCommands.Stop.class, ClusterPowerCommands.Start.class})
 final class ClusterCommand {
     /** {@code drover cluster create}. */
     @Command(

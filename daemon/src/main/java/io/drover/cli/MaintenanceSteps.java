@@ -2,11 +2,11 @@ package io.drover.cli;
 
 import io.drover.cli.client.ClusterClient;
 import io.drover.cli.local.ClusterPoller;
-import io.drover.cli.output.StateLabels;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.cli.shell.ShellCommand;
 import io.drover.platform.messages.Times;
+import io.drover.proto.v1.BlockedMove;
 import io.drover.proto.v1.CancelOperationRequest;
 import io.drover.proto.v1.Care;
 import io.drover.proto.v1.DrainNodeRequest;
@@ -14,13 +14,11 @@ import io.drover.proto.v1.DrainNodeResponse;
 import io.drover.proto.v1.DrainStatus;
 import io.drover.proto.v1.FailbackMode;
 import io.drover.proto.v1.GetStatusResponse;
-import io.drover.proto.v1.HealthLevel;
-import io.drover.proto.v1.LeaseState;
+import io.drover.proto.v1.Immovable;
 import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.OperationState;
-import io.drover.proto.v1.QuorumStatus;
 import io.drover.proto.v1.ResumeNodeRequest;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -30,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** What a {@link MaintenanceRun} does with a host. Each step may be repeated, and none outlasts the run's limit. */
 final class MaintenanceSteps {
@@ -47,14 +46,14 @@ final class MaintenanceSteps {
     }
 
     NodeStatus status(String node) {
-        return status(client.status(), node);
+        return MaintenanceChecks.node(client.status(), node);
     }
 
     /** Tries the drain of each host as the cluster is now, and returns what would stay. */
     List<String> obstacles(List<String> hosts) {
         List<String> found = new ArrayList<>();
         for (String node : hosts) {
-            requestDrain(node, true)
+            requestDrain(node, work.staying.immovable, true)
                     .getPlan()
                     .getBlockedList()
                     .forEach(blocked ->
@@ -65,24 +64,50 @@ final class MaintenanceSteps {
 
     /** Returns why the quorum still cannot spare a host when the limit passes. */
     Optional<String> awaitQuorum(String node) {
-        lackOfQuorum(client.status(), node).ifPresent(why -> note(node + ": waiting, because " + why));
-        return await(status -> lackOfQuorum(status, node));
+        return awaitAloud(node, status -> MaintenanceChecks.lackOfQuorum(status, node));
     }
 
-    /** A host may go only if all voters are there, or it can be spared. */
-    private static Optional<String> lackOfQuorum(GetStatusResponse status, String node) {
-        QuorumStatus quorum = status.getQuorum();
-        boolean votes = quorum.getVotersList().stream()
-                .anyMatch(voter -> voter.getAlive() && voter.getNode().equals(node));
-        boolean isSafe = !status.getCoordinator().isEmpty()
-                && (quorum.getSpare() >= (votes ? 1 : 0) || quorum.getAlive() == quorum.getVotersCount());
-        return isSafe ? Optional.empty() : Optional.of(quorum.getText());
+    /** Returns why the quorum or the other hosts' room still cannot spare a host when the limit passes. */
+    Optional<String> awaitQuorumAndRoom(String node) {
+        return awaitAloud(
+                node,
+                status -> MaintenanceChecks.lackOfQuorum(status, node)
+                        .or(() -> MaintenanceChecks.lackOfRoom(status, node, () -> staying(node))));
+    }
+
+    /** Returns why the VMs of a host that has failed meanwhile need the room of a drained one. */
+    Optional<String> needOfRoom(String node) {
+        return MaintenanceChecks.lackOfRoom(client.status(), node, Set::of);
+    }
+
+    private Set<String> staying(String node) {
+        return requestDrain(node, Immovable.IMMOVABLE_FAIL, true).getPlan().getBlockedList().stream()
+                .map(BlockedMove::getVm)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns whether there is a coordinator before the limit passes. Of two hosts, one alone has none. */
+    boolean awaitCoordinator() {
+        return await(status -> status.getCoordinator().isEmpty() ? Optional.of("none") : Optional.empty())
+                .isEmpty();
+    }
+
+    private Optional<String> awaitAloud(String node, Function<GetStatusResponse, Optional<String>> missing) {
+        boolean[] isTold = {false};
+        return await(status -> {
+            Optional<String> why = missing.apply(status);
+            if (why.isPresent() && !isTold[0]) {
+                isTold[0] = true;
+                note(node + ": waiting, because " + why.get());
+            }
+            return why;
+        });
     }
 
     /** Returns why the host is not empty. It then goes back into service. */
-    Optional<String> drain(String node) {
+    Optional<String> drain(String node, Immovable immovable) {
         GetStatusResponse status = client.status();
-        NodeStatus before = status(status, node);
+        NodeStatus before = MaintenanceChecks.node(status, node);
         try {
             boolean hasBegun = before.getDrainStatus() == DrainStatus.DRAIN_STATUS_IN_PROGRESS;
             Optional<String> inTheWay = hasBegun ? Optional.empty() : otherVmInTheWay(status, node);
@@ -91,7 +116,7 @@ final class MaintenanceSteps {
             }
             String id = hasBegun
                     ? before.getDrainOperation()
-                    : requestDrain(node, false).getOperation().getId();
+                    : requestDrain(node, immovable, false).getOperation().getId();
             ownDrain = Optional.of(id);
             OperationRecord drain = new OperationWatch(command.program(), client).untilEnd(id);
             if (drain.getState() == OperationState.OPERATION_STATE_COMPLETED) {
@@ -109,80 +134,62 @@ final class MaintenanceSteps {
 
     /** A VM that Drover does not move would fail the drain at its end, so the others need not leave and return. */
     private Optional<String> otherVmInTheWay(GetStatusResponse status, String node) {
-        Set<String> others = new HashSet<>(status(status, node).getOtherVmsList());
+        Set<String> others = new HashSet<>(MaintenanceChecks.node(status, node).getOtherVmsList());
         status.getVmsList().stream()
                 .filter(vm -> vm.getCare() == Care.CARE_WATCHED && vm.getNode().equals(node))
                 .forEach(vm -> others.add(vm.getName()));
         if (others.isEmpty()) {
             return Optional.empty();
         }
-        return requestDrain(node, true).getPlan().getBlockedList().stream()
+        return requestDrain(node, Immovable.IMMOVABLE_FAIL, true).getPlan().getBlockedList().stream()
                 .filter(blocked -> others.contains(blocked.getVm()))
                 .findFirst()
                 .map(blocked -> "it was not drained: VM " + blocked.getVm() + " would stay, because "
                         + blocked.getReason() + "; see --leave-others");
     }
 
-    private DrainNodeResponse requestDrain(String node, boolean isDryRun) {
-        DrainNodeRequest.Builder request = DrainNodeRequest.newBuilder()
-                .setNode(node)
-                .setLeaveOthers(work.leaveOthers)
-                .setDeadline(Times.toProto(work.limit));
+    private DrainNodeResponse requestDrain(String node, Immovable immovable, boolean isDryRun) {
+        DrainNodeRequest.Builder request = work.staying.request(node, immovable).setDeadline(Times.toProto(work.limit));
         return command.write(
                 client,
                 (stub, context) -> stub.drainNode(request.setContext(context).build()),
                 isDryRun);
     }
 
-    /** Runs the command, unless the host has VMs again. Returns why it has failed or was not run. */
-    Optional<String> runCommand(String node) {
-        return newcomer(client.status(), node).or(() -> {
-            note(node + ": running the command");
-            return new ShellCommand(work.line, command.program().surroundings())
-                    .run(Map.of("DROVER_NODE", node), work.limit)
-                    .map(why -> "the command " + why + "; it stays drained");
-        });
+    /** Runs a command, unless the host has VMs again. */
+    ShellCommand.Outcome run(String node, String what, String line) {
+        Optional<String> newcomer = newcomer(client.status(), node);
+        if (newcomer.isPresent()) {
+            return ShellCommand.Outcome.failed(newcomer.get());
+        }
+        note(node + ": running the " + what);
+        return new ShellCommand(line, command.program().surroundings()).run(Map.of("DROVER_NODE", node), work.limit);
     }
 
     private Optional<String> newcomer(GetStatusResponse status, String node) {
-        NodeStatus host = status(status, node);
+        NodeStatus host = MaintenanceChecks.node(status, node);
         if (host.getState() == NodeState.NODE_STATE_UP) {
-            return Optional.of("the command was not run, because somebody has taken the host back into service");
+            return Optional.of("was not run, because somebody has taken the host back into service");
         }
         return host.getOtherVmsList().stream()
-                .filter(vm -> !work.leaveOthers)
+                .filter(vm -> !work.staying.leaveOthers)
                 .findFirst()
-                .map(vm -> "the command was not run, because VM " + vm + " runs there now; it stays drained");
+                .map(vm -> "was not run, because VM " + vm + " runs there now");
     }
 
     /** Waits for a host and resumes it. Returns why it is not back. */
     Optional<String> takeBack(String node, long incarnation) {
-        Optional<String> absence = await(status -> absence(status, node, incarnation));
+        Optional<String> absence =
+                await(status -> MaintenanceChecks.absence(status, node, work.mayReboot() ? incarnation : 0));
         if (absence.isEmpty()) {
             resume(node);
         }
         return absence.map(why -> "it has not returned: " + why + "; it stays drained");
     }
 
-    private Optional<String> absence(GetStatusResponse status, String node, long incarnation) {
-        NodeStatus host = status(status, node);
-        if (work.reboots && host.getIncarnation() <= incarnation) {
-            return Optional.of("its agent has not restarted");
-        }
-        boolean isBack = !status.getCoordinator().isEmpty()
-                && (host.getState() == NodeState.NODE_STATE_PAUSED || host.getState() == NodeState.NODE_STATE_UP)
-                && host.getLease() == LeaseState.LEASE_STATE_HELD
-                && host.getClosedForCount() == 0
-                && host.getHealthValue() < HealthLevel.HEALTH_LEVEL_CRITICAL_VALUE;
-        return isBack
-                ? Optional.empty()
-                : Optional.of("it is " + StateLabels.lower(host.getState())
-                        + (host.getMessage().isEmpty() ? "" : ", " + host.getMessage()));
-    }
-
     /** A VM that fails to move back runs on where it is, so that is no failure of the host. */
     void resume(String node) {
-        NodeStatus host = status(client.status(), node);
+        NodeStatus host = MaintenanceChecks.node(client.status(), node);
         if (host.getState() == NodeState.NODE_STATE_UP) {
             return;
         }
@@ -217,13 +224,6 @@ final class MaintenanceSteps {
                                     .build()),
                             false);
                 });
-    }
-
-    private static NodeStatus status(GetStatusResponse status, String node) {
-        return status.getNodesList().stream()
-                .filter(each -> each.getName().equals(node))
-                .findFirst()
-                .orElse(NodeStatus.getDefaultInstance());
     }
 
     /** Returns what is still missing when the limit passes. */

@@ -17,6 +17,7 @@ import io.drover.proto.v1.ResumeNodeRequest;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -40,9 +41,6 @@ import picocli.CommandLine.Parameters;
             FencingCommands.Remove.class
         })
 final class NodeCommand {
-    static final String LEAVE_OTHERS =
-            "Count a host as drained although VMs that are only watched, or are not in the cluster, still run on it.";
-
     /** {@code drover node list}. */
     @Command(name = "list", description = "Lists the nodes.")
     static final class ListNodes extends BaseCommand.Client {
@@ -107,16 +105,13 @@ final class NodeCommand {
         @Option(names = "--force", description = "Restart VMs elsewhere if they cannot migrate live.")
         private boolean force;
 
-        @Option(names = "--leave-others", description = LEAVE_OTHERS)
-        private boolean leaveOthers;
+        @Mixin
+        private DrainOptions staying = new DrainOptions();
 
         @Override
         ExitCode run(ClusterClient client) {
-            DrainNodeRequest.Builder request = DrainNodeRequest.newBuilder()
-                    .setNode(name)
-                    .setTarget(target)
-                    .setForce(force)
-                    .setLeaveOthers(leaveOthers);
+            DrainNodeRequest.Builder request =
+                    staying.request(name, staying.immovable).setTarget(target).setForce(force);
             if (deadline != null) {
                 request.setDeadline(Quantities.toProto(deadline));
             }

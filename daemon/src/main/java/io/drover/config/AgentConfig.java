@@ -1,6 +1,7 @@
 package io.drover.config;
 
 import io.drover.model.ClusterSettings;
+import io.drover.model.LocalFolder;
 import io.drover.model.NodeId;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.Set;
  * @param notifications empty if this agent tells nobody
  * @param initialSettings what a cluster starts with if this agent founds it
  * @param leaseAddresses the host's addresses in further networks, at which it renews leases; empty for all that it has
+ * @param localFolder where VMs without shared storage keep their files; its room is not measured yet
  */
 public record AgentConfig(
         String cluster,
@@ -44,7 +46,8 @@ public record AgentConfig(
         Optional<TlsConfig> tls,
         Optional<NotificationConfig> notifications,
         ClusterSettings initialSettings,
-        Optional<List<String>> leaseAddresses) {
+        Optional<List<String>> leaseAddresses,
+        Optional<LocalFolder> localFolder) {
     /** Wildcard listen addresses, which others cannot connect to. */
     public static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::", "0:0:0:0:0:0:0:0");
 

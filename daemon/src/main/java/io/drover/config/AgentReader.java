@@ -2,6 +2,7 @@ package io.drover.config;
 
 import io.drover.config.ZooKeeperConfig.ServerAddress;
 import io.drover.model.ClusterSettings;
+import io.drover.model.LocalFolder;
 import io.drover.model.NodeId;
 import io.drover.model.SettingDefinition;
 import io.drover.model.text.NameMatch;
@@ -36,7 +37,7 @@ final class AgentReader {
     private static final long HYPERVISOR_MEMORY_LEAST = 1 << 20;
 
     private static final Set<String> KEYS_OF_TYPES = Stream.concat(
-                    Stream.of("binary", "directory", "accelerator", "migrationHost", "memory", "cpus"),
+                    Stream.of("binary", "directory", "accelerator", "migrationHost", "memory", "cpus", "localFolder"),
                     HypervReader.KEYS.stream())
             .collect(Collectors.toUnmodifiableSet());
 
@@ -48,6 +49,8 @@ final class AgentReader {
     private final Section root;
     private final Path folder;
     private final Supplier<Optional<String>> hostName;
+
+    private Optional<LocalFolder> localFolder = Optional.empty();
 
     AgentReader(Section root, Path folder, Supplier<Optional<String>> hostName) {
         this.root = root;
@@ -96,7 +99,8 @@ final class AgentReader {
                 tls,
                 notifications,
                 initialSettings,
-                leaseAddresses);
+                leaseAddresses,
+                localFolder);
     }
 
     private static ClusterSettings initialSettings(Section section) {
@@ -231,8 +235,27 @@ final class AgentReader {
             case "qemu" -> qemu(section, advertisedHost);
             default -> throw new AssertionError("unhandled type " + type.get());
         };
+        localFolder =
+                section.optional("localFolder", ValueKind.TEXT).flatMap(path -> localFolder(section, path, type.get()));
         section.finish();
         return hypervisor;
+    }
+
+    private static Optional<LocalFolder> localFolder(Section section, String path, String type) {
+        boolean isWindows = type.equals("hyperv");
+        try {
+            LocalFolder folder = new LocalFolder(path, 0);
+            if (path.startsWith("/") != isWindows) {
+                return Optional.of(folder);
+            }
+        } catch (IllegalArgumentException e) {
+            // It is reported below, in the words of this file.
+        }
+        section.reject(
+                "localFolder",
+                "'" + path + "'",
+                "an absolute path on the host's own disks, such as " + (isWindows ? "D:\\VMs" : "/srv/vms"));
+        return Optional.empty();
     }
 
     private HypervisorConfig qemu(Section section, String advertisedHost) {

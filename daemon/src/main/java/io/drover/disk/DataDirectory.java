@@ -176,7 +176,8 @@ public final class DataDirectory implements AutoCloseable {
                 config.tls(),
                 config.notifications(),
                 config.initialSettings(),
-                config.leaseAddresses());
+                config.leaseAddresses(),
+                config.localFolder());
     }
 
     /** Returns the node's configured name if it differs from the folder's. */

@@ -7,7 +7,10 @@ import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
 import io.drover.hypervisor.HypervisorException;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
 
 /** Reads the host's properties and resources. VMs can use the memory that is free on its NUMA nodes. */
 final class Capacity {
@@ -47,6 +50,24 @@ final class Capacity {
     HostLoad load(double busyProcessors) {
         List<CimInstance> nodes = nodes();
         return new HostLoad(memoryFree(nodes), Math.min(1, busyProcessors / processors(nodes)));
+    }
+
+    /**
+     * Returns the free bytes of a folder's volume, or 0 if it has none. A volume may be mounted in a folder of another.
+     */
+    long freeSpace(String folder) {
+        String inside = (folder + "\\").toLowerCase(Locale.ROOT);
+        Function<CimInstance, String> mountPoint =
+                volume -> volume.text("Name").orElse("?").toLowerCase(Locale.ROOT);
+        return calls
+                .list(
+                        "the volumes of the host",
+                        CimQuery.of(CimNamespace.CIMV2, "SELECT Name, FreeSpace FROM Win32_Volume"))
+                .stream()
+                .filter(volume -> inside.startsWith(mountPoint.apply(volume)))
+                .max(Comparator.comparing(mountPoint))
+                .map(volume -> volume.uint64("FreeSpace").orElse(0))
+                .orElse(0L);
     }
 
     private static long processors(List<CimInstance> nodes) {

@@ -1,5 +1,6 @@
 package io.drover.hyperv;
 
+import io.drover.hyperv.wsman.CimInstance;
 import io.drover.hyperv.wsman.CimInvocation;
 import io.drover.hyperv.wsman.CimNamespace;
 import io.drover.hyperv.wsman.CimResult;
@@ -39,13 +40,24 @@ final class DiskReach {
      * @throws HypervisorException if the host cannot read the disk now
      */
     String parentOf(String path) {
+        return settings(path).text("ParentPath").orElse("");
+    }
+
+    /**
+     * Returns the bytes that a disk's guest sees.
+     *
+     * @throws HypervisorException if the host cannot read the disk now
+     */
+    long sizeOf(String path) {
+        return settings(path).uint64("MaxInternalSize").orElse(0);
+    }
+
+    private CimInstance settings(String path) {
         String what = "cannot look at the disk " + path;
         CimResult result = settingsOf(what, path);
         return result.text("SettingData")
                 .map(text -> InstanceText.parse(text).instance(CimNamespace.VIRTUALIZATION))
-                .orElseThrow(() -> ErrorCodes.exception(what, result))
-                .text("ParentPath")
-                .orElse("");
+                .orElseThrow(() -> ErrorCodes.exception(what, result));
     }
 
     private CimResult settingsOf(String what, String path) {

@@ -149,6 +149,11 @@ public final class HypervHypervisor implements Hypervisor {
     }
 
     @Override
+    public long freeSpace(String folder) {
+        return capacity.freeSpace(folder);
+    }
+
+    @Override
     public List<GuestStatus> guests() {
         List<SystemFacts> systems = inventory.systems();
         last = List.copyOf(systems);

@@ -32,6 +32,7 @@ final class Surveyor {
     private final Connections connections;
     private final FailoverCluster cluster;
     private final Lookups<String> parents;
+    private final Lookups<Long> sizes;
     private final Lookups<List<String>> guardians;
     private @Nullable HostOffers offers;
     private long offersAt;
@@ -42,6 +43,7 @@ final class Surveyor {
         this.connections = connections;
         this.cluster = cluster;
         this.parents = new Lookups<>(new DiskReach(calls)::parentOf);
+        this.sizes = new Lookups<>(new DiskReach(calls)::sizeOf);
         this.guardians = new Lookups<>(new Guardians(calls)::of);
     }
 
@@ -67,7 +69,7 @@ final class Surveyor {
                     system.state(),
                     system.hasMemory() && system.memory() > 0 ? system.memory() : settings.startupMemory(guid),
                     settings.processors(guid),
-                    settings.disks(guid).stream().map(Surveyor::disk).toList(),
+                    settings.disks(guid).stream().map(this::disk).toList(),
                     List.copyOf(switches.getOrDefault(guid, Set.of())),
                     devices(settings, guid),
                     traits(system, settings, host, roles.containsKey(guid)),
@@ -82,6 +84,7 @@ final class Surveyor {
     /** See {@link HostManagement#lookCloser}. */
     void lookCloser() {
         parents.catchUp();
+        sizes.catchUp();
     }
 
     private synchronized HostOffers offers() {
@@ -92,8 +95,10 @@ final class Surveyor {
         return offers;
     }
 
-    private static DiskSpec disk(String path) {
-        return new DiskSpec(path, path.toLowerCase(Locale.ROOT).endsWith("vhd") ? "vhd" : "vhdx");
+    /** Only a local disk's size matters, because only that one needs room when its VM moves. */
+    private DiskSpec disk(String path) {
+        return new DiskSpec(path, path.toLowerCase(Locale.ROOT).endsWith("vhd") ? "vhd" : "vhdx")
+                .withSize(Shares.isShared(path) ? 0 : sizes.get(path).orElse(0L));
     }
 
     private static List<String> devices(AllSettings settings, String guid) {
@@ -139,7 +144,8 @@ final class Surveyor {
                 host.computer(),
                 settings.hasDynamicMemory(guid) ? settings.startupMemory(guid) : 0,
                 ties.keySet().stream().filter(ties::get).toList(),
-                needs(system, settings, host));
+                needs(system, settings, host),
+                0);
     }
 
     /** Follows a differencing disk to its base, as far as the parents are known. */

@@ -10,9 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * One host's hypervisor. Methods block, may be called from any thread, and throw {@link HypervisorException}. Calls for
@@ -91,6 +93,15 @@ public interface Hypervisor extends AutoCloseable {
      */
     default boolean reaches(DiskSpec disk) {
         return Files.isReadable(Path.of(disk.path()));
+    }
+
+    /** Returns the bytes that are free in a folder of this host, which need not exist yet. May block. */
+    default long freeSpace(String folder) {
+        return Stream.iterate(Path.of(folder), Objects::nonNull, Path::getParent)
+                .filter(Files::exists)
+                .findFirst()
+                .map(above -> above.toFile().getUsableSpace())
+                .orElse(0L);
     }
 
     /**

@@ -15,6 +15,7 @@ public enum FaultKind {
     QUORUM_AT_RISK(false, "()\\d+ of \\d+ voters answer"),
     QUORUM_FORCED(false, "()the quorum is "),
     DISARMED(false, "()the cluster is disarmed"),
+    CLUSTER_STOPPED(false, "()the cluster is stopped"),
     FENCING_ON_HOLD(true, "()fencing is on hold"),
     CLOCK_SKEW(false, "the clock of node (\\S+) is "),
     PATH_BROKEN(false, "the way from (\\S+ to \\S+ at \\S+) is broken"),
@@ -33,11 +34,15 @@ public enum FaultKind {
 
     /** Failed, or off although it should run. */
     VM_DOWN(true, "VM (.+?) is (?:failed|off):"),
+    /** Saved or shut down by a drain, as somebody has asked. */
+    VM_KEPT(false, "VM (.+?) waits for its host"),
     VM_UNMONITORED(false, "VM (.+?) is unmonitored:"),
     VM_UNPROTECTED(false, "VM (.+?) is not protected:"),
 
     /** Not a problem, because the VM is well again, but worth a notification. */
     VM_RESTARTED(false, "VM (.+?) runs again after a failure"),
+    /** Not a problem either. It is told once, and its end is not. */
+    MAINTENANCE_ENDED(false, "the maintenance run has (?:ended|stopped) at (\\S+)"),
     WINDOWS_CLUSTER(false, "the Windows cluster of node (\\S+) "),
     UNREADABLE_RECORD(false, "(.+?) is left alone, because "),
 
@@ -57,6 +62,11 @@ public enum FaultKind {
     /** Whether VMs are down, or would not be restarted. */
     public boolean isCritical() {
         return isCritical;
+    }
+
+    /** Whether a notification says when it is over. */
+    public boolean hasEnd() {
+        return this != MAINTENANCE_ENDED;
     }
 
     /** The name in metrics and notifications, such as {@code node_down}. */

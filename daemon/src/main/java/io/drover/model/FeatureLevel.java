@@ -29,6 +29,12 @@ public final class FeatureLevel {
     /** An owner asks the coordinator before it restarts a VM with dependencies. Earlier ones would never answer. */
     public static final int START_ORDER = 5;
 
+    /**
+     * A drain may keep VMs saved or off on their node, and the cluster may be stopped. Earlier versions would start
+     * them.
+     */
+    public static final int PLANNED_STOPS = 5;
+
     /** The highest level that this version knows. */
     public static final int NEWEST = MACHINES;
 

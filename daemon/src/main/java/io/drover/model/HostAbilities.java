@@ -13,12 +13,17 @@ import java.util.Set;
  * @param offers what it has of each kind; a kind that is missing is unknown
  * @param unreachable the {@link Shares} that it does not reach
  * @param copies the VMs of which it has a replica or another copy, so that it cannot register the real one
+ * @param localFolder empty if it takes no VMs with local files
  */
 @RecordBuilder
 public record HostAbilities(
-        String computer, Map<Need.Kind, Set<String>> offers, Set<String> unreachable, Set<VmId> copies)
+        String computer,
+        Map<Need.Kind, Set<String>> offers,
+        Set<String> unreachable,
+        Set<VmId> copies,
+        Optional<LocalFolder> localFolder)
         implements HostAbilitiesBuilder.With {
-    public static final HostAbilities UNKNOWN = new HostAbilities("", Map.of(), Set.of(), Set.of());
+    public static final HostAbilities UNKNOWN = new HostAbilities("", Map.of(), Set.of(), Set.of(), Optional.empty());
 
     public HostAbilities {
         offers = Map.copyOf(offers);
@@ -39,12 +44,15 @@ public record HostAbilities(
             return Optional.of(new Lack("has a replica or another copy of it", "choose another host"));
         }
         VmTraits traits = vm.traits();
-        if (!traits.isKnown()) {
+        Optional<Lack> noRoom = traits.carriedBytes() > 0 ? lackOfRoom(traits.carriedBytes()) : Optional.empty();
+        if (noRoom.isPresent()) {
+            return noRoom;
+        } else if (!traits.isKnown()) {
             return Optional.empty();
         }
         Optional<Tie> pin = traits.pin();
         if (pin.isPresent() && !traits.host().equalsIgnoreCase(computer)) {
-            String remedy = pin.get() == Tie.LOCAL_FILES ? "move it with --with-storage" : "run it on " + traits.host();
+            String remedy = pin.get() == Tie.LOCAL_FILES ? Tie.WITH_FILES : "run it on " + traits.host();
             return Optional.of(new Lack("is not its host, and " + pin.get().text(), remedy));
         }
         return traits.needs().stream()
@@ -52,6 +60,23 @@ public record HostAbilities(
                 .map(need -> new Lack(need.lack(), need.remedy()))
                 .findFirst()
                 .or(() -> storage(vm));
+    }
+
+    /** Returns what the host offers after this many bytes have come into its local folder. */
+    public HostAbilities after(long bytes) {
+        return bytes == 0 ? this : withLocalFolder(localFolder.map(folder -> folder.after(bytes)));
+    }
+
+    /** The text leaves out how much is free, because it goes into records, which must not change every round. */
+    private Optional<Lack> lackOfRoom(long bytes) {
+        if (localFolder.isEmpty()) {
+            return Optional.of(new Lack("names no folder for local disks", "set hypervisor.localFolder on that host"));
+        }
+        return localFolder
+                .filter(folder -> folder.free() < bytes)
+                .map(folder -> new Lack(
+                        "has less than " + ByteCount.text(bytes) + " free in " + folder.path(),
+                        "make room in that folder"));
     }
 
     private boolean has(Need need) {

@@ -1,8 +1,10 @@
 package io.drover.model;
 
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -14,6 +16,7 @@ import java.util.TreeMap;
  * @param incarnation the current node's incarnation when the work on it began
  * @param failed why each failed node failed
  * @param isPaused whether the runner is to stop before the next node
+ * @param changedAt when the coordinator stored it; empty in a request, or if an earlier version did
  */
 public record Maintenance(
         long revision,
@@ -23,7 +26,8 @@ public record Maintenance(
         long incarnation,
         List<NodeId> done,
         Map<NodeId, String> failed,
-        boolean isPaused) {
+        boolean isPaused,
+        Optional<Instant> changedAt) {
 
     /** How far the run has got with its current node. */
     public enum Stage {
@@ -37,5 +41,14 @@ public record Maintenance(
         pending = List.copyOf(pending);
         done = List.copyOf(done);
         failed = Collections.unmodifiableSortedMap(new TreeMap<>(failed));
+    }
+
+    public Maintenance withChangedAt(Optional<Instant> at) {
+        return new Maintenance(revision, runner, pending, stage, incarnation, done, failed, isPaused, at);
+    }
+
+    /** Returns how far it has got, such as "2 done, 0 failed, 1 left". */
+    public String counts() {
+        return done.size() + " done, " + failed.size() + " failed, " + pending.size() + " left";
     }
 }

@@ -29,6 +29,7 @@ import java.util.Optional;
  * @param mayHoldEarlierLease whether it may hold a longer lease that the current voters do not know of; outlasts a join
  * @param confirmedOff the last incarnation that an operator has confirmed to be off; 0 if none
  * @param windowsPause the operation for which Drover paused it in its Windows failover cluster, until it is resumed
+ * @param isVoteChosen whether an operator has said if it votes, so that the cluster does not move its vote
  */
 @RecordBuilder
 public record NodeRecord(
@@ -51,7 +52,8 @@ public record NodeRecord(
         Optional<Instant> expectedBack,
         boolean mayHoldEarlierLease,
         long confirmedOff,
-        Optional<OperationId> windowsPause) {
+        Optional<OperationId> windowsPause,
+        boolean isVoteChosen) {
 
     /** No agent announces a longer absence, so a longer one indicates a wrong clock. */
     private static final Duration LONGEST_ABSENCE = Duration.ofMinutes(5);
@@ -87,7 +89,8 @@ public record NodeRecord(
                 Optional.empty(),
                 false,
                 0,
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     /** A witness before it first joins. */
@@ -184,5 +187,10 @@ public record NodeRecord(
     /** Returns a copy that records whether the node wants to vote. */
     public NodeRecord withVoter(boolean voter) {
         return NodeRecordBuilder.builder(this).voter(voter).build();
+    }
+
+    /** Returns a copy that votes, or does not, because an operator says so. */
+    public NodeRecord withChosenVote(boolean voter) {
+        return NodeRecordBuilder.builder(this).voter(voter).isVoteChosen(true).build();
     }
 }

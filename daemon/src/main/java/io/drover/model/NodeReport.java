@@ -45,6 +45,7 @@ import java.util.TreeMap;
  * @param strays clustered VMs that somebody else has brought here, each with the generation of the record that
  *     does not name this node
  * @param windows present if its host is in a Windows failover cluster, or may be
+ * @param ensembleSize the members of the cluster's own ZooKeeper ensemble, if its server is one; 0 otherwise
  */
 @RecordBuilder
 public record NodeReport(
@@ -81,7 +82,8 @@ public record NodeReport(
         List<String> loginServers,
         HostAbilities abilities,
         SortedMap<VmId, Long> strays,
-        Optional<WindowsMembership> windows) {
+        Optional<WindowsMembership> windows,
+        int ensembleSize) {
 
     public NodeReport {
         guests = List.copyOf(guests);
@@ -112,5 +114,10 @@ public record NodeReport(
     /** Whether the node runs QEMU guests, whose machines are on record. */
     public boolean runsQemu() {
         return transport.startsWith("qemu/");
+    }
+
+    /** Returns whether its host registers VMs whose files are on shares, as Hyper-V does. */
+    public boolean hasRegistrations() {
+        return !abilities.computer().isEmpty() && !keepsSavedGuests;
     }
 }

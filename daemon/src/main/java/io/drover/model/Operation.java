@@ -25,6 +25,7 @@ import java.util.function.UnaryOperator;
  * @param requestId shared by retries of a request; empty if the request had none
  * @param stepPages how many {@link StepPage}s hold a stored record's steps; 0 once they are merged into it
  * @param leavesOthers whether a drain completes although VMs that the cluster does not move still run on its node
+ * @param immovable what a drain does with the VMs that cannot leave
  */
 @RecordBuilder
 public record Operation(
@@ -47,7 +48,8 @@ public record Operation(
         String message,
         String requestId,
         int stepPages,
-        boolean leavesOthers) {
+        boolean leavesOthers,
+        Immovable immovable) {
 
     /** The actor for the cluster's automatic actions. */
     public static final String SELF = "drover";
@@ -70,6 +72,7 @@ public record Operation(
                 .reason("")
                 .createdAt(at)
                 .failback(FailbackMode.NONE)
+                .immovable(Immovable.FAIL)
                 .steps(List.of())
                 .message("")
                 .requestId("");
@@ -77,7 +80,7 @@ public record Operation(
 
     /** Whether the cluster began it without being asked. */
     public boolean isAutomatic() {
-        return purpose != Purpose.REQUEST;
+        return purpose != Purpose.REQUEST && purpose != Purpose.CLUSTER_STOP;
     }
 
     /** Whether it drains a node whose host is shutting down. */
@@ -104,7 +107,7 @@ public record Operation(
         return deadline.filter(end -> !now.isBefore(end)).isPresent();
     }
 
-    /** Whether it evens out memory use: a migration of no single VM, whose steps each have their own target. */
+    /** Whether it is a balance: a migration of no single VM, whose steps each have their own target. */
     public boolean isBalance() {
         return kind == OperationKind.MIGRATE && vm.isEmpty();
     }

@@ -64,6 +64,11 @@ public record OperationStep(
         return waiting(vm, kind, source, "waiting for its turn");
     }
 
+    /** Whether a drain has settled for leaving the VM on its node. See {@link Immovable}. */
+    public boolean isKept() {
+        return kind != MoveKind.LIVE && target.isPresent() && target.equals(source);
+    }
+
     /** Returns a copy with the given storage plan. */
     public OperationStep with(StoragePlan storage) {
         return OperationStepBuilder.builder(this).storage(storage).build();

@@ -1,6 +1,6 @@
 package io.drover.model;
 
-/** What an operation is for. Every purpose but the first is one for which the cluster acts by itself. */
+/** What an operation is for. The cluster acts by itself for every purpose but the first and the last. */
 public enum Purpose {
     /** A person or a script asked for it. */
     REQUEST,
@@ -13,5 +13,7 @@ public enum Purpose {
     /** Shuts a VM down to make room for one of a higher priority. */
     PREEMPTION,
     /** Moves VMs to obey a rule, to fail back, to make room, or to even out memory use. */
-    PLACEMENT
+    PLACEMENT,
+    /** Keeps all VMs off, on request, until the hosts have restarted. */
+    CLUSTER_STOP
 }

@@ -1,10 +1,13 @@
 package io.drover.model;
 
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Where the nodes stand. A node without a rack counts as a rack and a site of its own. */
@@ -63,6 +66,36 @@ public record Racks(Map<NodeId, Rack> byNode) {
             return node.value();
         }
         return scope == RuleScope.SITE && !rack.site().isEmpty() ? "site " + rack.site() : "rack " + rack.name();
+    }
+
+    /**
+     * Scores how much these nodes depend on the same sites, and then on the same racks. Lower is better. Only the scores of
+     * equally many nodes compare.
+     */
+    public long crowding(Collection<NodeId> nodes) {
+        return pairs(RuleScope.SITE, nodes) * nodes.size() * nodes.size() + pairs(RuleScope.RACK, nodes);
+    }
+
+    private long pairs(RuleScope scope, Collection<NodeId> nodes) {
+        return nodes.stream()
+                .mapToLong(one -> nodes.stream()
+                        .filter(other -> !other.equals(one) && share(scope, one, other))
+                        .count())
+                .sum();
+    }
+
+    /** Returns the nodes of each site and then of each rack, by {@link #place}. Those with all the nodes are left out. */
+    public Map<String, List<NodeId>> places(Collection<NodeId> nodes) {
+        Map<String, List<NodeId>> places = new LinkedHashMap<>();
+        for (RuleScope scope : List.of(RuleScope.SITE, RuleScope.RACK)) {
+            Map<String, List<NodeId>> sorted = nodes.stream()
+                    .filter(byNode::containsKey)
+                    .sorted()
+                    .collect(Collectors.groupingBy(node -> place(scope, node), TreeMap::new, Collectors.toList()));
+            places.putAll(sorted);
+        }
+        places.values().removeIf(some -> some.size() == nodes.size());
+        return places;
     }
 
     /** Returns whether two nodes are the same host, or are in the same rack or site. */

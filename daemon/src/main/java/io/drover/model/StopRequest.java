@@ -1,7 +1,7 @@
 package io.drover.model;
 
 /**
- * Asks the owner to stop the guest and write {@link Phase.Stopped}.
+ * Asks the owner to stop the guest and, unless it is parked, to write {@link Phase.Stopped}.
  *
  * @param operation the operation it belongs to
  */
@@ -16,7 +16,12 @@ public record StopRequest(OperationId operation, Way way) {
          * Saved for the next owner to restore, or shut down if saved guests cannot leave their host. If saving fails,
          * the guest keeps running and the request is withdrawn.
          */
-        SAVE
+        SAVE,
+        /**
+         * Saved, and restored when the request is withdrawn. The owner keeps the VM meanwhile, which proves that no other
+         * host has changed its disks. If saving fails, the guest keeps running and the request is withdrawn.
+         */
+        PARK
     }
 
     /** Creates a request to shut down or turn off. */

@@ -97,12 +97,12 @@ public record StoragePlan(String folder, SortedMap<String, String> disks, String
         return named(path).orElseGet(() -> stays ? path : inFolder(folder, fileOf(path)));
     }
 
-    private static String inFolder(String folder, String file) {
+    static String inFolder(String folder, String file) {
         String separator = folder.startsWith("/") ? "/" : "\\";
         return folder.endsWith(separator) ? folder + file : folder + separator + file;
     }
 
-    private static String fileOf(String path) {
+    static String fileOf(String path) {
         return path.substring(Math.max(path.lastIndexOf('\\'), path.lastIndexOf('/')) + 1);
     }
 
@@ -111,7 +111,11 @@ public record StoragePlan(String folder, SortedMap<String, String> disks, String
         if (isEmpty()) {
             return "its files stay where they are";
         }
-        String named = disks.isEmpty() ? "" : disks.size() + " of its disks to the paths that were named";
+        String named = disks.isEmpty()
+                ? ""
+                : disks.size() == 1
+                        ? "a disk to " + disks.get(disks.firstKey())
+                        : disks.size() + " of its disks to paths of their own";
         String rest = folder.isEmpty() ? "" : "its files to " + folder;
         return rest + (rest.isEmpty() || named.isEmpty() ? "" : ", ") + named;
     }

@@ -10,6 +10,9 @@ public enum Tie {
     GPU_PARTITION(Care.PROTECTED, "it has a GPU partition on a host before Windows Server 2025"),
     SHARED_DISK(Care.PROTECTED, "it shares a disk with other VMs");
 
+    /** What to do about {@link #LOCAL_FILES}. */
+    public static final String WITH_FILES = "set hypervisor.localFolder on the hosts, or move it with --with-storage";
+
     private final Care bestCare;
     private final String text;
 

@@ -129,7 +129,7 @@ public record VmRecord(
                 .lastMigration(result);
         return storage.isEmpty()
                 ? arrived.build()
-                : arrived.spec(spec.movedTo(storage))
+                : arrived.spec(spec.movedTo(storage).withTraits(spec.traits().withHost("")))
                         .storageMove(Optional.empty())
                         .build();
     }
@@ -178,6 +178,13 @@ public record VmRecord(
                 .generation(generation + 1)
                 .stopRequest(Optional.empty())
                 .build();
+    }
+
+    /** Whether its owner is asked to keep it saved. */
+    public boolean isParked() {
+        return stopRequest
+                .filter(request -> request.way() == StopRequest.Way.PARK)
+                .isPresent();
     }
 
     public VmRecord withStopRequest(StopRequest request) {

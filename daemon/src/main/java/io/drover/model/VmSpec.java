@@ -185,7 +185,18 @@ public record VmSpec(
         }
         List<Tie> others =
                 traits.ties().stream().filter(tie -> tie != Tie.LOCAL_FILES).toList();
-        return movedTo(plan).withTraits(traits.withTies(others));
+        return movedTo(plan).withTraits(traits.withTies(others).withLocalBytes(0));
+    }
+
+    /** Returns the VM as a live migration sees it: files in a {@link LocalFolder} go along, and need room instead. */
+    public VmSpec carryingFiles() {
+        boolean carries = traits.localBytes() > 0 && traits.ties().equals(List.of(Tie.LOCAL_FILES));
+        return carries ? withTraits(traits.withTies(List.of())) : this;
+    }
+
+    /** Whether it can migrate live when it has to, with its files if they are local. */
+    public boolean leavesLive() {
+        return carryingFiles().movesLive();
     }
 
     /** Whether the node is among the possible owners. */

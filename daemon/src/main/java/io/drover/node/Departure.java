@@ -17,6 +17,7 @@ import io.drover.node.port.Loop;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -79,7 +80,30 @@ final class Departure {
         Duration limit = TimeOrder.shorter(VOTE_MOST, TimeOrder.longer(VOTE_LEAST, lease.multipliedBy(VOTE_LEASES)));
         CompletableFuture<Void> ready = new CompletableFuture<>();
         awaitOthers(loop.instant().plus(limit), ready);
+        if (!ready.isDone()) {
+            endIfAllIsOff(ready);
+        }
         return ready;
+    }
+
+    /** In a stopped cluster nobody needs a lease, and the hosts may be running on batteries. */
+    private void endIfAllIsOff(CompletableFuture<Void> ready) {
+        loop.when(store.list(RecordKind.NODES), (nodes, failure) -> {
+            if (failure == null
+                    && isStopped(nodes.stream().map(Versioned::value).toList())) {
+                loop.when(store.list(RecordKind.ASSIGNMENTS), (lists, unread) -> {
+                    if (unread == null
+                            && lists.stream().allMatch(vms -> vms.value().byVm().isEmpty())) {
+                        ready.complete(null);
+                    }
+                });
+            }
+        });
+    }
+
+    private static boolean isStopped(List<NodeRecord> nodes) {
+        return nodes.stream().anyMatch(node -> node.mode() == NodeMode.LEAVING)
+                && nodes.stream().allMatch(node -> node.witness() || node.mode() != NodeMode.ACTIVE);
     }
 
     private void awaitOthers(Instant limit, CompletableFuture<Void> ready) {

@@ -2,10 +2,12 @@ package io.drover.node;
 
 import io.drover.coordination.Candidate;
 import io.drover.model.LiveNode;
+import io.drover.model.LocalFolder;
 import io.drover.model.NodeHome;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.NodeRecordBuilder;
+import java.util.Optional;
 
 /**
  * What a node announces when it joins.
@@ -17,6 +19,7 @@ import io.drover.model.NodeRecordBuilder;
  * @param version the agent's version
  * @param memoryReserve bytes that are never given to VMs
  * @param folder distinguishes agents with the same name
+ * @param localFolder where VMs without shared storage keep their files
  */
 public record Identity(
         NodeId id,
@@ -26,7 +29,8 @@ public record Identity(
         String httpAddress,
         String version,
         long memoryReserve,
-        Folder folder) {
+        Folder folder,
+        Optional<LocalFolder> localFolder) {
 
     /** Creates the identity of a node known only by name. */
     public Identity(
@@ -37,7 +41,7 @@ public record Identity(
             String httpAddress,
             String version,
             long memoryReserve) {
-        this(id, isWitness, isVoter, grpcAddress, httpAddress, version, memoryReserve, Folder.NONE);
+        this(id, isWitness, isVoter, grpcAddress, httpAddress, version, memoryReserve, Folder.NONE, Optional.empty());
     }
 
     LiveNode announcement(long incarnation) {

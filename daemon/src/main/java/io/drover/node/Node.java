@@ -147,6 +147,11 @@ public final class Node {
         reporting.loginServersAre(names);
     }
 
+    /** See {@link io.drover.model.NodeReport#ensembleSize}. Thread-safe. */
+    public void ensembleSizeIs(int size) {
+        reporting.ensembleSizeIs(size);
+    }
+
     public CoordinatorSeat seat() {
         return seat;
     }
@@ -244,7 +249,11 @@ public final class Node {
         lease.keeper().joined(incarnation);
         KeeperPorts with =
                 new KeeperPorts(self.id(), loop, store, guests, ports.moves(), ports.log(), ports.observer());
-        keeper = new GuestKeeper(with, new NodeLease(lease.keeper(), incarnation, lease.disk()), new KeeperListener());
+        keeper = new GuestKeeper(
+                with,
+                new NodeLease(lease.keeper(), incarnation, lease.disk()),
+                new KeeperListener(),
+                self.localFolder());
         moveHost.keeperIs(keeper);
         keeper.start(lateStarts);
         if (leave.isLeaving()) {

@@ -20,9 +20,11 @@ import io.drover.node.port.Loop;
 import io.drover.node.seat.CoordinatorSeat;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -48,9 +50,11 @@ final class Reporting {
     private final StorageMoves storageMoves;
     private final HostLeave leave;
     private final ShareChecks shares;
+    private final LocalRoom localRoom;
     private final Optional<WindowsNode> windows;
     private final List<Supplier<Optional<String>>> closedFor = new ArrayList<>();
     private volatile List<String> loginServers = List.of();
+    private volatile int ensembleSize;
     private Runnable answered = () -> {};
     private Optional<Subject> subject = Optional.empty();
     private HostLoad load = new HostLoad(0, 0);
@@ -85,6 +89,7 @@ final class Reporting {
         this.moves = moves;
         this.storageMoves = storageMoves;
         this.leave = leave;
+        this.localRoom = new LocalRoom(loop, ports.guests(), self.localFolder());
         this.shares = new ShareChecks(loop, ports.guests());
         this.windows = ports.guests().management().map(host -> new WindowsNode(self.id(), loop, host, ports.log()));
     }
@@ -101,6 +106,11 @@ final class Reporting {
     /** See {@link NodeReport#loginServers}. Thread-safe. */
     void loginServersAre(List<String> names) {
         loginServers = names;
+    }
+
+    /** See {@link NodeReport#ensembleSize}. Thread-safe. */
+    void ensembleSizeIs(int size) {
+        ensembleSize = size;
     }
 
     /** Notes the cluster's feature level. */
@@ -128,7 +138,8 @@ final class Reporting {
 
     private void measureAndReport() {
         measuredWith = inMemory();
-        loop.when(ports.guests().load(), (now, failure) -> {
+        CompletionStage<Void> room = localRoom.refresh(inventory());
+        loop.when(room.thenCompose(unused -> ports.guests().load()), (now, failure) -> {
             if (failure == null) {
                 load = now;
             }
@@ -156,16 +167,19 @@ final class Reporting {
      */
     private void reportChange() {
         isDue = false;
-        if (inMemory().equals(measuredWith)) {
+        if (inMemory().equals(measuredWith) && !localRoom.isOutdatedBy(inventory())) {
             report();
         } else {
             measureAndReport();
         }
     }
 
+    private Collection<GuestStatus> inventory() {
+        return subject.map(now -> now.keeper.inventory()).orElse(List.of());
+    }
+
     private Set<VmId> inMemory() {
-        return subject.stream()
-                .flatMap(now -> now.keeper.inventory().stream())
+        return inventory().stream()
                 .filter(guest -> guest.state().isInMemory())
                 .map(GuestStatus::vm)
                 .collect(Collectors.toSet());
@@ -267,9 +281,10 @@ final class Reporting {
                 now.facts.transport(),
                 lease.keeper().brokenPaths(),
                 loginServers,
-                keeper.abilities().withUnreachable(shares.unreachable()),
+                keeper.abilities().withUnreachable(shares.unreachable()).withLocalFolder(localRoom.latest()),
                 keeper.strays(),
-                windows.flatMap(WindowsNode::membership));
+                windows.flatMap(WindowsNode::membership),
+                ensembleSize);
     }
 
     /** An older coordinator would drop the whole report because of one guest whose name it cannot read. */

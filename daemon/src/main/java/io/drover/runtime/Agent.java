@@ -212,7 +212,17 @@ final class Agent implements AutoCloseable {
                 coordination.records(),
                 () -> ended.complete(AgentProcess.LEFT));
         ensemble.complete(closing.add(
-                "ensemble", new AgentEnsemble(config, folder.id(), server, tls, coordination, leave, clock, reasons)));
+                "ensemble",
+                new AgentEnsemble(
+                        config,
+                        folder.id(),
+                        server,
+                        tls,
+                        coordination,
+                        leave,
+                        clock,
+                        reasons,
+                        node.node()::ensembleSizeIs)));
         BooleanSupplier isVoter = () -> lease.localVoter().voters().members().contains(config.node());
         closing.add("backups", new ScheduledBackups(data.path(), isVoter, service, clock, reasons).start());
         coordination.start();

@@ -139,7 +139,8 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
                 config.advertisedHttp().toString(),
                 Version.text(),
                 config.memoryReserve(),
-                folder);
+                folder,
+                config.localFolder());
     }
 
     /** Returns the node, which must be called on its loop. */

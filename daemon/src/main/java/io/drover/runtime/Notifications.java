@@ -142,7 +142,7 @@ record Notifications(
         GetStatusRequest request = GetStatusRequest.newBuilder().setPageSize(1).build();
         try {
             GetStatusResponse status = StatusPages.call(service, ClusterServiceGrpc.getGetStatusMethod(), request);
-            return Optional.of(Stream.concat(status.getProblemsList().stream(), status.getRecentCrashesList().stream())
+            return Optional.of(Stream.concat(status.getProblemsList().stream(), status.getNewsList().stream())
                     .toList());
         } catch (ProblemException | CompletionException | RejectedExecutionException e) {
             return Optional.empty();

@@ -133,7 +133,7 @@ class VmAdoptionTest {
                 .setManager(ties.contains(Tie.ROLE) ? Manager.MANAGER_WINDOWS_CLUSTER : Manager.MANAGER_HOST)
                 .setHypervisorId("5A1C")
                 .setDefinition("\\\\fs\\vms\\" + name + ".vmcx")
-                .setTraits(TraitsCodec.toProto(new VmTraits("HV1", 0, ties, List.of(needs))));
+                .setTraits(TraitsCodec.toProto(new VmTraits("HV1", 0, ties, List.of(needs), 0)));
     }
 
     private static DiscoveredVm.Builder vm(String name) {

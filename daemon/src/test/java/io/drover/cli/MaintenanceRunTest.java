@@ -63,6 +63,7 @@ class MaintenanceRunTest {
                 status.addNodesBuilder()
                         .setName(name)
                         .setState(NodeState.NODE_STATE_UP)
+                        .setIncarnation(1)
                         .setLease(LeaseState.LEASE_STATE_HELD);
                 status.getQuorumBuilder().addVotersBuilder().setNode(name).setAlive(true);
             }
@@ -124,7 +125,8 @@ class MaintenanceRunTest {
             DrainNodeResponse.Builder response = DrainNodeResponse.newBuilder();
             if (!request.getContext().getDryRun()) {
                 calls.add("drain " + request.getNode() + " within "
-                        + request.getDeadline().getSeconds());
+                        + request.getDeadline().getSeconds()
+                        + (request.getImmovableValue() == 0 ? "" : ", " + request.getImmovable()));
                 pause(request.getNode(), "1-1");
                 response.setOperation(operation("1-1", OperationState.OPERATION_STATE_RUNNING));
             } else if (isBlocked) {
@@ -221,6 +223,58 @@ class MaintenanceRunTest {
         assertThat(run("--nodes node1").err())
                 .contains("VM stranger runs there now")
                 .doesNotContain(WORK);
+    }
+
+    private Run.Result runWithReboot(String command) {
+        return new Run(home)
+                .agents("127.0.0.1:" + server.getPort())
+                .drover(
+                        "maintenance",
+                        "run",
+                        "--nodes",
+                        "node1",
+                        "--limit",
+                        "2s",
+                        "--immovable",
+                        "save",
+                        "--command",
+                        command,
+                        "--reboot-command",
+                        "echo restarting");
+    }
+
+    @Test
+    void withoutARebootNothingIsSaved() {
+        Run.Result result = runWithReboot("exit 0");
+
+        assertThat(result.exit()).as(result.err()).isZero();
+        assertThat(result.err()).doesNotContain("restarting");
+        assertThat(cluster.calls).containsExactly("drain node1 within 2, IMMOVABLE_RUN", "resume node1");
+    }
+
+    @Test
+    void aHostThatNeedsARebootHasItsVmsSavedAndIsWaitedFor() {
+        Run.Result result = runWithReboot("exit 3010");
+
+        assertThat(result.err()).contains("restarting", "it has not returned: its agent has not restarted");
+        assertThat(cluster.calls)
+                .containsExactly("drain node1 within 2, IMMOVABLE_RUN", "drain node1 within 2, IMMOVABLE_SAVE");
+    }
+
+    @Test
+    void aHostWhoseRoomIsNeededAfterAFailureGoesBackIntoService() {
+        cluster.duringDrain = () -> {
+            cluster.status.addNodesBuilder().setName("node4").setState(NodeState.NODE_STATE_DOWN);
+            cluster.status.addVmsBuilder().setName("erp").setMessage("waiting for capacity: no node has room");
+        };
+
+        Run.Result result = run("--nodes node1 --limit 1s");
+
+        assertThat(result.exit()).isEqualTo(3);
+        assertThat(result.err())
+                .contains("node node4 is missing, and VM erp finds no room without node1")
+                .doesNotContain(WORK);
+        assertThat(cluster.calls).containsExactly("drain node1 within 1", "resume node1");
     }
 
     @Test

@@ -58,6 +58,7 @@ class ConfigFileTest {
                         Optional.empty(),
                         Optional.empty(),
                         ClusterSettings.DEFAULTS,
+                        Optional.empty(),
                         Optional.empty()));
     }
 
@@ -151,7 +152,8 @@ class ConfigFileTest {
                         Optional.empty(),
                         Optional.empty(),
                         ClusterSettings.DEFAULTS,
-                        Optional.of(List.of())));
+                        Optional.of(List.of()),
+                        Optional.empty()));
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +37,9 @@ class AlertRulesTest {
     void everyKindOfProblemHasAnAlertAndEveryAlertATest() throws IOException {
         assertThat(inRules("kind=\"(\\w+)\""))
                 .containsExactlyInAnyOrderElementsOf(Arrays.stream(FaultKind.values())
-                        .filter(kind -> kind != FaultKind.NO_COORDINATOR && kind != FaultKind.VM_RESTARTED)
+                        .filter(kind -> !EnumSet.of(
+                                        FaultKind.NO_COORDINATOR, FaultKind.VM_RESTARTED, FaultKind.MAINTENANCE_ENDED)
+                                .contains(kind))
                         .map(FaultKind::label)
                         .toList());
         assertThat(FOLDER.resolve("drover.rules.test.yml")).content().contains(inRules("alert: (\\w+)"));

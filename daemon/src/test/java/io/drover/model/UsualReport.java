@@ -47,6 +47,7 @@ public final class UsualReport {
                 List.of(),
                 HostAbilities.UNKNOWN,
                 new TreeMap<>(),
-                Optional.empty()));
+                Optional.empty(),
+                0));
     }
 }

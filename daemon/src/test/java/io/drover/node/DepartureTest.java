@@ -5,15 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.coordination.RecordKey;
 import io.drover.model.Assignments;
 import io.drover.model.DesiredState;
+import io.drover.model.DrainStatus;
 import io.drover.model.FencingState;
 import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
+import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
 import io.drover.node.lease.PlannedAbsence;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +43,16 @@ class DepartureTest {
         NodeRecord known = records.find(RecordKey.of(SELF)).orElseThrow().value();
         assertThat(known.expectedBack()).contains(loop.instant().plus(PlannedAbsence.ABSENCE));
         assertThat(known.joined().expectedBack()).as("it is back").isEmpty();
+    }
+
+    @Test
+    void nobodyWaitsForAVoteInAStoppedCluster() {
+        isVoteNeeded = true;
+        records.put(
+                RecordKey.of(SELF),
+                JOINED.withMode(NodeMode.LEAVING, DrainStatus.NOT_INITIATED, Optional.empty(), "", ""));
+
+        assertThat(departure.awaitOthers(LeaseTerms.UNSTORED.duration())).isCompleted();
     }
 
     @Test

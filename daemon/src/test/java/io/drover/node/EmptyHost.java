@@ -22,8 +22,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A host without guests, which makes ready to receive one, and notes which it was to start. Whatever else is asked of it is a
- * mistake. Not safe for several threads.
+ * A host without guests, which makes ready to receive one, and notes which it was to start. Whatever else is asked of
+ * it is a mistake. Not safe for several threads.
  */
 public class EmptyHost implements Guests, GuestMoves {
     /** What it says of itself. */
@@ -108,6 +108,11 @@ public class EmptyHost implements Guests, GuestMoves {
     @Override
     public boolean hasRegistrations() {
         return false;
+    }
+
+    @Override
+    public CompletionStage<Long> freeSpace(String folder) {
+        return now(0L);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.drover.coordination.RecordKind;
 import io.drover.coordination.RecordStore;
 import io.drover.coordination.zookeeper.ZooKeeperCoordination;
 import io.drover.engine.coordinator.requests.Request;
+import io.drover.model.Immovable;
 import io.drover.model.Limits;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
@@ -72,7 +73,8 @@ final class DrainBench extends Bench {
                                 Optional.empty(),
                                 Optional.empty(),
                                 false,
-                                false),
+                                false,
+                                Immovable.FAIL),
                         refusal -> {
                             if (!refusal.isEmpty()) {
                                 out().println(refusal);

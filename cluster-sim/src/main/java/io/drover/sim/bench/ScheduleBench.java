@@ -4,6 +4,7 @@ import io.drover.coordination.RecordKind;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.model.ClusterSettings;
 import io.drover.model.ClusterSettingsBuilder;
+import io.drover.model.Immovable;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
 import io.drover.model.OperationState;
@@ -86,7 +87,8 @@ final class ScheduleBench extends Bench {
                                 Optional.empty(),
                                 Optional.empty(),
                                 false,
-                                false),
+                                false,
+                                Immovable.FAIL),
                         refusal -> {
                             if (!refusal.isEmpty()) {
                                 throw new IllegalStateException(refusal);
@@ -114,7 +116,7 @@ final class ScheduleBench extends Bench {
         List<ClusterPlan.Node> nodes = new ArrayList<>();
         List<ClusterPlan.Vm> vms = new ArrayList<>();
         problem.hosts().forEach(host -> {
-            nodes.add(new ClusterPlan.Node(host.id(), host.memoryTotal(), 64, true, false, false));
+            nodes.add(new ClusterPlan.Node(host.id(), host.memoryTotal(), 64, true, false, false, 0));
             problem.on(host.id()).forEach(vm -> vms.add(new ClusterPlan.Vm(vm, Optional.of(host.id()), true)));
         });
         Racks racks = Racks.of(problem.racks().list().stream()

@@ -211,7 +211,7 @@ final class SimulatedFailoverBench extends Bench {
     private ClusterPlan plan(boolean hasDevices) {
         List<ClusterPlan.Node> nodes = IntStream.rangeClosed(1, 3)
                 .mapToObj(number -> new ClusterPlan.Node(
-                        new NodeId("node" + number), (vms + 4L) * MEMORY, 8, true, hasDevices, false))
+                        new NodeId("node" + number), (vms + 4L) * MEMORY, 8, true, hasDevices, false, 0))
                 .toList();
         List<ClusterPlan.Vm> all = names().map(vm -> new ClusterPlan.Vm(VmSpec.of(vm, MEMORY), Optional.of(HOST), true))
                 .toList();

@@ -47,6 +47,10 @@ public final class Checks implements Truth, Ensemble.Observer {
         invariants.add(new MemoryFits(cluster, report));
         invariants.add(new OneVoterAtATime(cluster, report));
         invariants.add(new VotersAreTold(cluster, report));
+        invariants.add(new NothingInVain(cluster, report));
+        invariants.add(new SpareRoomIsKept(cluster, report));
+        invariants.add(new StartsInOrder(cluster, executions, report));
+        invariants.add(new QuorumIsSpared(cluster, report));
     }
 
     /** Starts checking a cluster. */
@@ -83,8 +87,8 @@ public final class Checks implements Truth, Ensemble.Observer {
 
     @Override
     public void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isLate) {
-        boolean isExcused = isLate || executions.isByHand(vm, host);
-        invariants.forEach(each -> each.executes(vm, host, isExecuting, why, isExcused));
+        boolean isUnforeseen = isLate || executions.isByHand(vm, host);
+        invariants.forEach(each -> each.executes(vm, host, isExecuting, why, isUnforeseen));
     }
 
     @Override

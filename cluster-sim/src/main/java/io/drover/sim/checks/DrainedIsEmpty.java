@@ -3,6 +3,7 @@ package io.drover.sim.checks;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.model.GuestState;
+import io.drover.model.Immovable;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.Operation;
@@ -18,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** A drain reported as complete leaves no running or incoming guest on its node. */
+/** A drain reported as complete leaves no running or incoming guest on its node, unless it was told to. */
 final class DrainedIsEmpty extends Invariant {
     /** The node's incarnation when each drain began. */
     private final Map<OperationId, Long> begunAs = new HashMap<>();
@@ -55,6 +56,9 @@ final class DrainedIsEmpty extends Invariant {
     private void completed(NodeId drained, Operation drain) {
         cluster.world().ensemble().truth(RecordKind.VMS).stream()
                 .filter(vm -> vm.phase().nodes().contains(drained) && isThere(vm.id(), drained))
+                .filter(vm -> drain.immovable() != Immovable.RUN
+                        && !(vm.isParked()
+                                && !cluster.machine(drained).hypervisor().isExecuting(vm.id())))
                 // A host that shuts down takes along the VMs that may not leave it.
                 .filter(vm -> !drain.isForShutdown() || vm.spec().isProtected())
                 .forEach(vm -> broken(drained + " is drained, and " + vm.id() + " is " + vm.phase()));

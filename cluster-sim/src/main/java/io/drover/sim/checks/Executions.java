@@ -7,6 +7,7 @@ import io.drover.model.Phase;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.sim.shell.SimCluster;
+import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.Outsider;
 import io.drover.sim.world.Truth;
 import java.util.List;
@@ -25,14 +26,17 @@ final class Executions extends Invariant {
     /** Where the outsider has begun a VM that the cluster does not answer for yet. */
     private final Map<VmId, NodeId> byHand = new TreeMap<>();
 
+    /** When each VM's record last had a request to stop it. */
+    private final Map<VmId, Long> askedUntil = new TreeMap<>();
+
     /**
      * A VM running on one host.
      *
      * @param since in virtual time
-     * @param isLate whether it was started by a call decided on long before, or by the outsider, and its record does
-     *     not say so yet
+     * @param isUnforeseen whether no record accounts for it yet: a call decided on long before has started it, or
+     *     the outsider
      */
-    record Execution(long since, String why, boolean isLate) {}
+    record Execution(long since, String why, boolean isUnforeseen) {}
 
     Executions(SimCluster cluster) {
         super("executions", cluster, (name, text) -> {});
@@ -56,12 +60,28 @@ final class Executions extends Invariant {
     }
 
     @Override
-    void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isLate) {
+    void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isUnforeseen) {
         if (isExecuting) {
-            of(vm).put(host, new Execution(cluster.world().kernel().now(), why, isLate));
+            of(vm).put(host, new Execution(cluster.world().kernel().now(), why, isUnforeseen));
         } else {
             of(vm).remove(host);
         }
+    }
+
+    @Override
+    void committed(NodeId writer, Optional<Long> epoch, List<Ensemble.Changed> changed) {
+        for (Ensemble.Changed change : changed) {
+            if (change.before() instanceof VmRecord before
+                    && before.stopRequest().isPresent()) {
+                askedUntil.put(before.id(), cluster.world().kernel().now());
+            }
+        }
+    }
+
+    /** Returns whether a VM's record had a request to stop it within this many nanoseconds. */
+    boolean wasAskedToStop(VmId vm, long within) {
+        Long at = askedUntil.get(vm);
+        return at != null && cluster.world().kernel().now() - at < within;
     }
 
     /** The cluster answers for what the outsider began, once the owner on record has had time to see it. */
@@ -104,9 +124,9 @@ final class Executions extends Invariant {
         return of(vm);
     }
 
-    /** Returns whether any execution began on time. Late ones are about to end. */
+    /** Returns whether any execution was foreseen. The others are about to end or to be followed. */
     boolean areMeant(VmId vm) {
-        return hosts(vm).values().stream().anyMatch(execution -> !execution.isLate());
+        return hosts(vm).values().stream().anyMatch(execution -> !execution.isUnforeseen());
     }
 
     Map<VmId, SortedMap<NodeId, Execution>> all() {

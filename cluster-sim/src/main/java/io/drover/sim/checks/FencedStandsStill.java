@@ -35,7 +35,7 @@ final class FencedStandsStill extends Invariant {
             if (becomes && change.after() instanceof NodeRecord node) {
                 executions.all().forEach((vm, hosts) -> {
                     Executions.Execution execution = hosts.get(node.id());
-                    if (execution != null && !execution.isLate() && executions.isLeased(vm)) {
+                    if (execution != null && !execution.isUnforeseen() && executions.isLeased(vm)) {
                         broken(node.id() + " is written down as " + node.fencing() + " (" + node.fencingProof()
                                 + ") while it executes " + vm);
                     }
@@ -45,8 +45,8 @@ final class FencedStandsStill extends Invariant {
     }
 
     @Override
-    void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isLate) {
-        if (!isExecuting || isLate || !executions.isLeased(vm)) {
+    void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isUnforeseen) {
+        if (!isExecuting || isUnforeseen || !executions.isLeased(vm)) {
             return;
         }
         Optional<NodeRecord> node = cluster.world().ensemble().truth(RecordKey.of(host));

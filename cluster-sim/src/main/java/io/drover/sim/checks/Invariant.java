@@ -32,13 +32,13 @@ abstract class Invariant {
     }
 
     /** Called when a guest starts or stops running. */
-    void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isLate) {}
+    void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isUnforeseen) {}
 
     /** Called on every change of a guest's state. */
     void changes(Truth.Change change) {}
 
     /** Called when a guest could not run because another host has its disks open. */
-    void refusedByLock(VmId vm, NodeId host, NodeId holder, String what, boolean isLate) {}
+    void refusedByLock(VmId vm, NodeId host, NodeId holder, String what, boolean isUnforeseen) {}
 
     /** Called when a transaction is stored. */
     void committed(NodeId writer, Optional<Long> epoch, List<Ensemble.Changed> changed) {}

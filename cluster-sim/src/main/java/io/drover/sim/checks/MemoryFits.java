@@ -6,18 +6,20 @@ import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Machine;
 import java.util.function.BiConsumer;
 
-/** No host has more guests than fit in its memory. */
+/** No host has more guests than fit in its memory, or more disks than fit in its local folder. */
 final class MemoryFits extends Invariant {
     MemoryFits(SimCluster cluster, BiConsumer<String, String> report) {
         super("memory fits", cluster, report);
     }
 
     @Override
-    void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isLate) {
+    void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isUnforeseen) {
         Machine machine = cluster.machine(host);
         long taken = machine.hypervisor().memoryTaken();
         if (isExecuting && taken > machine.memory()) {
             broken(host + " holds " + taken + " of " + machine.memory() + " bytes with " + vm);
+        } else if (isExecuting && machine.hypervisor().localDisks().free() < 0) {
+            broken("the local folder of " + host + " is too small with " + vm);
         }
     }
 }

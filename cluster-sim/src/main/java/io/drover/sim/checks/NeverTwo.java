@@ -29,12 +29,12 @@ final class NeverTwo extends Invariant {
     }
 
     @Override
-    void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isLate) {
+    void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isUnforeseen) {
         Collection<Executions.Execution> all = executions.hosts(vm).values();
         if (!isExecuting || all.size() < 2) {
             return;
         }
-        if (all.stream().filter(execution -> !execution.isLate()).count() > 1) {
+        if (all.stream().filter(execution -> !execution.isUnforeseen()).count() > 1) {
             broken(vm + " executes on " + executions.hosts(vm).keySet());
         } else {
             doubles.put(vm, cluster.world().kernel().now());
@@ -55,12 +55,12 @@ final class NeverTwo extends Invariant {
     }
 
     @Override
-    void refusedByLock(VmId vm, NodeId host, NodeId holder, String what, boolean isLate) {
+    void refusedByLock(VmId vm, NodeId host, NodeId holder, String what, boolean isUnforeseen) {
         Executions.Execution execution = executions.hosts(vm).get(holder);
-        boolean isHolderLate = execution != null && execution.isLate();
+        boolean isHolderUnforeseen = execution != null && execution.isUnforeseen();
         if (execution != null
-                && !isLate
-                && !isHolderLate
+                && !isUnforeseen
+                && !isHolderUnforeseen
                 && executions.record(vm).isPresent()) {
             broken(vm + " executes on " + holder + ", and only its lock kept " + host + " from executing it too ("
                     + what + "); its record says "

@@ -143,10 +143,10 @@ final class NoHarm extends Invariant {
     }
 
     @Override
-    void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isLate) {
+    void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isUnforeseen) {
         long now = cluster.world().kernel().now();
         if (!isExecuting
-                && !isLate
+                && !isUnforeseen
                 && BY_LEASE.contains(why)
                 && now > Math.max(allExcusedUntil, of(host).excusedUntil)) {
             broken(vm + " on " + host + " " + why + ", although the host was never out of touch for more than "

@@ -22,9 +22,9 @@ final class OneGenerationOneHost extends Invariant {
     }
 
     @Override
-    void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isLate) {
+    void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isUnforeseen) {
         Optional<VmRecord> record = cluster.world().ensemble().truth(RecordKey.of(vm));
-        if (!isExecuting || isLate || record.isEmpty()) {
+        if (!isExecuting || isUnforeseen || record.isEmpty()) {
             return;
         }
         // A migration target already runs the next generation, which the commit then records.

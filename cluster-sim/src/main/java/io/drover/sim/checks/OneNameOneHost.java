@@ -48,7 +48,7 @@ final class OneNameOneHost extends Invariant {
         }
         executions.all().forEach((vm, hosts) -> {
             Executions.Execution execution = hosts.get(node.id());
-            if (execution != null && !execution.isLate() && executions.isLeased(vm)) {
+            if (execution != null && !execution.isUnforeseen() && executions.isLeased(vm)) {
                 broken(node.home().folder() + " joins under the name of " + node.id() + ", which executes " + vm);
             }
         });

@@ -43,8 +43,8 @@ final class OnlyWithLease extends Invariant {
     }
 
     @Override
-    void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isLate) {
-        if (isExecuting && !isLate && executions.isLeased(vm)) {
+    void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isUnforeseen) {
+        if (isExecuting && !isUnforeseen && executions.isLeased(vm)) {
             long over = Math.min(over(host), promisesOver(host));
             if (over > killTime) {
                 broken(vm + " begins on " + host + " (" + why + "), whose lease ended " + over / 1_000_000 + " ms ago");
@@ -120,7 +120,7 @@ final class OnlyWithLease extends Invariant {
     /** A slow host begins to self-fence earlier, but it cannot turn a guest off before a hung call has started it. */
     private long allowed(NodeId host, Executions.Execution execution) {
         return killTime
-                + (execution.isLate()
+                + (execution.isUnforeseen()
                         ? cluster.machine(host).hypervisor().calls().slowestTurnOff()
                         : 0);
     }

@@ -6,13 +6,10 @@ import io.drover.model.Phase;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.sim.shell.SimCluster;
-import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.Outsider;
 import io.drover.sim.world.Truth;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
@@ -28,21 +25,10 @@ final class OthersAreFollowed extends Invariant {
 
     private final Executions executions;
     private final Map<VmId, NodeId> broughtTo = new HashMap<>();
-    private final Map<VmId, Long> askedAt = new HashMap<>();
 
     OthersAreFollowed(SimCluster cluster, Executions executions, BiConsumer<String, String> report) {
         super("others are followed", cluster, report);
         this.executions = executions;
-    }
-
-    @Override
-    void committed(NodeId writer, Optional<Long> epoch, List<Ensemble.Changed> changed) {
-        for (Ensemble.Changed change : changed) {
-            if (change.before() instanceof VmRecord before
-                    && before.stopRequest().isPresent()) {
-                askedAt.put(before.id(), cluster.world().kernel().now());
-            }
-        }
     }
 
     @Override
@@ -58,7 +44,7 @@ final class OthersAreFollowed extends Invariant {
     private void ended(Truth.Change change) {
         VmId vm = change.vm();
         boolean isAsked = executions.record(vm).flatMap(VmRecord::stopRequest).isPresent()
-                || cluster.world().kernel().now() - askedAt.getOrDefault(vm, -AFTERMATH) < AFTERMATH;
+                || executions.wasAskedToStop(vm, AFTERMATH);
         boolean isOnlyCopy = cluster.world().machines().stream()
                 .noneMatch(host -> host.hypervisor()
                         .state(vm)

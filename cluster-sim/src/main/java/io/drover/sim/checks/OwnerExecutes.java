@@ -24,7 +24,7 @@ final class OwnerExecutes extends Invariant {
     }
 
     @Override
-    void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isLate) {
+    void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isUnforeseen) {
         if (isExecuting) {
             executions.record(vm).ifPresent(record -> check(vm, record, "begins (" + why + ")"));
         }
@@ -48,7 +48,7 @@ final class OwnerExecutes extends Invariant {
                     && move.target().equals(host)
                     && !move.storage().isEmpty()
                     && !cluster.world().isAtomic();
-            if ((isOnNewDisks || !record.phase().nodes().contains(host)) && !execution.isLate()) {
+            if ((isOnNewDisks || !record.phase().nodes().contains(host)) && !execution.isUnforeseen()) {
                 broken(vm + " on " + host + " " + what + ", its record says " + record.phase() + "; "
                         + cluster.console().describe(host));
             }

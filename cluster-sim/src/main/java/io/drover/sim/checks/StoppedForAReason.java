@@ -5,15 +5,10 @@ import io.drover.model.Phase;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.sim.shell.SimCluster;
-import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.Machine;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 
 /** An owner keeps its VM running, unless it was recently asked to stop it or its lease is about to expire. */
 final class StoppedForAReason extends Invariant {
@@ -24,7 +19,6 @@ final class StoppedForAReason extends Invariant {
     private static final long HEARD = 10_000_000_000L;
 
     private final Executions executions;
-    private final Map<VmId, Long> askedUntil = new HashMap<>();
 
     StoppedForAReason(SimCluster cluster, Executions executions, BiConsumer<String, String> report) {
         super("stopped for a reason", cluster, report);
@@ -32,17 +26,7 @@ final class StoppedForAReason extends Invariant {
     }
 
     @Override
-    void committed(NodeId writer, Optional<Long> epoch, List<Ensemble.Changed> changed) {
-        for (Ensemble.Changed change : changed) {
-            if (change.before() instanceof VmRecord before
-                    && before.stopRequest().isPresent()) {
-                askedUntil.put(before.id(), cluster.world().kernel().now());
-            }
-        }
-    }
-
-    @Override
-    void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isLate) {
+    void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isUnforeseen) {
         Optional<VmRecord> owned = executions
                 .record(vm)
                 .filter(record -> record.phase() instanceof Phase.Placed placed
@@ -50,7 +34,7 @@ final class StoppedForAReason extends Invariant {
                         && record.stopRequest().isEmpty());
 
         if (!isExecuting
-                && !isLate
+                && !isUnforeseen
                 && !isAsked(vm, host)
                 && BY_DROVER.contains(why)
                 && owned.isPresent()
@@ -62,9 +46,11 @@ final class StoppedForAReason extends Invariant {
 
     /** A slow network can deliver a request after it was cancelled, and the owner cannot know that yet. */
     private boolean isAsked(VmId vm, NodeId host) {
-        Optional<Long> delivered = cluster.agent(host).flatMap(agent -> agent.stopReadAt(vm));
-        return Stream.concat(Stream.ofNullable(askedUntil.get(vm)), delivered.stream())
-                .anyMatch(at -> cluster.world().kernel().now() - at < HEARD);
+        return executions.wasAskedToStop(vm, HEARD)
+                || cluster.agent(host)
+                        .flatMap(agent -> agent.stopReadAt(vm))
+                        .filter(at -> cluster.world().kernel().now() - at < HEARD)
+                        .isPresent();
     }
 
     /**

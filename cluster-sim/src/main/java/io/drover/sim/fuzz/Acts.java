@@ -72,6 +72,7 @@ final class Acts {
             case NETWORK -> chance.pair(at, new Act.Network(node, false), new Act.Network(node, true));
             case PARTITION -> chance.pair(at, new Act.Partition(groups()), new Act.Heal());
             case LINK -> link(node, at);
+            case RULE, RACK, BALANCE, MAINTENANCE, BLACKOUT -> new Wishlist(chance).of(trouble, at);
             case ONE_WAY -> oneWay(node, at);
             case STORE_LINK -> chance.pair(at, new Act.StoreLink(node, false), new Act.StoreLink(node, true));
             case HANG_CALL -> List.of(at(at, new Act.HangNextCall(node, Duration.ofNanos(chance.length()))));

@@ -5,6 +5,7 @@ import static io.drover.sim.fuzz.Chance.SECOND;
 import static io.drover.sim.fuzz.Chance.at;
 
 import io.drover.model.FailbackMode;
+import io.drover.model.Immovable;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
@@ -64,7 +65,7 @@ final class Commands {
         FailbackMode[] modes = FailbackMode.values();
         return chance.pair(
                 at,
-                new Act.Drain(node, Optional.empty(), deadline, dice.chance(0.3)),
+                new Act.Drain(node, Optional.empty(), deadline, dice.chance(0.3), Immovable.FAIL),
                 new Act.Resume(node, modes[dice.below(modes.length)]));
     }
 

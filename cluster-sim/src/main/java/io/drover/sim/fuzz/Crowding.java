@@ -50,7 +50,13 @@ final class Crowding {
         return ClusterPlanBuilder.builder(plan)
                 .nodes(plan.nodes().stream()
                         .map(node -> new ClusterPlan.Node(
-                                node.id(), memory, node.cpus(), node.isPowered(), node.hasFencing(), node.isWitness()))
+                                node.id(),
+                                memory,
+                                node.cpus(),
+                                node.isPowered(),
+                                node.hasFencing(),
+                                node.isWitness(),
+                                node.disk()))
                         .toList())
                 .vms(vms)
                 .settings(plan.settings().withPlacement(policy))

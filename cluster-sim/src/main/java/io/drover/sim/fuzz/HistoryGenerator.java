@@ -34,6 +34,9 @@ final class HistoryGenerator {
     private static final long GIB = 1L << 30;
     private static final int FEWEST_NODES = 3;
     private static final int MOST_NODES = 9;
+    /** One more than can vote. The checks of plans try all combinations. */
+    private static final int MOST_PLANNED_NODES = 6;
+
     private static final int DRIFT_PPM = 400;
 
     private final long seed;
@@ -84,14 +87,16 @@ final class HistoryGenerator {
 
     private Scenario history(OptionalInt count) {
         Set<Trouble> on = switchedOn();
-        ClusterPlan plan = plan(count.orElseGet(() -> (int) dice.between(FEWEST_NODES, MOST_NODES)));
+        ClusterPlan plan = plan(count.orElseGet(
+                () -> (int) dice.between(FEWEST_NODES, profile == Profile.PLANS ? MOST_PLANNED_NODES : MOST_NODES)));
         long end = dice.between(40, 240) * SECOND;
         List<Scenario.Moment> moments = new ArrayList<>();
         List<Trouble> momentary =
                 on.stream().filter(HistoryGenerator::isMomentary).toList();
         if (!momentary.isEmpty()) {
             Acts acts = new Acts(new Chance(dice.of("acts"), nodes, vms));
-            long number = dice.between(2, 30);
+            // A plan needs some quiet to show whether it was any good.
+            long number = dice.between(2, profile == Profile.PLANS ? 8 : 30);
             for (int i = 0; i < number; i++) {
                 Trouble trouble = momentary.get(dice.below(momentary.size()));
                 moments.addAll(acts.of(trouble, dice.between(5 * SECOND, end)));
@@ -110,9 +115,14 @@ final class HistoryGenerator {
         Dice crowding = dice.of("crowding");
         // An outsider who enlarges VMs would leave a crowded cluster without room for all.
         ClusterPlan sized = profile != Profile.OUTSIDER && crowding.chance(0.2) ? Crowding.of(plan, crowding) : plan;
+        if (profile == Profile.PLANS) {
+            sized = new Wishlist(new Chance(dice.of("wishes"), nodes, vms)).addTo(plan);
+        }
         Duration replaceAfter = Duration.ofSeconds(dice.of("servers").between(1, 30));
         return history(
-                profile == Profile.REPLACEMENTS ? sized.replacingServersAfter(replaceAfter) : sized,
+                profile == Profile.REPLACEMENTS || (profile == Profile.PLANS && crowding.chance(0.3))
+                        ? sized.replacingServersAfter(replaceAfter)
+                        : sized,
                 faultRates(on),
                 moments,
                 end + dice.between(0, 60) * SECOND);
@@ -177,10 +187,10 @@ final class HistoryGenerator {
             NodeId node = new NodeId("node" + number);
             nodes.add(node);
             boolean isFenceable = hasFencing && dice.chance(0.8);
-            all.add(new ClusterPlan.Node(node, 64 * GIB, 16, true, isFenceable, false));
+            all.add(new ClusterPlan.Node(node, 64 * GIB, 16, true, isFenceable, false, 0));
         }
         List<ClusterPlan.Vm> guests = new ArrayList<>();
-        int most = vmCount < 0 ? (int) dice.between(1, 2L * count + 2) : vmCount;
+        int most = vmCount < 0 ? (int) dice.between(profile == Profile.PLANS ? count : 1, 2L * count + 2) : vmCount;
         for (int number = 1; number <= most; number++) {
             VmSpec vm = spec(new VmId("vm" + number));
             vms.add(vm);

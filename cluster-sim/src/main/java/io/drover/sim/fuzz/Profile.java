@@ -8,8 +8,8 @@ import java.util.Set;
  * a history without that fault.
  */
 public enum Profile {
-    /** Everything but the outsider and degrees of care. */
-    SWARM(EnumSet.complementOf(EnumSet.of(Trouble.OUTSIDER, Trouble.CARE))),
+    /** Everything but the outsider, degrees of care and plans. */
+    SWARM(EnumSet.range(Trouble.POWER, Trouble.BAD_ZOOKEEPER)),
 
     /** Hosts and processes that die. */
     CRASHES(EnumSet.of(
@@ -202,7 +202,7 @@ public enum Profile {
             Trouble.MIGRATE)),
 
     /** As the swarm, while the agents replace the ZooKeeper servers of nodes that are down. */
-    REPLACEMENTS(EnumSet.complementOf(EnumSet.of(Trouble.OUTSIDER, Trouble.CARE))),
+    REPLACEMENTS(EnumSet.range(Trouble.POWER, Trouble.BAD_ZOOKEEPER)),
 
     /** Live migrations that take the VM's disks along, and are disturbed at every point. */
     STORAGE(EnumSet.of(
@@ -215,8 +215,25 @@ public enum Profile {
             Trouble.BAD_HYPERVISOR,
             Trouble.BAD_ZOOKEEPER,
             Trouble.STORE_LINK)),
-    /** Everything, with VMs of all degrees of care and an outsider in every history. */
-    OUTSIDER(EnumSet.allOf(Trouble.class));
+    /** The swarm, with VMs of all degrees of care and an outsider in every history. */
+    OUTSIDER(EnumSet.range(Trouble.POWER, Trouble.CARE)),
+    /** Small hosts with racks, rules, start orders, preemption and local disks, under planned work and common failures. */
+    PLANS(EnumSet.of(
+            Trouble.RULE,
+            Trouble.RACK,
+            Trouble.BALANCE,
+            Trouble.MAINTENANCE,
+            Trouble.BLACKOUT,
+            Trouble.DRAIN,
+            Trouble.MIGRATE,
+            Trouble.START_STOP,
+            Trouble.POWER,
+            Trouble.REBOOT,
+            Trouble.NETWORK,
+            Trouble.RESTART,
+            Trouble.GUEST_CRASH,
+            Trouble.GUEST_FAULT,
+            Trouble.LEADER_CHANGE));
 
     @SuppressWarnings("ImmutableEnumChecker") // never modified, and only copies are returned
     private final EnumSet<Trouble> troubles;

@@ -113,5 +113,15 @@ enum Trouble {
     /** Somebody handles a VM in the hypervisor, often at a delicate moment. */
     OUTSIDER,
     /** An operator changes a VM's degree of care. */
-    CARE
+    CARE,
+    /** An operator adds, replaces or removes a rule. */
+    RULE,
+    /** An operator changes a rack. */
+    RACK,
+    /** An operator asks for a balance. */
+    BALANCE,
+    /** A maintenance run reboots all hosts in turn. */
+    MAINTENANCE,
+    /** All hosts go off, usually after the cluster was stopped, and come back one by one. */
+    BLACKOUT
 }

@@ -57,8 +57,11 @@ public final class DatabaseLab implements AutoCloseable {
      */
     public static DatabaseLab start(Path root, Path builder, boolean hasTls, Map<String, String> settings)
             throws IOException, InterruptedException {
-        LabCluster cluster =
-                LabCluster.of(root, new LabCluster.Layout(List.of(NODE_MIB, NODE_MIB, NODE_MIB), 3, true, Set.of()));
+        LabCluster cluster = LabCluster.of(
+                root,
+                new LabCluster.Layout(List.of(NODE_MIB, NODE_MIB, NODE_MIB), 3, true, Set.of()),
+                FreePorts::of,
+                LabNode::setLocalFolder);
         DatabaseLab lab = null;
         try {
             List<String> namespaces = cluster.nodes().stream()
@@ -89,8 +92,13 @@ public final class DatabaseLab implements AutoCloseable {
                 .setContext(LabCluster.context())
                 .putAllValues(settings)
                 .build()));
+        addGuest(VM, disk, "node1");
+    }
+
+    /** Adds a guest that was {@linkplain #buildGuest built}, and waits until it runs. It is then still booting. */
+    public void addGuest(String name, Path disk, String node) {
         VmSpec.Builder spec = VmSpec.newBuilder()
-                .setName(VM)
+                .setName(name)
                 .setMemory(MEMORY)
                 .setCpus(1)
                 .setPriority(VmPriority.VM_PRIORITY_MEDIUM)
@@ -102,7 +110,7 @@ public final class DatabaseLab implements AutoCloseable {
         var unusedVm = cluster.ask(stub -> stub.addVm(AddVmRequest.newBuilder()
                 .setContext(LabCluster.context())
                 .setSpec(spec)
-                .setNode("node1")
+                .setNode(node)
                 .setDesired(DesiredState.DESIRED_STATE_RUNNING)
                 .build()));
         awaitAllWell();

@@ -41,6 +41,7 @@ final class LabNode {
     private final Map<Integer, ServerAddress> servers;
     private final long memoryMiB;
     private boolean probed;
+    private boolean hasLocalFolder;
     private boolean hasShortLease = true;
     private boolean hasSecondNetwork;
     private final LabSite site;
@@ -147,6 +148,15 @@ final class LabNode {
     }
 
     /** Also renews leases at a second loopback address, which no proxy stands before. */
+    /** Gives the host a folder for disks that only it is to use. */
+    void setLocalFolder() {
+        hasLocalFolder = true;
+    }
+
+    Path localFolder() {
+        return root.resolve(name).resolve("local");
+    }
+
     void setSecondNetwork() {
         hasSecondNetwork = true;
     }
@@ -169,14 +179,17 @@ final class LabNode {
                                 server.getValue().electionPort(),
                                 server.getValue().clientPort()))
                 .collect(Collectors.joining());
-        String host = isWitness() ? "role: witness\n" : """
+        String host = isWitness()
+                ? "role: witness\n"
+                : """
                 hypervisor:
                   type: qemu
                   directory: %s
                   migrationHost: %s
-                  memory: %dMiB
+                  memory: %dMiB%s
                 memoryReserve: 1MiB
-                """.formatted(guests(), site.host(), memoryMiB);
+                """.formatted(
+                        guests(), site.host(), memoryMiB, hasLocalFolder ? "\n  localFolder: " + localFolder() : "");
         Files.writeString(config(), """
                 cluster: lab
                 node: %s

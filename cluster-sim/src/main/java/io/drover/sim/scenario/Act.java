@@ -2,6 +2,7 @@ package io.drover.sim.scenario;
 
 import io.drover.model.AffinityRule;
 import io.drover.model.FailbackMode;
+import io.drover.model.Immovable;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.Rack;
@@ -156,6 +157,9 @@ public sealed interface Act {
     /** A host shuts down cleanly and boots again. */
     record Reboot(NodeId node) implements Act {}
 
+    /** A maintenance run drains and reboots one host after the other. */
+    record Maintenance(Immovable immovable) implements Act {}
+
     /** Everything that was broken works again, and everything is switched on. */
     record RepairAll() implements Act {}
 
@@ -196,7 +200,8 @@ public sealed interface Act {
     sealed interface Command extends Act {}
 
     /** Pause a node and empty it. */
-    record Drain(NodeId node, Optional<NodeId> to, Optional<Duration> deadline, boolean force) implements Command {}
+    record Drain(NodeId node, Optional<NodeId> to, Optional<Duration> deadline, boolean force, Immovable immovable)
+            implements Command {}
 
     /** Return a node to service. */
     record Resume(NodeId node, FailbackMode failback) implements Command {}
@@ -222,7 +227,10 @@ public sealed interface Act {
     /** Change the cluster's settings, given as text by name. */
     record Configure(SortedMap<String, String> values) implements Command {}
 
-    /** Even out the nodes' memory use. */
+    /** Shut all VMs down until the hosts have restarted. */
+    record StopCluster(Optional<Duration> deadline) implements Command {}
+
+    /** Grant wishes, and even out the nodes' memory use. */
     record Balance() implements Command {}
 
     /** Add a rule, or replace the one of its name. */

@@ -4,6 +4,7 @@ import io.drover.config.Section;
 import io.drover.config.ValueKind;
 import io.drover.model.AffinityRule;
 import io.drover.model.ClusterSettings;
+import io.drover.model.DiskSpec;
 import io.drover.model.NodeId;
 import io.drover.model.Rack;
 import io.drover.model.RuleScope;
@@ -55,11 +56,19 @@ final class ClusterFields {
                 Field.optional("power", ValueKind.TRUTH, true),
                 Field.optional("fencing", FENCING, "none")
                         .as(kind -> !kind.equals("none"), has -> has ? "device" : "none"),
-                Field.flag("witness"));
+                Field.flag("witness"),
+                Field.optional("disk", ScenarioValues.MEMORY, 0L));
     }
 
     Field<ClusterPlan.Vm> vm() {
-        return Field.record(ClusterPlan.Vm.class, spec("name"), Field.optional("owner", node), IS_RUNNING);
+        Field<ClusterPlan.Vm> shared =
+                Field.record(ClusterPlan.Vm.class, spec("name"), Field.optional("owner", node), IS_RUNNING);
+        Field<Long> localDisk = Field.optional("localDisk", ScenarioValues.MEMORY, 0L);
+        return new Field<>(section -> shared.read(section).withLocalDisk(localDisk.read(section)), (planned, out) -> {
+            shared.write(planned, out);
+            localDisk.write(
+                    planned.spec().disks().stream().mapToLong(DiskSpec::size).sum(), out);
+        });
     }
 
     /** A VM with any of its settings. */

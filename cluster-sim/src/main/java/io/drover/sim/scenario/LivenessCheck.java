@@ -12,11 +12,14 @@ import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.Operation;
 import io.drover.model.Phase;
+import io.drover.model.Priority;
+import io.drover.model.Racks;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
 import io.drover.model.VmState;
 import io.drover.model.VoterSet;
 import io.drover.model.text.Words;
+import io.drover.sim.checks.Seating;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.shell.SimAgent;
 import io.drover.sim.shell.SimCluster;
@@ -76,12 +79,20 @@ public final class LivenessCheck {
                 .map(agent -> agent.machine().number())
                 .filter(members::isOnDuty)
                 .toList();
+        int most = Math.min(ServerChoice.MOST, cluster.agents().size());
         boolean isKept = members.servers().containsAll(running)
-                && running.size()
-                        == Math.min(ServerChoice.MOST, cluster.agents().size());
+                && (running.size() == most || (running.size() == most - 1 && most % 2 == 0 && hasRacks(cluster)));
         return isKept
                 ? Optional.empty()
                 : Optional.of("the ensemble is " + members.servers() + ", and the servers " + running + " run");
+    }
+
+    private static boolean hasRacks(SimCluster cluster) {
+        return cluster.world()
+                .ensemble()
+                .truth(RecordKey.CONFIG)
+                .filter(settings -> !settings.placement().racks().equals(Racks.NONE))
+                .isPresent();
     }
 
     /** Returns the initial VMs that are no longer in the cluster. */
@@ -144,7 +155,8 @@ public final class LivenessCheck {
         if (vm.phase() instanceof Phase.Stopped) {
             boolean runs = vm.desired() == DesiredState.RUNNING
                     && !vm.failed()
-                    && !vm.spec().isWatched();
+                    && !vm.spec().isWatched()
+                    && couldStart(cluster, vm);
             return runs
                     ? Optional.of(vm.id() + " should run and is " + vm.phase() + ", failures " + vm.failures())
                     : hosts.isEmpty() || isTold(cluster, vm)
@@ -157,6 +169,22 @@ public final class LivenessCheck {
         }
         return Optional.of(vm.id() + " is " + vm.phase() + ", wanted " + vm.desired() + ", executes on " + hosts
                 + vm.stopRequest().map(request -> ", is to stop").orElse(""));
+    }
+
+    /**
+     * Whether a host has room for a VM that is off and no rule forbids it, and the same is true of its dependencies.
+     */
+    private static boolean couldStart(SimCluster cluster, VmRecord vm) {
+        Optional<NodeId> home =
+                vm.spec().isProtected() ? Optional.empty() : vm.phase().node();
+        return vm.spec().priority() != Priority.NO_AUTO_START
+                && new Seating(cluster).canStart(vm.id(), home)
+                && vm.spec().startAfter().stream()
+                        .flatMap(needed -> cluster.world().ensemble().truth(RecordKey.of(needed)).stream())
+                        .filter(needed -> needed.phase() instanceof Phase.Stopped
+                                && needed.desired() == DesiredState.RUNNING
+                                && !needed.failed())
+                        .allMatch(needed -> couldStart(cluster, needed));
     }
 
     /** A VM that runs must be under its host's lease exactly if it is protected. */

@@ -41,6 +41,7 @@ import io.drover.proto.v1.SetConfigRequest;
 import io.drover.proto.v1.SetRackRequest;
 import io.drover.proto.v1.SetVmRequest;
 import io.drover.proto.v1.StartVmRequest;
+import io.drover.proto.v1.StopClusterRequest;
 import io.drover.proto.v1.StopVmRequest;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.ClientCalls;
@@ -54,7 +55,8 @@ public record OperatorCall<Q>(MethodDescriptor<Q, ?> method, Q request) {
             DrainNodeRequest.Builder request = DrainNodeRequest.newBuilder()
                     .setNode(drain.node().value())
                     .setTarget(orEmpty(drain.to()))
-                    .setForce(drain.force());
+                    .setForce(drain.force())
+                    .setImmovable(Enums.IMMOVABLE.toProto(drain.immovable()));
             drain.deadline().map(Times::toProto).ifPresent(request::setDeadline);
             return of(ClusterServiceGrpc.getDrainNodeMethod(), request, context);
         } else if (command instanceof Act.Resume resume) {
@@ -174,6 +176,10 @@ public record OperatorCall<Q>(MethodDescriptor<Q, ?> method, Q request) {
                     ClusterServiceGrpc.getDisarmMethod(),
                     request,
                     context.toBuilder().setReason(disarm.reason()).build());
+        } else if (command instanceof Act.StopCluster stop) {
+            StopClusterRequest.Builder request = StopClusterRequest.newBuilder();
+            stop.deadline().map(Times::toProto).ifPresent(request::setDeadline);
+            return of(ClusterServiceGrpc.getStopClusterMethod(), request, context);
         } else if (command instanceof Act.Arm) {
             return of(ClusterServiceGrpc.getArmMethod(), ArmRequest.newBuilder(), context);
         } else if (command instanceof Act.Configure change) {

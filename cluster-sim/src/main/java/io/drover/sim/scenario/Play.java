@@ -7,16 +7,21 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.DesiredState;
+import io.drover.model.FailbackMode;
 import io.drover.model.FencingState;
 import io.drover.model.GuestState;
 import io.drover.model.NodeId;
+import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
+import io.drover.model.Operation;
 import io.drover.model.OutsideAct;
+import io.drover.model.Purpose;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmState;
 import io.drover.model.text.Words;
 import io.drover.sim.checks.Checks;
+import io.drover.sim.checks.Seating;
 import io.drover.sim.checks.Violation;
 import io.drover.sim.kernel.Journal;
 import io.drover.sim.kernel.Kernel;
@@ -43,6 +48,11 @@ public final class Play {
     private static final long ELECTION = 60 * SECOND;
     private static final long LOOK_EVERY = 5 * SECOND;
 
+    /** Longer than the cluster waits before it moves a VM again, or begins a balance. */
+    private static final long REST = 12 * 60 * SECOND;
+
+    private static final long UNREST_MOST = 3 * 3600 * SECOND;
+
     private final Scenario scenario;
     private final SimCluster cluster;
     private final Kernel kernel;
@@ -50,6 +60,9 @@ public final class Play {
     private final Stage stage;
     private final boolean hasOutsider;
     private final Set<NodeId> fenced = new TreeSet<>();
+
+    /** When a record last changed. */
+    private long storedAt;
 
     /**
      * Sets up the cluster.
@@ -116,11 +129,26 @@ public final class Play {
             putBack();
             objection = LivenessCheck.objection(cluster);
         }
+        if (objection.isEmpty() && scenario.hasPlans()) {
+            objection = unrest();
+        }
         if (checks.isBroken() || objection.isEmpty()) {
             return checks.violations();
         }
-        String text = (end - repairAt) / SECOND + " s after everything was repaired, " + objection.get();
+        String text = (kernel.now() - repairAt) / SECOND + " s after everything was repaired, " + objection.get();
         return List.of(new Violation("liveness", kernel.now(), text));
+    }
+
+    /** Waits until the cluster does nothing more by itself, and returns what is wrong then. */
+    private Optional<String> unrest() {
+        long end = kernel.now() + UNREST_MOST;
+        while (kernel.now() - storedAt < REST && !checks.isBroken()) {
+            if (kernel.now() > end) {
+                return Optional.of("the cluster does not come to rest");
+            }
+            cluster.runUntil(storedAt + REST, checks::isBroken);
+        }
+        return LivenessCheck.objection(cluster).or(() -> new Seating(cluster).mendableRule());
     }
 
     private void repair() {
@@ -149,6 +177,9 @@ public final class Play {
                 .orElse(true)) {
             stage.perform(new Act.Arm());
         }
+        if (scenario.hasPlans()) {
+            endPlannedWork();
+        }
         cluster.namesakes().ended().forEach(node -> stage.perform(new Act.ConfirmDead(node, false)));
         LivenessCheck.missing(cluster).forEach(vm -> {
             cluster.resumeByHand(vm.id());
@@ -159,6 +190,18 @@ public final class Play {
                     .filter(vm -> !runs(vm.id()))
                     .forEach(this::takeUp);
         }
+    }
+
+    /** Starts a stopped cluster, and then resumes the nodes that it has refused to resume. */
+    private void endPlannedWork() {
+        Ensemble records = cluster.world().ensemble();
+        records.truth(RecordKind.OPERATIONS).stream()
+                .filter(stop ->
+                        stop.purpose() == Purpose.CLUSTER_STOP && !stop.state().isFinal())
+                .forEach(stop -> stage.perform(new Act.CancelOperation(stop.id().value())));
+        records.truth(RecordKind.NODES).stream()
+                .filter(node -> node.mode() == NodeMode.PAUSED)
+                .forEach(node -> stage.perform(new Act.Resume(node.id(), FailbackMode.NONE)));
     }
 
     private boolean runs(VmId vm) {
@@ -179,6 +222,11 @@ public final class Play {
     }
 
     private void changed(Ensemble.Changed change) {
+        if (change.after() instanceof VmRecord
+                || change.after() instanceof NodeRecord
+                || change.after() instanceof Operation) {
+            storedAt = kernel.now();
+        }
         if (change.after() instanceof NodeRecord node && node.fencing() == FencingState.FENCED) {
             fenced.add(node.id());
         }

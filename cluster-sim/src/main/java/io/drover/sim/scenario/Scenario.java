@@ -1,7 +1,9 @@
 package io.drover.sim.scenario;
 
+import io.drover.model.BalanceMode;
 import io.drover.model.FailbackMode;
 import io.drover.model.NodeId;
+import io.drover.model.PlacementPolicy;
 import io.drover.model.VmId;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.world.FaultRates;
@@ -64,6 +66,20 @@ public record Scenario(
     public Scenario {
         faults = List.copyOf(faults);
         timeline = timeline.stream().sorted(Comparator.comparing(Moment::at)).toList();
+    }
+
+    /** Whether the cluster has reasons of its own to move VMs, or planned work that outlasts a repair. */
+    boolean hasPlans() {
+        PlacementPolicy policy = plan.settings().placement();
+        return !plan.settings().rules().isEmpty()
+                || policy.balance() == BalanceMode.AUTOMATIC
+                || plan.vms().stream()
+                        .anyMatch(vm -> !vm.spec().preferredOwners().isEmpty())
+                || timeline.stream()
+                        .flatMap(moment -> moment.acts().stream())
+                        .anyMatch(act -> act instanceof Act.AddRule
+                                || act instanceof Act.StopCluster
+                                || act instanceof Act.Maintenance);
     }
 
     /** Returns what the operator does at {@link #repairAt}. */

@@ -6,6 +6,7 @@ import io.drover.config.ValueKind;
 import io.drover.model.AffinityRule;
 import io.drover.model.ClusterSettings;
 import io.drover.model.FeatureLevel;
+import io.drover.model.Immovable;
 import io.drover.model.NodeId;
 import io.drover.model.Racks;
 import io.drover.model.RuleScope;
@@ -117,7 +118,7 @@ public final class ScenarioReader {
         if (all.size() == 2 && servers.isEmpty()) {
             // A cluster of two has a witness on a third machine.
             all.add(new ClusterPlan.Node(
-                    new NodeId("witness"), ClusterFields.NODE_MEMORY, ClusterFields.NODE_CPUS, true, false, true));
+                    new NodeId("witness"), ClusterFields.NODE_MEMORY, ClusterFields.NODE_CPUS, true, false, true, 0));
         }
         return new ClusterPlan(
                 all,
@@ -133,7 +134,12 @@ public final class ScenarioReader {
 
     private static boolean needsCare(List<ClusterPlan.Vm> vms, List<Scenario.Moment> timeline) {
         return vms.stream().anyMatch(vm -> !vm.spec().isProtected())
-                || timeline.stream().flatMap(moment -> moment.acts().stream()).anyMatch(Act.Outside.class::isInstance);
+                || timeline.stream()
+                        .flatMap(moment -> moment.acts().stream())
+                        .anyMatch(act -> act instanceof Act.Outside
+                                || act instanceof Act.StopCluster
+                                || act instanceof Act.Maintenance
+                                || (act instanceof Act.Drain drain && drain.immovable() != Immovable.FAIL));
     }
 
     private ClusterSettings settings(ClusterFields cluster, boolean needsCare) {

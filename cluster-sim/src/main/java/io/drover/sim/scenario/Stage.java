@@ -18,6 +18,7 @@ import io.drover.sim.world.SimDisk;
 import io.drover.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -28,6 +29,7 @@ public final class Stage {
     private final List<Answered> answers = new ArrayList<>();
     private final Ambushes ambushes;
     private final HostTroubles hosts;
+    private Optional<MaintenanceNight> night = Optional.empty();
     private int asked;
 
     /**
@@ -52,8 +54,12 @@ public final class Stage {
     /** Performs an act now. */
     public void perform(Act act) {
         world.journal().note("* " + act);
+        cluster.disturb();
         if (act instanceof Act.Command command) {
-            command(command instanceof Act.Add add ? described(add) : command);
+            command(command instanceof Act.Add add ? described(add) : command, refusal -> {});
+        } else if (act instanceof Act.Maintenance run) {
+            night = night.filter(last -> !last.isOver())
+                    .or(() -> Optional.of(new MaintenanceNight(cluster, run.immovable(), this::command)));
         } else if (act instanceof Act.Outside outside) {
             performOutside(outside);
         } else if (act instanceof Act.Power power) {
@@ -246,13 +252,16 @@ public final class Stage {
         }
     }
 
-    private void command(Act.Command command) {
+    private void command(Act.Command command, Consumer<String> then) {
         long at = world.kernel().now();
+        cluster.disturb();
         Consumer<String> answered = refusal -> {
             answers.add(new Answered(at, command.toString(), refusal));
             world.journal()
                     .note("  " + command + (refusal.isEmpty() ? " is accepted" : " is refused: " + refusal)
                             + " (asked at " + Journal.seconds(at) + ")");
+            cluster.disturb();
+            then.accept(refusal);
         };
         RequestContext context = RequestContext.newBuilder()
                 .setActor("operator")
@@ -268,6 +277,7 @@ public final class Stage {
 
     private void repairAll() {
         ambushes.end();
+        night.ifPresent(MaintenanceNight::cancel);
         cluster.namesakes().endAll();
         world.faultRates(FaultRates.FAIR);
         world.faults().clear();

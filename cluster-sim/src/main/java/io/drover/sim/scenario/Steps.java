@@ -3,6 +3,7 @@ package io.drover.sim.scenario;
 import io.drover.config.Section;
 import io.drover.config.ValueKind;
 import io.drover.model.FailbackMode;
+import io.drover.model.Immovable;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.StoragePlan;
@@ -29,6 +30,9 @@ final class Steps {
     private static final Duration FREEZE = Duration.ofSeconds(20);
     private static final Field<Boolean> UP = Field.required("up", ValueKind.TRUTH);
     private static final Field<Boolean> FORCE = Field.flag("force");
+
+    private static final Field<Immovable> IMMOVABLE =
+            Field.optional("immovable", ScenarioValues.constant(Immovable.values()), Immovable.FAIL);
 
     private final Map<String, Step> steps = new LinkedHashMap<>();
     private final ClusterFields cluster;
@@ -139,7 +143,9 @@ final class Steps {
                 node,
                 Field.optional("to", cluster.node),
                 Field.optional("deadline", ScenarioValues.MOMENT),
-                FORCE);
+                FORCE,
+                IMMOVABLE);
+        add("maintenance", Act.Maintenance.class, IMMOVABLE);
         add(
                 "resume",
                 Act.Resume.class,
@@ -179,6 +185,7 @@ final class Steps {
     private void commandsAboutTheCluster() {
         Field<String> name = Field.required("name", ValueKind.TEXT);
         add("config", Act.Configure.class, ClusterFields.clusterChanges());
+        add("stopCluster", Act.StopCluster.class, Field.optional("deadline", ScenarioValues.MOMENT));
         add("balance", Act.Balance.class);
         add("addRule", Act.AddRule.class, cluster.rule("rule"));
         add("removeRule", Act.RemoveRule.class, name);

@@ -108,6 +108,11 @@ final class AgentGuests implements Guests, GuestMoves {
     }
 
     @Override
+    public CompletionStage<Long> freeSpace(String folder) {
+        return CompletableFuture.completedStage(hypervisor.localDisks().free());
+    }
+
+    @Override
     public void learn(VmSpec vm) {
         // The simulator identifies guests by name only.
     }
@@ -195,22 +200,25 @@ final class AgentGuests implements Guests, GuestMoves {
         if (cluster.defects().has(Defect.TARGET_RESUMES_BEFORE_HAND_OVER)) {
             resumeOnArrival(vm.id());
         }
-        return call(done -> hypervisor.transfers().receive(program, vm, done)).thenApply(ready -> new Incoming() {
-            @Override
-            public String endpoint() {
-                return machine.id() + PORT;
-            }
+        return call(done -> hypervisor.transfers().receive(program, vm.movedTo(plan), done))
+                .thenApply(ready -> new Incoming() {
+                    @Override
+                    public String endpoint() {
+                        return machine.id() + PORT;
+                    }
 
-            @Override
-            public CompletionStage<Void> resume(Permit permit) {
-                return call(permit, (at, done) -> hypervisor.transfers().resumeArriving(program, vm.id(), at, done));
-            }
+                    @Override
+                    public CompletionStage<Void> resume(Permit permit) {
+                        return call(
+                                permit,
+                                (at, done) -> hypervisor.transfers().resumeArriving(program, vm.id(), at, done));
+                    }
 
-            @Override
-            public CompletionStage<Void> discard() {
-                return call(done -> hypervisor.transfers().discard(program, vm.id(), done));
-            }
-        });
+                    @Override
+                    public CompletionStage<Void> discard() {
+                        return call(done -> hypervisor.transfers().discard(program, vm.id(), done));
+                    }
+                });
     }
 
     private void resumeOnArrival(VmId vm) {

@@ -5,6 +5,7 @@ import io.drover.coordination.RecordKey;
 import io.drover.engine.ensemble.ServerChoice;
 import io.drover.engine.ensemble.ServerDuty;
 import io.drover.engine.ensemble.ServerHost;
+import io.drover.model.Racks;
 import io.drover.node.port.Loop;
 import io.drover.sim.world.Machine;
 import io.drover.sim.world.StoreClient;
@@ -80,6 +81,10 @@ final class AgentServer {
                         members.servers(),
                         members.called(),
                         hosts,
+                        world.ensemble()
+                                .truth(RecordKey.CONFIG)
+                                .map(settings -> settings.placement().racks())
+                                .orElse(Racks.NONE),
                         id -> members.answers(id, machine),
                         loop.instant())
                 .ifPresent(step -> {

@@ -1,8 +1,12 @@
 package io.drover.sim.shell;
 
 import io.drover.model.ClusterSettings;
+import io.drover.model.DiskSpec;
 import io.drover.model.NodeId;
+import io.drover.model.Tie;
 import io.drover.model.VmSpec;
+import io.drover.model.VmTraits;
+import io.drover.sim.world.SimLocalDisks;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
@@ -62,8 +66,10 @@ public record ClusterPlan(
      * @param isPowered whether it starts powered on; if not, it left the cluster cleanly before the run
      * @param hasFencing whether it has a fencing device
      * @param isWitness whether it only votes
+     * @param disk the bytes of its local folder; 0 if it has none
      */
-    public record Node(NodeId id, long memory, int cpus, boolean isPowered, boolean hasFencing, boolean isWitness) {}
+    public record Node(
+            NodeId id, long memory, int cpus, boolean isPowered, boolean hasFencing, boolean isWitness, long disk) {}
 
     /**
      * A VM.
@@ -71,7 +77,24 @@ public record ClusterPlan(
      * @param owner its current or last owner
      * @param isRunning whether it should run; it runs from the start if its owner has power
      */
-    public record Vm(VmSpec spec, Optional<NodeId> owner, boolean isRunning) {}
+    public record Vm(VmSpec spec, Optional<NodeId> owner, boolean isRunning) {
+
+        /**
+         * Returns the VM with a disk of this many bytes in its owner's local folder, or as it is for 0.
+         *
+         * @throws IllegalArgumentException if it has no owner
+         */
+        public Vm withLocalDisk(long bytes) {
+            if (bytes == 0) {
+                return this;
+            }
+            NodeId host = owner.orElseThrow(() -> new IllegalArgumentException("a VM with a local disk has no owner"));
+            DiskSpec disk =
+                    new DiskSpec(SimLocalDisks.folderOf(host) + "/" + spec.id() + "/disk", "raw").withSize(bytes);
+            VmTraits traits = new VmTraits(host.value(), 0, List.of(Tie.LOCAL_FILES), List.of(), bytes);
+            return new Vm(spec.withDisks(List.of(disk)).withTraits(traits).withUnleased(true), owner, isRunning);
+        }
+    }
 
     public ClusterPlan {
         nodes = List.copyOf(nodes);

@@ -8,6 +8,7 @@ import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.engine.lease.LeaseVoter;
 import io.drover.model.BalanceMode;
 import io.drover.model.DesiredState;
+import io.drover.model.GuestReport;
 import io.drover.model.GuestStatus;
 import io.drover.model.LeaseState;
 import io.drover.model.LeaseTerms;
@@ -206,6 +207,10 @@ final class IdleSkipper {
         return view.isPresent()
                 && cluster.decide(view.get()).isEmpty()
                 && FencingDuties.of(view.get()).isEmpty()
+                && view.get().nodes().values().stream()
+                        .flatMap(node -> node.report().stream())
+                        .flatMap(report -> report.guests().stream())
+                        .noneMatch(GuestReport::isWarmingUp)
                 // A skip looks like an outage of the coordinator, which would delay the fencing.
                 && Suspicion.all(view.get()).stream().allMatch(Suspicion::isDue);
     }

@@ -43,7 +43,7 @@ public final class LargeCluster {
     public LargeCluster hosts(int count, int running, int room) {
         for (int i = 0; i < count; i++) {
             NodeId host = host(nodes.size() + 1);
-            nodes.add(new ClusterPlan.Node(host, (running + room) * MEMORY, 32, true, false, false));
+            nodes.add(new ClusterPlan.Node(host, (running + room) * MEMORY, 32, true, false, false, 0));
             for (int number = 1; number <= running; number++) {
                 vms.add(new ClusterPlan.Vm(VmSpec.of(vm(host, number), MEMORY), Optional.of(host), true));
             }

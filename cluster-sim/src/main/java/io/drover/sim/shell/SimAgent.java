@@ -62,7 +62,8 @@ public final class SimAgent {
                         self + ":7480",
                         "sim",
                         0,
-                        cluster.folder(self).with(lease.keeper())),
+                        cluster.folder(self).with(lease.keeper()),
+                        machine.hypervisor().localDisks().folder()),
                 new NodePorts(
                         loop,
                         store,

@@ -29,6 +29,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** A whole simulated cluster: hosts, agents, records and operator requests. */
 public final class SimCluster {
@@ -58,6 +59,8 @@ public final class SimCluster {
     private boolean isLeaping = true;
 
     private Runnable onDecision = () -> {};
+    private Consumer<NodeId> onPlannedReboot = node -> {};
+    private long disturbedAt;
 
     /**
      * Creates a cluster whose nodes have just started and whose VMs are running.
@@ -70,7 +73,7 @@ public final class SimCluster {
         this.defects = defects;
         this.sabotage = new Sabotage(defects);
         Map<NodeId, Machine.Size> sizes = new LinkedHashMap<>();
-        plan.nodes().forEach(node -> sizes.put(node.id(), new Machine.Size(node.memory(), node.cpus())));
+        plan.nodes().forEach(node -> sizes.put(node.id(), new Machine.Size(node.memory(), node.cpus(), node.disk())));
         this.ledger = new Ledger();
         this.world = new World(
                 seed, sizes, plan.servers(), new World.Clocks(plan.driftPpm(), WALL_OFFSET), journalKept, ledger);
@@ -300,7 +303,7 @@ public final class SimCluster {
     }
 
     /** Returns whether a node will keep renewing its lease if nothing changes. */
-    boolean isRenewing(NodeId node) {
+    public boolean isRenewing(NodeId node) {
         return agent(node)
                 .filter(agent -> agent.leaseState() == LeaseState.HELD
                         && agent.machine().agent().isResponsive())
@@ -390,6 +393,27 @@ public final class SimCluster {
     /** Returns whether a voter has told a coordinator that it has a voter set on disk. */
     public boolean isAnnounced(NodeId voter, long version) {
         return announced.getOrDefault(voter, 0L) >= version;
+    }
+
+    /** Notes that somebody does something to the cluster, which may make its plans useless. */
+    public void disturb() {
+        disturbedAt = world.kernel().now();
+    }
+
+    /** Returns the virtual time of the last {@link #disturb}. */
+    public long disturbedAt() {
+        return disturbedAt;
+    }
+
+    /** Sets the listener called before a maintenance run reboots a host, replacing the previous one. */
+    public void onPlannedReboot(Consumer<NodeId> listener) {
+        onPlannedReboot = listener;
+    }
+
+    /** Reboots a host for a maintenance run. */
+    public void rebootAsPlanned(NodeId node) {
+        onPlannedReboot.accept(node);
+        shutDown(node, true);
     }
 
     /** Shuts a host down cleanly. */

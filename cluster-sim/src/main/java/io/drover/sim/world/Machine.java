@@ -20,8 +20,8 @@ public final class Machine {
 
     private static final GuardPage.Taken USUAL = new GuardPage.Taken(Duration.ofMillis(200), 1);
 
-    /** A host's resources. */
-    public record Size(long memory, int cpus) {}
+    /** A host's memory and the size of its local folder, in bytes, and its logical processors. */
+    public record Size(long memory, int cpus, long localBytes) {}
 
     /** The steps before which an agent can be frozen. */
     public enum Step {
@@ -100,6 +100,10 @@ public final class Machine {
     /** Returns the memory available to guests, in bytes. */
     public long memory() {
         return size.memory();
+    }
+
+    long localBytes() {
+        return size.localBytes();
     }
 
     /** Logical processors. */

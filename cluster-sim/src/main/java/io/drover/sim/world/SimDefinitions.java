@@ -57,7 +57,8 @@ public final class SimDefinitions {
 
     /** Returns a VM with what its host says about it, as it is recorded when it is added. */
     public VmSpec described(VmSpec vm) {
-        return vm.knownAs(identifierOf(vm.id()), pathOf(vm.id())).withTraits(traits(vm.id()));
+        VmSpec known = vm.knownAs(identifierOf(vm.id()), pathOf(vm.id()));
+        return vm.traits().localBytes() > 0 ? known : known.withTraits(traits(vm.id()));
     }
 
     public Survey survey() {
@@ -78,6 +79,6 @@ public final class SimDefinitions {
 
     private VmTraits traits(VmId vm) {
         List<Tie> ties = host.world.outsider().hasDevice(vm) ? List.of(Tie.PASS_THROUGH_DISK) : List.of();
-        return new VmTraits(host.self.value(), 0, ties, List.of());
+        return new VmTraits(host.self.value(), 0, ties, List.of(), 0);
     }
 }

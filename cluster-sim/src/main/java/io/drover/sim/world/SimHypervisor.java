@@ -2,6 +2,7 @@ package io.drover.sim.world;
 
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.model.GuestHardware;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
@@ -12,6 +13,7 @@ import io.drover.sim.kernel.Kernel;
 import io.drover.sim.kernel.Program;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -41,6 +43,7 @@ public final class SimHypervisor {
     private final GuestTransfers transfers = new GuestTransfers(this, calls);
     private final SavedGuests saved = new SavedGuests(this, calls);
     private final GuestListings listings = new GuestListings(this, calls);
+    private final SimLocalDisks localDisks = new SimLocalDisks(this);
     private final SimDefinitions definitions = new SimDefinitions(this);
 
     SimHypervisor(Kernel kernel, Dice dice, Machine machine, World world) {
@@ -71,6 +74,10 @@ public final class SimHypervisor {
         return saved;
     }
 
+    public SimLocalDisks localDisks() {
+        return localDisks;
+    }
+
     public SimDefinitions definitions() {
         return definitions;
     }
@@ -95,7 +102,10 @@ public final class SimHypervisor {
                 isKnown ? SimDefinitions.identifierOf(vm) : "",
                 isKnown ? SimDefinitions.pathOf(vm) : "",
                 guest.isShutDown,
-                Optional.empty(),
+                isKnown || guest.spec.disks().isEmpty() || guest.state != GuestState.RUNNING
+                        ? Optional.empty()
+                        : Optional.of(new GuestHardware(
+                                guest.spec.machine(), guest.spec.networks(), guest.spec.disks(), Map.of())),
                 guest.busyWith,
                 false);
     }
@@ -170,7 +180,7 @@ public final class SimHypervisor {
 
     /** Opens a guest's disks and runs it. This is the only way a guest starts running here. */
     Optional<HypervisorException> execute(VmSpec vm, @Nullable Guest now, String what, boolean isLate) {
-        if (!machine.reachesStorage()) {
+        if (!machine.reachesStorage() || !localDisks.reachesAll(vm)) {
             return failure(Kind.STORAGE_UNREACHABLE, self + " does not reach the disks of VM '" + vm.id() + "'");
         }
         boolean isOpen = isExcused(isLate)

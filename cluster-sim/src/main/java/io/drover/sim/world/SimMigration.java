@@ -188,7 +188,7 @@ final class SimMigration {
         SimHypervisor there = target.hypervisor();
         // The source decided this when it began, and no agent can stop it now. The guard has to.
         boolean isLate = target.isLeaseOver();
-        if (there.execute(guest.spec, copy, "has arrived", isLate).isPresent()) {
+        if (there.execute(copy.spec, copy, "has arrived", isLate).isPresent()) {
             there.remove(copy, "is lost on its way");
         } else if (isHeld) {
             there.become(copy, GuestState.PAUSED, "arrives paused");

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 final class VirtualCoordinationStage implements CoordinationStage {
     private static final int SERVERS = 3;
     private static final List<String> HOSTS = List.of("zk1", "zk2", "zk3", "hv1", "hv2", "hv3");
-    private static final Machine.Size SIZE = new Machine.Size(64L << 30, 16);
+    private static final Machine.Size SIZE = new Machine.Size(64L << 30, 16, 0);
     private static final World.Clocks CLOCKS = new World.Clocks(200, 5_000_000_000L);
     private static final long LIMIT = Duration.ofMinutes(3).toNanos();
     private static final long LOOK_EVERY = Duration.ofMillis(5).toNanos();

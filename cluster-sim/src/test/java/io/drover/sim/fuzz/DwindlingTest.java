@@ -104,7 +104,7 @@ class DwindlingTest {
     private static ClusterPlan plan(List<NodeId> nodes) {
         return new ClusterPlan(
                 nodes.stream()
-                        .map(node -> new ClusterPlan.Node(node, 64 * GIB, 16, true, false, false))
+                        .map(node -> new ClusterPlan.Node(node, 64 * GIB, 16, true, false, false, 0))
                         .toList(),
                 nodes.stream()
                         .map(node ->

@@ -219,4 +219,15 @@ class SurveyTest extends EstateFixture {
             }
         }
     }
+
+    @Test
+    void localDisksHaveASizeAndTheirFolderHasRoom() {
+        running("C:\\vms\\web", "9.0");
+        surveyed(site.one);
+        management(site.one).lookCloser();
+
+        assertThat(surveyed(site.one).disks()).isNotEmpty().allMatch(disk -> disk.size() > 0);
+        assertThat(site.one.freeSpace("c:\\not yet")).isPositive();
+        assertThat(site.one.freeSpace("X:\\vms")).isZero();
+    }
 }

@@ -126,6 +126,11 @@ final class Command implements AutoCloseable {
         }
     }
 
+    /** Returns what it has written to its standard error until now. */
+    String errSoFar() throws IOException {
+        return Files.readString(err);
+    }
+
     @Override
     public void close() {
         process.destroyForcibly();

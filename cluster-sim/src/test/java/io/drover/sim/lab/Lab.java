@@ -46,8 +46,8 @@ final class Lab implements AutoCloseable {
     static final Duration LIMIT = Duration.ofSeconds(90);
 
     /**
-     * A lease that a busy machine does not end, also when an agent is started again meanwhile: for all that is not about
-     * the end of leases.
+     * A lease that a busy machine does not end, also when an agent is started again meanwhile: for all that is not
+     * about the end of leases.
      */
     static final Duration LONG_LEASE = Duration.ofSeconds(20);
 
@@ -91,7 +91,10 @@ final class Lab implements AutoCloseable {
         return start(Map.of(), probed ? LabNode::setProbed : node -> {}, memoryMiB);
     }
 
-    /** Starts a cluster whose agents have these environment variables, and no initial settings, which old versions do not know. */
+    /**
+     * Starts a cluster whose agents have these environment variables, and no initial settings, which old versions do
+     * not know.
+     */
     static Lab start(Map<String, String> environment, long... memoryMiB) {
         return start(environment, LabNode::setUsualLease, memoryMiB);
     }
@@ -108,6 +111,10 @@ final class Lab implements AutoCloseable {
     }
 
     /** Like {@link #startProxied}, with the lease of a new cluster and a second way between the agents. */
+    static Lab startWithLocalFolders(long... memoryMiB) {
+        return start(Map.of(), LabNode::setLocalFolder, memoryMiB);
+    }
+
     static Lab startWithTwoNetworks(long... memoryMiB) {
         Lab lab = start(
                 Map.of(),

@@ -43,6 +43,7 @@ public final class MethodRoles {
                 ClusterServiceGrpc.getResumeNodeMethod(),
                 ClusterServiceGrpc.getEvacuateNodeMethod(),
                 ClusterServiceGrpc.getBalanceMethod(),
+                ClusterServiceGrpc.getStopClusterMethod(),
                 ClusterServiceGrpc.getSetMaintenanceMethod(),
                 ClusterServiceGrpc.getClearQuarantineMethod(),
                 ClusterServiceGrpc.getStartVmMethod(),

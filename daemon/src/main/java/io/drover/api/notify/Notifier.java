@@ -45,7 +45,7 @@ public final class Notifier {
 
         Instant now();
 
-        /** Returns the cluster's problems and recent crashes as the status words them; empty if there is no answer. */
+        /** Returns the cluster's problems and news as the status words them; empty if there is no answer. */
         Optional<List<String>> problems();
 
         /** Whether the agent at this host:port answers. */
@@ -135,8 +135,13 @@ public final class Notifier {
         if (news.isEmpty() || agent.now().isBefore(notBefore)) {
             return;
         }
-        Notification notification =
-                new Notification(agent.cluster(), agent.self(), agent.now(), news.begun(), news.over());
+        List<Fault> over =
+                news.over().stream().filter(fault -> fault.kind().hasEnd()).toList();
+        if (news.begun().isEmpty() && over.isEmpty()) {
+            remember(news);
+            return;
+        }
+        Notification notification = new Notification(agent.cluster(), agent.self(), agent.now(), news.begun(), over);
         try {
             courier.deliver(notification);
         } catch (IOException e) {
@@ -148,11 +153,15 @@ public final class Notifier {
             return;
         }
         failures = 0;
+        remember(news);
+        agent.attempted(true);
+        tell(Severity.INFO, "is notified: " + notification.title());
+    }
+
+    private void remember(News news) {
         tracker.told(news);
         told.add(news);
         told.refresh(entry);
-        agent.attempted(true);
-        tell(Severity.INFO, "is notified: " + notification.title());
     }
 
     private void tell(Severity severity, String text) {

@@ -156,7 +156,7 @@ public final class StateLabels {
             case OPERATION_KIND_EVACUATE -> "evacuation of " + object;
             case OPERATION_KIND_MIGRATE -> object.isEmpty() ? "balance" : "migration of " + object;
             case OPERATION_KIND_START -> "start of " + object;
-            case OPERATION_KIND_STOP -> "stop of " + object;
+            case OPERATION_KIND_STOP -> "stop of " + (object.isEmpty() ? "the cluster" : object);
             case OPERATION_KIND_UNSPECIFIED, UNRECOGNIZED -> "operation on " + object;
         };
     }

@@ -164,8 +164,8 @@ public final class StatusView {
             label = "";
         }
         label = "lately";
-        for (String crash : status.getRecentCrashesList()) {
-            lines.add(line(label, Colour.YELLOW.paint(crash, colours)));
+        for (String news : status.getNewsList()) {
+            lines.add(line(label, Colour.YELLOW.paint(news, colours)));
             label = "";
         }
         status.getAdviceList().forEach(advice -> lines.add(line("advice", advice)));

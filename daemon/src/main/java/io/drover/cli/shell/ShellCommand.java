@@ -6,7 +6,6 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** An operator's command line, run by the system's shell without input. Its output goes to the notes. */
@@ -19,12 +18,24 @@ public record ShellCommand(String line, Surroundings surroundings) {
     private static final Duration LAST_OUTPUT = Duration.ofSeconds(1);
 
     /**
+     * How a command ended.
+     *
+     * @param code its exit code; -1 if it has none
+     * @param text worded to follow "the command"
+     */
+    public record Outcome(int code, String text) {
+        /** Returns the outcome of a command that did not exit by itself. */
+        public static Outcome failed(String text) {
+            return new Outcome(-1, text);
+        }
+    }
+
+    /**
      * Runs it to its end, or ends it and its descendants at the limit.
      *
-     * @return how it failed, worded to follow "the command"; empty if it exited with 0
      * @throws CommandException if it was interrupted
      */
-    public Optional<String> run(Map<String, String> variables, Duration limit) {
+    public Outcome run(Map<String, String> variables, Duration limit) {
         boolean isWindows = System.getProperty("os.name", "").startsWith("Windows");
         ProcessBuilder builder =
                 new ProcessBuilder(isWindows ? List.of("cmd.exe", "/c", line) : List.of("sh", "-c", line));
@@ -39,15 +50,15 @@ public record ShellCommand(String line, Surroundings surroundings) {
                 List<ProcessHandle> descendants = process.descendants().toList();
                 process.destroyForcibly();
                 descendants.forEach(ProcessHandle::destroyForcibly);
-                return Optional.of("did not end within " + DurationText.format(limit));
+                return Outcome.failed("did not end within " + DurationText.format(limit));
             }
             copier.join(LAST_OUTPUT.toMillis());
             if (process.exitValue() == INTERRUPTED) {
                 throw interrupted();
             }
-            return process.exitValue() == 0 ? Optional.empty() : Optional.of("exited with " + process.exitValue());
+            return new Outcome(process.exitValue(), "exited with " + process.exitValue());
         } catch (IOException e) {
-            return Optional.of("could not be started: " + e.getMessage());
+            return Outcome.failed("could not be started: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw interrupted();

@@ -9,6 +9,7 @@ import io.drover.model.FailbackMode;
 import io.drover.model.FencingState;
 import io.drover.model.GuestState;
 import io.drover.model.HealthLevel;
+import io.drover.model.Immovable;
 import io.drover.model.LeaseState;
 import io.drover.model.Maintenance;
 import io.drover.model.MoveKind;
@@ -38,6 +39,8 @@ public final class Enums {
             new EnumMapping<>(RuleScope.class, io.drover.proto.v1.RuleScope.class);
     public static final EnumMapping<Maintenance.Stage, io.drover.proto.v1.MaintenanceStage> MAINTENANCE_STAGE =
             new EnumMapping<>(Maintenance.Stage.class, io.drover.proto.v1.MaintenanceStage.class);
+    public static final EnumMapping<Immovable, io.drover.proto.v1.Immovable> IMMOVABLE =
+            new EnumMapping<>(Immovable.class, io.drover.proto.v1.Immovable.class);
     public static final EnumMapping<NodeMode, io.drover.proto.v1.NodeMode> NODE_MODE =
             new EnumMapping<>(NodeMode.class, io.drover.proto.v1.NodeMode.class);
     public static final EnumMapping<DrainStatus, io.drover.proto.v1.DrainStatus> DRAIN_STATUS =

@@ -45,6 +45,9 @@ public final class NodeCodec {
                 .setConfirmedOff(node.confirmedOff())
                 .setWindowsPause(IdCodec.orEmpty(node.windowsPause()))
                 .setStrangers(toProto(node.unmanaged()));
+        if (node.isVoteChosen()) {
+            message.setVoteChosen(true);
+        }
         if (!node.home().equals(NodeHome.UNKNOWN)) {
             message.setHome(io.drover.proto.v1.NodeHome.newBuilder()
                     .setFolder(node.home().folder())
@@ -84,7 +87,8 @@ public final class NodeCodec {
                 expectedBack(message),
                 message.getMayHoldEarlierLease(),
                 message.getConfirmedOff(),
-                IdCodec.operation(message.getWindowsPause()));
+                IdCodec.operation(message.getWindowsPause()),
+                message.getVoteChosen());
     }
 
     private static Optional<Instant> expectedBack(io.drover.proto.v1.NodeRecord message) {

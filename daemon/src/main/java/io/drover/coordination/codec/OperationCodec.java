@@ -1,5 +1,6 @@
 package io.drover.coordination.codec;
 
+import io.drover.model.Immovable;
 import io.drover.model.MigrationFigures;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
@@ -46,6 +47,9 @@ public final class OperationCodec {
         if (operation.leavesOthers()) {
             message.setLeavesOthers(true);
         }
+        if (operation.immovable() != Immovable.FAIL) {
+            message.setImmovable(Enums.IMMOVABLE.toProto(operation.immovable()));
+        }
         if (operation.stepPages() > 0) {
             message.setStepPages(operation.stepPages());
         }
@@ -77,7 +81,8 @@ public final class OperationCodec {
                 message.getMessage(),
                 message.getRequestId(),
                 message.getStepPages(),
-                message.getLeavesOthers());
+                message.getLeavesOthers(),
+                Enums.IMMOVABLE.find(message.getImmovable()).orElse(Immovable.FAIL));
     }
 
     /** Infers a purpose that an earlier version did not store, or that only a later version knows. */

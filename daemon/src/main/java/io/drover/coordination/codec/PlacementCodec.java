@@ -6,10 +6,12 @@ import io.drover.model.PlacementPolicy;
 import io.drover.model.Rack;
 import io.drover.model.Racks;
 import io.drover.platform.messages.SettingFields;
+import io.drover.platform.messages.Times;
 import io.drover.proto.v1.MaintenanceRecord;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Converts the placement policy, racks and maintenance runs to and from messages. Every {@code fromProto} throws {@link
@@ -65,6 +67,7 @@ public final class PlacementCodec {
                 .setIncarnation(run.incarnation())
                 .addAllDone(IdCodec.values(run.done()))
                 .setPaused(run.isPaused());
+        run.changedAt().map(Times::toProto).ifPresent(message::setChangedAt);
         run.failed().forEach((node, why) -> message.putFailed(node.value(), why));
         return message.build();
     }
@@ -80,6 +83,7 @@ public final class PlacementCodec {
                 message.getIncarnation(),
                 IdCodec.nodes(message.getDoneList()),
                 failed,
-                message.getPaused());
+                message.getPaused(),
+                message.hasChangedAt() ? Optional.of(Times.fromProto(message.getChangedAt())) : Optional.empty());
     }
 }

@@ -1,12 +1,14 @@
 package io.drover.coordination.codec;
 
 import io.drover.model.HostAbilities;
+import io.drover.model.LocalFolder;
 import io.drover.model.Need;
 import io.drover.model.VmId;
 import io.drover.model.VmTraits;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -20,7 +22,8 @@ public final class TraitsCodec {
     public static io.drover.proto.v1.VmTraits toProto(VmTraits traits) {
         io.drover.proto.v1.VmTraits.Builder message = io.drover.proto.v1.VmTraits.newBuilder()
                 .setHost(traits.host())
-                .setStartupMemory(traits.startupMemory());
+                .setStartupMemory(traits.startupMemory())
+                .setLocalBytes(traits.localBytes());
         traits.ties().forEach(tie -> message.addTies(Enums.TIE.toProto(tie)));
         traits.needs().forEach(need -> message.addNeeds(toProto(need.kind(), need.anyOf())));
         return message.build();
@@ -33,7 +36,8 @@ public final class TraitsCodec {
                 message.getTiesList().stream().map(Enums.TIE::fromProto).toList(),
                 message.getNeedsList().stream()
                         .map(need -> new Need(Enums.NEED_KIND.fromProto(need.getKind()), need.getValuesList()))
-                        .toList());
+                        .toList(),
+                message.getLocalBytes());
     }
 
     public static io.drover.proto.v1.HostAbilities toProto(HostAbilities host) {
@@ -42,6 +46,8 @@ public final class TraitsCodec {
                 .addAllUnreachable(host.unreachable());
         host.offers().forEach((kind, values) -> message.addOffers(toProto(kind, values)));
         host.copies().forEach(vm -> message.addCopies(vm.value()));
+        host.localFolder()
+                .ifPresent(folder -> message.setLocalFolder(folder.path()).setLocalFree(folder.free()));
         return message.build();
     }
 
@@ -56,7 +62,10 @@ public final class TraitsCodec {
                 message.getComputer(),
                 offers,
                 Set.copyOf(message.getUnreachableList()),
-                message.getCopiesList().stream().map(VmId::new).collect(Collectors.toSet()));
+                message.getCopiesList().stream().map(VmId::new).collect(Collectors.toSet()),
+                message.getLocalFolder().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new LocalFolder(message.getLocalFolder(), message.getLocalFree())));
     }
 
     private static io.drover.proto.v1.Need toProto(Need.Kind kind, Collection<String> values) {

@@ -13,6 +13,7 @@ import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
 import io.drover.model.VmSpecBuilder;
+import io.drover.model.VmTraits;
 import io.drover.platform.messages.SettingFields;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.AssignedPhase;
@@ -96,7 +97,7 @@ public final class VmCodec {
         if (spec.isUnleased()) {
             message.setUnleased(true);
         }
-        if (spec.traits().isKnown()) {
+        if (!spec.traits().equals(VmTraits.UNKNOWN)) {
             message.setTraits(TraitsCodec.toProto(spec.traits()));
         }
         return message.build();
@@ -158,15 +159,18 @@ public final class VmCodec {
     }
 
     public static io.drover.proto.v1.StopRequest toProto(StopRequest request) {
-        return io.drover.proto.v1.StopRequest.newBuilder()
+        io.drover.proto.v1.StopRequest.Builder message = io.drover.proto.v1.StopRequest.newBuilder()
                 .setOperation(request.operation().value())
                 .setTurnOff(request.way() == StopRequest.Way.TURN_OFF)
-                .setSave(request.way() == StopRequest.Way.SAVE)
-                .build();
+                .setSave(request.way() == StopRequest.Way.SAVE);
+        return (request.way() == StopRequest.Way.PARK ? message.setPark(true) : message).build();
     }
 
     public static StopRequest fromProto(io.drover.proto.v1.StopRequest message) {
         OperationId operation = new OperationId(message.getOperation());
+        if (message.getPark()) {
+            return new StopRequest(operation, StopRequest.Way.PARK);
+        }
         return message.getSave() && !message.getTurnOff()
                 ? new StopRequest(operation, StopRequest.Way.SAVE)
                 : StopRequest.of(operation, message.getTurnOff());

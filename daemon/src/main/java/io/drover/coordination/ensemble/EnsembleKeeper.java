@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.drover.config.ZooKeeperConfig.EmbeddedServer;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
+import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordStore;
 import io.drover.coordination.zookeeper.EnsembleStore;
 import io.drover.coordination.zookeeper.ServerList;
@@ -11,6 +12,7 @@ import io.drover.coordination.zookeeper.ZooKeeperCoordination;
 import io.drover.engine.ensemble.ServerChoice;
 import io.drover.engine.ensemble.ServerHost;
 import io.drover.model.NodeId;
+import io.drover.model.Racks;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
@@ -60,7 +62,8 @@ public final class EnsembleKeeper {
     }
 
     /**
-     * Makes at most one change. One whose outcome is unknown needs no recovery, because each round reads everything anew.
+     * Makes at most one change. One whose outcome is unknown needs no recovery, because each round reads everything
+     * anew.
      *
      * @throws IOException if ZooKeeper does not answer, or a record is unreadable
      */
@@ -84,8 +87,11 @@ public final class EnsembleKeeper {
                 store.delete(server.getId());
             }
         }
+        Racks racks = ServerOffers.read(RecordKey.CONFIG, records)
+                .map(settings -> settings.placement().racks())
+                .orElse(Racks.NONE);
         Optional<ServerChoice.Step> step = choice.step(
-                self, members, called, hosts, id -> admin.isServing(requireNonNull(addresses.get(id))), now);
+                self, members, called, hosts, racks, id -> admin.isServing(requireNonNull(addresses.get(id))), now);
         if (step.isEmpty()) {
             return;
         }
@@ -102,7 +108,7 @@ public final class EnsembleKeeper {
         if (offer.getRetired()) {
             return ServerHost.RETIRED;
         }
-        return ServerOffers.recordOf(new NodeId(offer.getNode()), records)
+        return ServerOffers.read(RecordKey.of(new NodeId(offer.getNode())), records)
                 .filter(node ->
                         node.home().folder().isEmpty() || node.home().folder().equals(offer.getFolder()))
                 .map(node -> offer.hasReplaceAfter()
@@ -137,7 +143,9 @@ public final class EnsembleKeeper {
             tell(
                     Severity.INFO,
                     "runs on " + names(next.keySet(), offers)
-                            + (left.isEmpty() ? "" : "; " + names(left, offers) + " has left or was down too long"));
+                            + (left.isEmpty()
+                                    ? ""
+                                    : "; " + names(left, offers) + " has left, was down too long or shares its rack"));
         }
     }
 

@@ -7,7 +7,6 @@ import io.drover.coordination.RecordStore;
 import io.drover.coordination.Versioned;
 import io.drover.coordination.zookeeper.EnsembleStore;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.ServerOffer;
 import io.drover.proto.v1.ZooKeeperServer;
@@ -75,15 +74,15 @@ public final class ServerOffers {
     }
 
     private boolean hasJoined() throws IOException {
-        return recordOf(node, records)
+        return read(RecordKey.of(node), records)
                 .filter(found -> found.home().folder().equals(folder))
                 .isPresent();
     }
 
-    /** Reads a node's record, and waits for the answer. */
-    public static Optional<NodeRecord> recordOf(NodeId node, RecordStore records) throws IOException {
+    /** Reads a record, and waits for the answer. */
+    public static <T> Optional<T> read(RecordKey<T> key, RecordStore records) throws IOException {
         try {
-            return records.read(RecordKey.of(node))
+            return records.read(key)
                     .toCompletableFuture()
                     .get(READ_SECONDS, TimeUnit.SECONDS)
                     .map(Versioned::value);

@@ -3,6 +3,7 @@ package io.drover.engine.agent;
 import io.drover.model.ClusterSettings;
 import io.drover.model.FeatureLevel;
 import io.drover.model.GuestState;
+import io.drover.model.LocalFolder;
 import io.drover.model.NodeId;
 import io.drover.model.Phase;
 import io.drover.model.Reason;
@@ -16,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,7 @@ final class CoreState {
     final long incarnation;
     final boolean isAtomic;
     final boolean hasRegistrations;
+    final Optional<LocalFolder> localFolder;
     final Duties duties;
     final LeaseHold lease = new LeaseHold();
     final ClusteredGuests clustered = new ClusteredGuests(this);
@@ -48,11 +51,17 @@ final class CoreState {
     private List<NodeDecision> decisions = new ArrayList<>();
     private long lastId;
 
-    CoreState(NodeId self, long incarnation, boolean isAtomic, boolean hasRegistrations) {
+    CoreState(
+            NodeId self,
+            long incarnation,
+            boolean isAtomic,
+            boolean hasRegistrations,
+            Optional<LocalFolder> localFolder) {
         this.self = self;
         this.incarnation = incarnation;
         this.isAtomic = isAtomic;
         this.hasRegistrations = hasRegistrations;
+        this.localFolder = localFolder;
         this.duties = new Duties(self, incarnation, hasRegistrations);
     }
 

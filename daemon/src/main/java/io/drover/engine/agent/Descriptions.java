@@ -3,13 +3,21 @@ package io.drover.engine.agent;
 import io.drover.model.ByteCount;
 import io.drover.model.Care;
 import io.drover.model.ClusterSettings;
+import io.drover.model.DiskSpec;
 import io.drover.model.FeatureLevel;
 import io.drover.model.GuestStatus;
+import io.drover.model.HostAbilities;
 import io.drover.model.HostedVm;
+import io.drover.model.Shares;
+import io.drover.model.StoragePlan;
+import io.drover.model.Tie;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
 import io.drover.model.VmSpecBuilder;
+import io.drover.model.VmTraits;
 import io.drover.model.text.Words;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -29,7 +37,11 @@ public final class Descriptions {
      * @param definition from a survey that began after the guest last changed
      */
     public static Optional<Duty> duty(
-            VmRecord record, GuestStatus guest, Optional<HostedVm> definition, ClusterSettings settings) {
+            VmRecord record,
+            GuestStatus guest,
+            Optional<HostedVm> definition,
+            ClusterSettings settings,
+            HostAbilities host) {
         VmSpec before = record.spec();
         VmSpec known = before.knownAs(guest.hypervisorId(), guest.definition());
         if (known.isResizePending() && guest.memory() == known.memory()) {
@@ -41,12 +53,33 @@ public final class Descriptions {
                 known = guest.devices().get().applyTo(known);
             }
             if (definition.isPresent() && definition.get().traits().isKnown()) {
-                known = described(known, guest, definition.get());
+                known = withLocalFiles(described(known, guest, definition.get()), host);
+            } else if (guest.definition().isEmpty() && guest.devices().isPresent()) {
+                known = withLocalFiles(known.withTraits(VmTraits.UNKNOWN), host);
             }
         }
         return known.equals(before)
                 ? Optional.empty()
                 : Optional.of(new Duty.Store(record.withSpec(known), news(before, known)));
+    }
+
+    /**
+     * Ties a VM to its host if it has disks in the local folder, and notes the room that its files may need elsewhere.
+     */
+    private static VmSpec withLocalFiles(VmSpec vm, HostAbilities host) {
+        List<DiskSpec> disks =
+                host.localFolder().map(folder -> folder.localDisks(vm)).orElse(List.of());
+        boolean hasLocalDefinition = host.localFolder().isPresent()
+                && vm.traits().ties().contains(Tie.LOCAL_FILES)
+                && !Shares.isShared(vm.definition());
+        if ((disks.isEmpty() && !hasLocalDefinition) || vm.disks().size() > StoragePlan.DISKS_MAX) {
+            return vm;
+        }
+        List<Tie> ties = new ArrayList<>(vm.traits().ties());
+        ties.add(Tie.LOCAL_FILES);
+        long bytes = Math.max(1, disks.stream().mapToLong(DiskSpec::size).sum());
+        return vm.withUnleased(true)
+                .withTraits(vm.traits().withHost(host.computer()).withTies(ties).withLocalBytes(bytes));
     }
 
     private static VmSpec described(VmSpec known, GuestStatus guest, HostedVm definition) {

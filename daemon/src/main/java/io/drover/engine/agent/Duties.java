@@ -131,6 +131,10 @@ public final class Duties {
 
     private Optional<Duty> stopping(VmRecord record, LocalGuest guest, ClusterSettings settings) {
         boolean off = guest.state().isEmpty() || guest.state().get() == GuestState.OFF;
+        boolean parks = record.isParked() && record.desired() == DesiredState.RUNNING;
+        if (parks && !off) {
+            return guest.state().get() == GuestState.SAVED ? Optional.empty() : Optional.of(new Duty.Save());
+        }
         if (off || guest.state().get() == GuestState.SAVED) {
             return Optional.of(new Duty.Store(off(record), "is off"));
         }
@@ -147,7 +151,8 @@ public final class Duties {
     static boolean isToBeSaved(VmRecord record) {
         return record.desired() == DesiredState.RUNNING
                 && record.stopRequest()
-                        .filter(request -> request.way() == StopRequest.Way.SAVE)
+                        .filter(request ->
+                                request.way() == StopRequest.Way.SAVE || request.way() == StopRequest.Way.PARK)
                         .isPresent();
     }
 

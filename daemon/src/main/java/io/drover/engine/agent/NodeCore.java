@@ -6,6 +6,7 @@ import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.HostAbilities;
 import io.drover.model.LeaseState;
+import io.drover.model.LocalFolder;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.TimeOrder;
@@ -80,8 +81,13 @@ public final class NodeCore {
      * @param hasRegistrations whether a live host's registration of a VM keeps others from starting it, and so must be
      *     handed over to the new owner
      */
-    public NodeCore(NodeId self, long incarnation, boolean isAtomic, boolean hasRegistrations) {
-        core = new CoreState(self, incarnation, isAtomic, hasRegistrations);
+    public NodeCore(
+            NodeId self,
+            long incarnation,
+            boolean isAtomic,
+            boolean hasRegistrations,
+            Optional<LocalFolder> localFolder) {
+        core = new CoreState(self, incarnation, isAtomic, hasRegistrations, localFolder);
         watched = new WatchedRecords(core);
         reads = new RecordReads(core);
         polls = new GuestPolls(core, reads);

@@ -19,7 +19,7 @@ final class Surveys {
     private static final Duration SOON = Duration.ofSeconds(3);
 
     private final CoreState core;
-    private HostAbilities abilities = HostAbilities.UNKNOWN;
+    private HostAbilities abilities;
     private long asked;
     private long answered;
     private Instant lastAt = Instant.MIN;
@@ -27,6 +27,8 @@ final class Surveys {
 
     Surveys(CoreState core) {
         this.core = core;
+        // Only a host with definitions is surveyed. The others go by their node's name.
+        this.abilities = HostAbilities.UNKNOWN.withComputer(core.hasRegistrations ? "" : core.self.value());
     }
 
     void start() {

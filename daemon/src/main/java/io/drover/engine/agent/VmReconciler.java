@@ -164,7 +164,12 @@ final class VmReconciler {
         boolean isOwned = core.isPlacedHere(seen)
                 && (guest.state() == GuestState.RUNNING || (core.followsOthers() && !vm.isOff()));
         return isOwned || restsHere
-                ? Descriptions.duty(record, guest, surveys.of(vm), core.settings)
+                ? Descriptions.duty(
+                        record,
+                        guest,
+                        surveys.of(vm),
+                        core.settings,
+                        surveys.abilities().withLocalFolder(core.localFolder))
                 : Optional.empty();
     }
 

@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.failover.LeaseChanges;
 import io.drover.engine.coordinator.failover.Quarantine;
 import io.drover.engine.coordinator.failover.SafeMode;
 import io.drover.engine.coordinator.failover.UnmanagedGuestNotes;
+import io.drover.engine.coordinator.failover.VoterSpread;
 import io.drover.engine.coordinator.failover.Voters;
 import io.drover.engine.coordinator.requests.Arming;
 import io.drover.engine.coordinator.requests.QuorumForcing;
@@ -21,6 +22,7 @@ import io.drover.engine.coordinator.scheduling.automatic.RebootFailback;
 import io.drover.engine.coordinator.scheduling.automatic.RuleRepair;
 import io.drover.engine.coordinator.scheduling.automatic.ShutdownDrain;
 import io.drover.engine.coordinator.scheduling.automatic.Strays;
+import io.drover.engine.coordinator.scheduling.operations.ClusterStop;
 import io.drover.engine.coordinator.scheduling.operations.MoveFigures;
 import io.drover.engine.coordinator.scheduling.operations.Operations;
 import io.drover.engine.coordinator.scheduling.operations.StopFailures;
@@ -52,11 +54,13 @@ public final class Coordinator {
         }
         Fencing.advance(round);
         Voters.advance(round);
+        VoterSpread.advance(round);
         Quarantine.advance(round);
         Failover.release(round);
         Strays.advance(round);
         // The moves that make room begin before that room is reserved.
         Operations.advanceOthers(round);
+        ClusterStop.advance(round);
         JointPlan.advance(round);
         Operations.advanceLeaving(round);
         MoveFigures.amend(round);

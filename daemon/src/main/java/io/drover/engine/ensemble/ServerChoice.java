@@ -1,6 +1,7 @@
 package io.drover.engine.ensemble;
 
 import io.drover.engine.ensemble.ServerHost.Standing;
+import io.drover.model.Racks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -18,8 +19,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the ensemble's members, by server ID. Only the records make a member unwanted; a server's silence can merely
- * hold a change up. Times count from when this instance first saw a state, so a new one waits afresh. Not thread-safe.
+ * Chooses the ensemble's members, by server ID. Only the records and the racks make a member unwanted; a server's
+ * silence can merely hold a change up. Times count from when this instance first saw a state, so a new one waits
+ * afresh. Not thread-safe.
  */
 public final class ServerChoice {
     /** More servers would slow every write without covering any more likely failure. */
@@ -56,9 +58,10 @@ public final class ServerChoice {
             Set<Integer> members,
             Set<Integer> called,
             SortedMap<Integer, ServerHost> hosts,
+            Racks racks,
             Predicate<Integer> isServing,
             Instant now) {
-        SortedSet<Integer> wanted = wanted(members, called, hosts, now);
+        SortedSet<Integer> wanted = wanted(members, called, hosts, racks, now);
         if (wanted.equals(members) && called.isEmpty()) {
             return Optional.empty();
         }
@@ -74,7 +77,7 @@ public final class ServerChoice {
 
     /** Returns the members to aim for; never none. */
     private SortedSet<Integer> wanted(
-            Set<Integer> members, Set<Integer> called, SortedMap<Integer, ServerHost> hosts, Instant now) {
+            Set<Integer> members, Set<Integer> called, SortedMap<Integer, ServerHost> hosts, Racks racks, Instant now) {
         note(members, called, hosts, now);
         List<Integer> dead = hosts.entrySet().stream()
                 .filter(each -> members.contains(each.getKey())
@@ -83,13 +86,13 @@ public final class ServerChoice {
                 .toList();
         TreeSet<Integer> wanted = new TreeSet<>(members);
         wanted.removeIf(id -> dead.contains(id) || is(Standing.RETIRED, id, hosts));
-        hosts.keySet().stream()
+        List<Integer> candidates = hosts.keySet().stream()
                 .filter(id -> !members.contains(id)
                         && is(Standing.READY, id, hosts)
                         && !hasLasted(calls.get(id), JOIN_LIMIT, now))
                 .sorted(Comparator.comparing(id -> !called.contains(id)))
-                .limit(Math.max(0, MOST - wanted.size()))
-                .forEach(wanted::add);
+                .toList();
+        new ServerSpread(hosts, racks).choose(wanted, candidates);
         if (wanted.isEmpty()) {
             return new TreeSet<>(members);
         }
@@ -129,8 +132,8 @@ public final class ServerChoice {
     }
 
     /**
-     * Returns the next membership, in which at most one server joins and one leaves, and a majority is serving. Empty if
-     * there is none now.
+     * Returns the next membership, in which at most one server joins and one leaves, and a majority is serving. Empty
+     * if there is none now.
      *
      * @param serving the servers that have just answered as leader or follower
      */

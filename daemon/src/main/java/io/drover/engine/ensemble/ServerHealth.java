@@ -12,33 +12,32 @@ import java.util.function.BooleanSupplier;
  * told. Times come from a clock that never jumps. Only {@link #warning} is thread-safe.
  */
 public final class ServerHealth {
+    /** A server that serves is asked this often, and any other in every round. */
     private static final Duration ASK_EVERY = Duration.ofSeconds(10);
 
-    /** Longer than a start or an election takes. */
-    private static final Duration GRACE = Duration.ofSeconds(45);
+    /** Longer than a start takes. Meanwhile the loss of another host could stop the cluster, so it is no longer. */
+    private static final Duration GRACE = Duration.ofSeconds(10);
 
-    private Instant askedAt;
-    private Instant wellAt;
+    private Instant nextQuestion = Instant.MIN;
+    private Optional<Instant> silentSince = Optional.empty();
     private volatile Optional<ProbeStatus> warning = Optional.empty();
-
-    public ServerHealth(Instant now) {
-        askedAt = now;
-        wellAt = now;
-    }
 
     /**
      * Takes a round in which the ensemble has answered and lists the server.
      *
-     * @param isServing asked only every few seconds
+     * @param isServing may take seconds
      */
     public void member(BooleanSupplier isServing, Instant now) {
-        if (now.isBefore(askedAt.plus(ASK_EVERY))) {
+        if (now.isBefore(nextQuestion)) {
             return;
         }
-        askedAt = now;
         if (isServing.getAsBoolean()) {
-            excuse(now);
-        } else if (warning.isEmpty() && !now.isBefore(wellAt.plus(GRACE))) {
+            nextQuestion = now.plus(ASK_EVERY);
+            excuse();
+            return;
+        }
+        silentSince = silentSince.or(() -> Optional.of(now));
+        if (warning.isEmpty() && !now.isBefore(silentSince.orElseThrow().plus(GRACE))) {
             // The names of configured probes cannot contain a colon.
             warning = Optional.of(new ProbeStatus(
                     "zookeeper:server",
@@ -49,8 +48,8 @@ public final class ServerHealth {
     }
 
     /** Takes a round in which the server need not serve: it is no member, or the whole ensemble is silent. */
-    public void excuse(Instant now) {
-        wellAt = now;
+    public void excuse() {
+        silentSince = Optional.empty();
         warning = Optional.empty();
     }
 

@@ -1,18 +1,21 @@
 package io.drover.engine.ensemble;
 
+import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * What the records say about the node behind a server.
  *
  * @param incarnation tells one absence from the next
  * @param replaceAfter how long the node may be down before its server is replaced
+ * @param node empty if the server is never moved
  */
-public record ServerHost(Standing standing, long incarnation, Duration replaceAfter) {
-    public static final ServerHost UNCERTAIN = new ServerHost(Standing.UNCERTAIN, 0, Duration.ZERO);
-    public static final ServerHost RETIRED = new ServerHost(Standing.RETIRED, 0, Duration.ZERO);
+public record ServerHost(Standing standing, long incarnation, Duration replaceAfter, Optional<NodeId> node) {
+    public static final ServerHost UNCERTAIN = new ServerHost(Standing.UNCERTAIN, 0, Duration.ZERO, Optional.empty());
+    public static final ServerHost RETIRED = new ServerHost(Standing.RETIRED, 0, Duration.ZERO, Optional.empty());
 
     /** Whether a server may join or must leave. */
     public enum Standing {
@@ -33,6 +36,6 @@ public record ServerHost(Standing standing, long incarnation, Duration replaceAf
             case FENCING -> Standing.UNCERTAIN;
             case FENCED, LEFT -> Standing.DOWN;
         };
-        return new ServerHost(standing, node.incarnation(), replaceAfter);
+        return new ServerHost(standing, node.incarnation(), replaceAfter, Optional.of(node.id()));
     }
 }

@@ -1,5 +1,6 @@
 package io.drover.engine.placement;
 
+import io.drover.model.FailbackMode;
 import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
 import io.drover.model.VmSpec;
@@ -15,9 +16,10 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * Finds a few moves that even out the share of memory in use. Each takes a VM from the fullest host to the emptiest
- * that suits it at least as well. A host either gives or takes, so the moves can run in any order, and a VM moves once.
- * VMs that an enforced rule keeps together stay. Used by one thread, for one plan.
+ * Finds a few moves that grant wishes, and then a few that even out the share of memory in use. Each of those takes a
+ * VM from the fullest host to the emptiest that suits it at least as well. A host either gives or takes, so the moves
+ * can run in any order, and a VM moves once. VMs that an enforced rule keeps together stay. Used by one thread, for one
+ * plan.
  */
 public final class Balancer {
     /** Hosts whose shares of memory in use differ by no more than this are even. */
@@ -44,9 +46,9 @@ public final class Balancer {
     private int refused;
 
     /**
-     * A move that evens out memory use.
+     * A planned move.
      *
-     * @param why the shares before and after it
+     * @param why its wish, if any, and the shares before and after it
      */
     public record Shift(PlanChecker.Move move, String why) {}
 
@@ -70,6 +72,33 @@ public final class Balancer {
         this.affinity = affinity;
         this.movable = movable;
         this.isAllowed = isAllowed;
+    }
+
+    /** Plans the moves that take VMs to hosts that they would rather be on. Call it before {@link #plan}, if at all. */
+    public void grantWishes() {
+        for (NodeId node : hosts.stream().map(Host::id).toList()) {
+            movable.apply(node).stream()
+                    .filter(vm -> Placement.hasWishes(vm, affinity) && !affinity.isGrouped(vm.id()))
+                    .sorted(VmSpec.MOST_IMPORTANT_FIRST)
+                    .forEach(vm -> grantWish(vm, host(node)));
+        }
+    }
+
+    private void grantWish(VmSpec vm, Host source) {
+        if (shifts.size() == MOVES_MAX || has(PlanChecker.Move::target, source)) {
+            return;
+        }
+        // One that never fails back moves only for its rules.
+        VmSpec wishing = vm.failback() == FailbackMode.NONE ? vm.withPreferredOwners(List.of()) : vm;
+        Placement.better(Party.of(wishing), source.id(), all(), affinity).stream()
+                .filter(target -> !has(PlanChecker.Move::source, target))
+                .filter(target -> mayAdd(new PlanChecker.Move(vm, source.id(), target.id())))
+                .findFirst()
+                .ifPresent(target -> shift(vm, source, target, "it suits its rules or its preferred owners better; "));
+    }
+
+    private Host host(NodeId node) {
+        return hosts.stream().filter(host -> host.id().equals(node)).findFirst().orElseThrow();
     }
 
     /** Returns the moves. Call it once. */
@@ -127,7 +156,7 @@ public final class Balancer {
                     .filter(vm -> mayAdd(new PlanChecker.Move(vm, source.id(), target.id())))
                     .findFirst();
             if (best.isPresent()) {
-                shift(best.get(), source, target);
+                shift(best.get(), source, target, "");
                 return true;
             }
         }
@@ -156,12 +185,12 @@ public final class Balancer {
                 : hosts;
     }
 
-    private void shift(VmSpec vm, Host source, Host target) {
+    private void shift(VmSpec vm, Host source, Host target, String why) {
         Host lighter = source.without(vm);
         Host heavier = target.with(vm);
         shifts.add(new Shift(
                 new PlanChecker.Move(vm, source.id(), target.id()),
-                "memory use of " + source.id() + " " + percent(source) + " -> " + percent(lighter) + ", of "
+                why + "memory use of " + source.id() + " " + percent(source) + " -> " + percent(lighter) + ", of "
                         + target.id() + " " + percent(target) + " -> " + percent(heavier)));
         hosts.replaceAll(
                 host -> host.id().equals(source.id()) ? lighter : host.id().equals(target.id()) ? heavier : host);

@@ -82,7 +82,18 @@ public record Host(
 
     /** Returns this host after the VM has arrived. */
     public Host with(VmSpec vm) {
-        return changed(-vm.memory(), -vm.cpus(), PersistentSet.copyOf(vms).with(vm.id()), leaving);
+        return new Host(
+                id,
+                closed,
+                health,
+                memoryTotal,
+                memoryFree - vm.memory(),
+                PersistentSet.copyOf(vms).with(vm.id()),
+                leaving,
+                networks,
+                cpusFree - vm.cpus(),
+                guestsMax,
+                abilities.after(vm.traits().carriedBytes()));
     }
 
     /** Returns this host after the VM has left, whether or not it is leaving already. */

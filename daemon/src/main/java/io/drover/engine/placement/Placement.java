@@ -4,6 +4,7 @@ import io.drover.engine.placement.Choice.Chosen;
 import io.drover.engine.placement.Choice.Nowhere;
 import io.drover.engine.placement.Choice.Refusal;
 import io.drover.model.ByteCount;
+import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
 import io.drover.model.VmSpec;
 import java.util.ArrayList;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.ToIntFunction;
 
 /**
  * Chooses a host for one party of VMs and explains the choice: among the hosts that {@link Fit}, the one that its
@@ -80,16 +80,20 @@ public final class Placement {
         return hosts.stream().anyMatch(host -> demand.allows(host) && fit.suitsIfEmpty(host));
     }
 
-    /** Returns whether VMs that move together serve the rules that are not enforced at least as well afterwards. */
-    public static boolean keepsWishes(List<PlanChecker.Move> moves, List<Host> hosts, Affinity affinity) {
-        Party party = new Party(moves.stream().map(PlanChecker.Move::vm).toList(), Set.of());
+    /**
+     * Returns the hosts that can take a party and serve its wishes better than its own, best first: by the rules that
+     * are not enforced, and then by its preferred owners.
+     */
+    public static List<Host> better(Party party, NodeId own, List<Host> hosts, Affinity affinity) {
         Wishes wishes = new Wishes(party, hosts, affinity);
-        ToIntFunction<NodeId> displeasure = node -> hosts.stream()
-                .filter(host -> host.id().equals(node))
-                .mapToInt(wishes::displeasure)
-                .sum();
-        return displeasure.applyAsInt(moves.get(0).target())
-                <= displeasure.applyAsInt(moves.get(0).source());
+        Fit fit = new Fit(party, hosts, affinity, Set.of(own));
+        return hosts.stream()
+                .filter(host -> host.id().equals(own))
+                .flatMap(source -> hosts.stream().filter(host -> wishes.asked().compare(host, source) < 0))
+                .filter(host -> host.health() == HealthLevel.HEALTHY
+                        && fit.refusal(host).isEmpty())
+                .sorted(wishes.spreading())
+                .toList();
     }
 
     /** Returns whether a VM would rather be on some hosts than on others. */

@@ -19,7 +19,7 @@ final class RepairOrder {
     private final Map<VmId, NodeId> at = new HashMap<>();
     private final Affinity affinity;
 
-    private record Going(RepairUnit unit, Host target) {}
+    private record Going(List<Piece> members, Host target) {}
 
     RepairOrder(List<Host> hosts, Affinity affinity) {
         this.affinity = affinity;
@@ -34,7 +34,12 @@ final class RepairOrder {
                 member.at().ifPresent(node -> at.put(member.vm().id(), node));
             }
             if (chosen[i].target().isPresent()) {
-                waiting.add(new Going(units.get(i), chosen[i].target().get()));
+                Option option = chosen[i];
+                List<Piece> movers = units.get(i).members().stream()
+                        .filter(member -> member.at().isPresent()
+                                && !option.placeOf(member).equals(member.at()))
+                        .toList();
+                waiting.add(new Going(movers, option.target().get()));
             }
         }
         List<Step> steps = new ArrayList<>();
@@ -43,7 +48,7 @@ final class RepairOrder {
             goesOn = false;
             for (Iterator<Going> left = waiting.iterator(); left.hasNext(); ) {
                 Going next = left.next();
-                Optional<List<PlanChecker.Move>> moves = made(next.unit(), next.target());
+                Optional<List<PlanChecker.Move>> moves = made(next.members(), next.target());
                 if (moves.isPresent()) {
                     left.remove();
                     goesOn = true;
@@ -57,13 +62,10 @@ final class RepairOrder {
     }
 
     /** Applies all of a unit's moves, or none if any is impossible now. */
-    private Optional<List<PlanChecker.Move>> made(RepairUnit unit, Host target) {
+    private Optional<List<PlanChecker.Move>> made(List<Piece> movers, Host target) {
         List<PlanChecker.Move> moves = new ArrayList<>();
         long needed = 0;
-        for (Piece member : unit.members()) {
-            if (member.at().filter(node -> !node.equals(target.id())).isEmpty()) {
-                continue;
-            }
+        for (Piece member : movers) {
             boolean near = affinity.apartFrom(member.vm().id()).keySet().stream()
                     .anyMatch(other -> isTooNear(member.vm().id(), target.id(), other)
                             || moves.stream().anyMatch(move -> move.vm().id().equals(other)));

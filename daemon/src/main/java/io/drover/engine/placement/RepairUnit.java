@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A group of VMs that belong on one node, or a single VM, with all its placement options.
@@ -20,11 +21,12 @@ record RepairUnit(List<Piece> members, List<Option> options) {
      * One placement option for a unit.
      *
      * @param target where all members go; empty if they stay put and waiting VMs keep waiting
+     * @param kept the nodes whose members stay all the same
      * @param moves how many members move
      * @param wrong the resulting number of violations within the unit
      * @param rank the sum of the members' ranks for their nodes
      */
-    record Option(Optional<Host> target, int moves, int wrong, int rank) {
+    record Option(Optional<Host> target, Set<NodeId> kept, int moves, int wrong, int rank) {
 
         /** Returns what to minimize. No preference outweighs a move. */
         long cost() {
@@ -33,20 +35,38 @@ record RepairUnit(List<Piece> members, List<Option> options) {
 
         /** Returns a member's node under this option, or empty if it keeps waiting. */
         Optional<NodeId> placeOf(Piece member) {
-            return target.isPresent() ? Optional.of(target.get().id()) : member.at();
+            return target.isPresent() && member.at().filter(kept::contains).isEmpty()
+                    ? Optional.of(target.get().id())
+                    : member.at();
         }
     }
 
     static RepairUnit of(List<Piece> members, List<Host> hosts, Affinity affinity) {
         Party party = new Party(members.stream().map(Piece::vm).toList(), Set.of());
         List<Option> moved = new ArrayList<>();
+        Comparator<Host> bestFirst = new Wishes(party, hosts, affinity).spreading();
         hosts.stream()
                 .filter(host -> mayHave(host, members))
-                .sorted(new Wishes(party, hosts, affinity).spreading())
-                .forEach(host -> moved.add(option(Optional.of(host), members, affinity)));
+                .sorted(bestFirst)
+                .forEach(host -> moved.add(option(Optional.of(host), Set.of(), members, affinity)));
+        // If there is no room beside a member that can never move, those on other nodes may still join each other.
+        Set<NodeId> kept = members.stream()
+                .filter(member -> !member.vm().movesLive())
+                .flatMap(member -> member.at().stream())
+                .collect(Collectors.toSet());
+        List<Piece> free = members.stream()
+                .filter(member -> member.at().filter(kept::contains).isEmpty())
+                .toList();
+        hosts.stream()
+                .filter(host -> !kept.isEmpty()
+                        && free.stream().allMatch(member -> member.at().isPresent())
+                        && free.stream().anyMatch(member -> member.at().equals(Optional.of(host.id())))
+                        && mayHave(host, free))
+                .sorted(bestFirst)
+                .forEach(host -> moved.add(option(Optional.of(host), kept, members, affinity)));
         moved.sort(Comparator.comparingInt(Option::moves));
         List<Option> options = new ArrayList<>();
-        options.add(option(Optional.empty(), members, affinity));
+        options.add(option(Optional.empty(), Set.of(), members, affinity));
         options.addAll(moved);
         return new RepairUnit(List.copyOf(members), List.copyOf(options));
     }
@@ -77,8 +97,8 @@ record RepairUnit(List<Piece> members, List<Option> options) {
         return changes;
     }
 
-    private static Option option(Optional<Host> target, List<Piece> members, Affinity affinity) {
-        Option plain = new Option(target, 0, 0, 0);
+    private static Option option(Optional<Host> target, Set<NodeId> kept, List<Piece> members, Affinity affinity) {
+        Option plain = new Option(target, kept, 0, 0, 0);
         int rank = 0;
         int moves = 0;
         int wrong = 0;
@@ -92,7 +112,7 @@ record RepairUnit(List<Piece> members, List<Option> options) {
             wrong += place.isEmpty() || !member.vm().mayRunOn(place.get()) ? 1 : 0;
         }
         wrong += Math.max(0, nodes.size() - 1) + pairs(plain, members, affinity);
-        return new Option(target, moves, wrong, rank);
+        return new Option(target, kept, moves, wrong, rank);
     }
 
     /** Counts the pairs of members that must be both together and apart. */

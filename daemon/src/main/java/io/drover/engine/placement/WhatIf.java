@@ -4,6 +4,7 @@ import io.drover.model.FailureImpact;
 import io.drover.model.NodeId;
 import io.drover.model.VmSpec;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -57,6 +58,11 @@ public final class WhatIf {
             }
         }
         return worst;
+    }
+
+    /** Returns what the loss of these nodes would come to. */
+    public FailureImpact lossOf(Collection<NodeId> nodes) {
+        return loss(hosts.stream().filter(host -> nodes.contains(host.id())).toList());
     }
 
     private FailureImpact worst(int count) {

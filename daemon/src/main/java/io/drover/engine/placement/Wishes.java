@@ -38,7 +38,12 @@ final class Wishes {
                         .filter(host.vms()::contains)
                         .count())
                 .thenComparingInt(host -> party.newTo(host).movers().size())
-                .thenComparingInt(this::displeasure)
+                .thenComparing(asked());
+    }
+
+    /** Sorts by what an operator has asked for alone: the rules that are not enforced, and then the preferred owners. */
+    Comparator<Host> asked() {
+        return Comparator.comparingInt(this::displeasure)
                 .thenComparingInt(host -> Placement.preferenceRank(party, host.id()));
     }
 

@@ -11,6 +11,7 @@ import io.drover.model.ClusterSettings;
 import io.drover.model.GuestStatus;
 import io.drover.model.HostAbilities;
 import io.drover.model.LeaseState;
+import io.drover.model.LocalFolder;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
@@ -87,7 +88,7 @@ public final class GuestKeeper {
     }
 
     /** Creates a keeper for the lease's incarnation. It is idle until {@link #start}. */
-    public GuestKeeper(KeeperPorts ports, NodeLease lease, Neighbourhood others) {
+    public GuestKeeper(KeeperPorts ports, NodeLease lease, Neighbourhood others, Optional<LocalFolder> localFolder) {
         this.loop = ports.loop();
         this.store = ports.store();
         this.log = ports.log();
@@ -97,7 +98,8 @@ public final class GuestKeeper {
                 ports.self(),
                 lease.incarnation(),
                 ports.moves().isAtomic(),
-                ports.moves().hasRegistrations());
+                ports.moves().hasRegistrations(),
+                localFolder);
         this.permits = new LeasePermits(lease::state);
         this.runner = new ActionRunner(ports, permits, this::feed);
         this.wake = new Alarm(loop, this::wakeUp);

@@ -91,6 +91,11 @@ public final class TimedGuests implements Guests {
     }
 
     @Override
+    public CompletionStage<Long> freeSpace(String folder) {
+        return guests.freeSpace(folder);
+    }
+
+    @Override
     public void learn(VmSpec vm) {
         guests.learn(vm);
     }

@@ -29,6 +29,9 @@ public interface Guests {
     /** Returns the disks whose files this host cannot reach. */
     CompletionStage<List<DiskSpec>> unreachable(List<DiskSpec> disks);
 
+    /** Returns the bytes that are free in a folder of the host, which need not exist yet. */
+    CompletionStage<Long> freeSpace(String folder);
+
     /** Called for each VM whose record is read, so that calls by name alone resolve to that VM. */
     void learn(VmSpec vm);
 

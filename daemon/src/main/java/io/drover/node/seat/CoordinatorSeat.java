@@ -262,7 +262,7 @@ public final class CoordinatorSeat implements Election.Listener {
         return new NodeOrders(
                 mirror.records().cancellations(node),
                 waiting.isEmpty() ? new TreeSet<>() : AwaitedReports.listings(view.get(), waiting, node),
-                report.abilities().computer().isEmpty() ? List.of() : samples.at(instant(), view),
+                report.hasRegistrations() ? samples.at(instant(), view) : List.of(),
                 StorageOrders.orphans(view, report),
                 report.windows().flatMap(unused -> WindowsDrains.order(view.get(), node)),
                 StartOrder.cleared(view, report));

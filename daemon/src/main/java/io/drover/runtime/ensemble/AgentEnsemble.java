@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,6 +48,7 @@ public final class AgentEnsemble implements AutoCloseable {
     private final ServerHealth health;
     private final ServerProbe probe;
     private final Reasons reasons;
+    private final IntConsumer membership;
     private final NodeId node;
     private final LeaveForGood leave;
     private final EnsembleRescue rescue;
@@ -56,6 +58,7 @@ public final class AgentEnsemble implements AutoCloseable {
     /**
      * Points the connection at the known members, and starts the node's server if it is one of them.
      *
+     * @param membership takes the size of the ensemble while the server is a member, and 0 otherwise
      * @throws ProblemException if the server's files cannot be used
      */
     public AgentEnsemble(
@@ -66,12 +69,14 @@ public final class AgentEnsemble implements AutoCloseable {
             ZooKeeperCoordination coordination,
             LeaveForGood leave,
             InstantSource clock,
-            Reasons reasons) {
+            Reasons reasons,
+            IntConsumer membership) {
+        this.membership = membership;
         this.process = process;
         this.leave = leave;
         this.reasons = reasons;
         node = config.node();
-        health = new ServerHealth(clock.instant());
+        health = new ServerHealth();
         probe = new ServerProbe(tls, ServerDuty.EVERY);
         own = config.zookeeper().embedded();
         store = coordination.ensemble();
@@ -125,7 +130,7 @@ public final class AgentEnsemble implements AutoCloseable {
             }
         } catch (IOException e) {
             LOG.debug("the ensemble is not read: {}", e.getMessage());
-            health.excuse(loop.instant());
+            health.excuse();
             duty.unanswered(keeper.isPresent() && process.hasEverRun(), loop.instant());
         }
         try {
@@ -137,10 +142,11 @@ public final class AgentEnsemble implements AutoCloseable {
 
     private void takePart(EmbeddedServer server, ServerList members, boolean isLeaving) throws IOException {
         boolean isMember = members.servers().containsKey(server.id());
+        membership.accept(isMember ? members.servers().size() : 0);
         if (isMember) {
             watch(server);
         } else {
-            health.excuse(loop.instant());
+            health.excuse();
         }
         Optional<String> rival = offers.publish(server, isLeaving);
         if (rival.isPresent()) {

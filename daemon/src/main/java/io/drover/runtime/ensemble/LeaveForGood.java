@@ -1,6 +1,7 @@
 package io.drover.runtime.ensemble;
 
 import io.drover.cli.setup.LeaveMarks;
+import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordStore;
 import io.drover.coordination.ensemble.ServerOffers;
 import io.drover.model.NodeId;
@@ -26,7 +27,7 @@ public record LeaveForGood(LeaveMarks marks, NodeId node, RecordStore records, R
         if (!Files.exists(marks.leaving())) {
             return false;
         }
-        Optional<NodeRecord> own = ServerOffers.recordOf(node, records);
+        Optional<NodeRecord> own = ServerOffers.read(RecordKey.of(node), records);
         if (own.filter(found -> !found.witness() && found.mode() == NodeMode.ACTIVE)
                 .isPresent()) {
             LOG.info("node {}: stays, because it was resumed", node);

@@ -88,6 +88,11 @@ public final class HostGuests implements Guests, GuestMoves {
     }
 
     @Override
+    public CompletionStage<Long> freeSpace(String folder) {
+        return workers.call(() -> hypervisor.freeSpace(folder));
+    }
+
+    @Override
     public void learn(VmSpec vm) {
         hypervisor.learn(vm);
     }

@@ -172,7 +172,7 @@ class AuthorizationTest {
         List<String> operator = new ArrayList<>(viewer);
         operator.addAll(
                 words(
-                        "DrainNode ResumeNode EvacuateNode Balance SetMaintenance ClearQuarantine StartVm StopVm MigrateVm CancelVm CancelOperation"));
+                        "DrainNode ResumeNode EvacuateNode Balance SetMaintenance StopCluster ClearQuarantine StartVm StopVm MigrateVm CancelVm CancelOperation"));
         List<String> administrator = new ArrayList<>(all);
         administrator.removeAll(
                 words("Report Renew Revoke Announce Migrate CheckMigration CheckReception CheckGuest ExchangeLedger"

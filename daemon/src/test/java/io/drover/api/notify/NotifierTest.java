@@ -67,6 +67,14 @@ class NotifierTest {
     }
 
     @Test
+    void theEndOfAMaintenanceRunIsToldOnceAndNotTakenBack() {
+        last(600, "the maintenance run has ended at 03:00 with 3 done, 0 failed, 0 left");
+        last(600);
+
+        assertThat(received).containsExactly("hv1 +maintenance_ended/03:00");
+    }
+
+    @Test
     void briefFaultsAndBriefRecoveriesAreNotTold() {
         last(9, DOWN);
         last(9);

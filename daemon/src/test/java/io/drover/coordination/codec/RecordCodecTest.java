@@ -83,9 +83,11 @@ class RecordCodecTest {
     void everyFieldOfTheWireIsWritten() {
         VmRecord vm = Samples.vm(Samples.migrating());
         VmRecord saved = vm.withStopRequest(new StopRequest(Samples.OPERATION, StopRequest.Way.SAVE));
-        // Nobody is turned off and saved: each of the two is in a record of its own.
+        VmRecord parked = vm.withStopRequest(new StopRequest(Samples.OPERATION, StopRequest.Way.PARK));
+        // The ways of stopping exclude each other, so each is in a record of its own.
         io.drover.proto.v1.VmRecord both = VmCodec.toProto(vm, Samples.PROVENANCE).toBuilder()
                 .mergeFrom(VmCodec.toProto(saved, Samples.PROVENANCE))
+                .mergeFrom(VmCodec.toProto(parked, Samples.PROVENANCE))
                 .build();
         Stream.of(
                         both,

@@ -14,6 +14,7 @@ import io.drover.model.FailbackMode;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.FencingState;
 import io.drover.model.ForcedQuorum;
+import io.drover.model.Immovable;
 import io.drover.model.LeaseTerms;
 import io.drover.model.LiveNode;
 import io.drover.model.MachineSpec;
@@ -108,7 +109,8 @@ final class Samples {
                         "HV1",
                         1L << 30,
                         List.of(Tie.SHARED_DISK),
-                        List.of(new Need(Need.Kind.VERSION, List.of("9.0")))),
+                        List.of(new Need(Need.Kind.VERSION, List.of("9.0"))),
+                        5L << 30),
                 true);
     }
 
@@ -183,7 +185,8 @@ final class Samples {
                 Optional.of(AT.plusSeconds(90)),
                 true,
                 3,
-                Optional.of(OPERATION));
+                Optional.of(OPERATION),
+                true);
     }
 
     static LiveNode live() {
@@ -249,7 +252,8 @@ final class Samples {
                         2,
                         List.of(new NodeId("hv2")),
                         Map.of(new NodeId("hv3"), "exited with 1"),
-                        true))
+                        true,
+                        Optional.of(Instant.ofEpochSecond(1_800_000_000))))
                 .withForcedQuorum(Optional.of(
                         new ForcedQuorum(NodeId.setOf(List.of("hv1", "hv2")), NodeId.setOf(List.of("hv3")), "fire")));
     }
@@ -279,7 +283,8 @@ final class Samples {
                 "1 VM is left",
                 "request-1",
                 2,
-                true);
+                true,
+                Immovable.SAVE);
     }
 
     static Operation bareOperation() {
@@ -303,7 +308,8 @@ final class Samples {
                 "",
                 "",
                 0,
-                false);
+                false,
+                Immovable.FAIL);
     }
 
     private static OperationStep step() {

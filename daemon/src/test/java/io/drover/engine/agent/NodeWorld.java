@@ -97,7 +97,7 @@ class NodeWorld {
     boolean isStale;
 
     int handOvers;
-    NodeCore core = new NodeCore(SELF, 1, false, false);
+    NodeCore core = new NodeCore(SELF, 1, false, false, Optional.empty());
 
     long incarnation() {
         return node.incarnation();
@@ -135,7 +135,7 @@ class NodeWorld {
         isRejoining = false;
         lastId = 0;
         lostAt = 0;
-        core = new NodeCore(SELF, incarnation(), false, hasRegistrations);
+        core = new NodeCore(SELF, incarnation(), false, hasRegistrations, Optional.empty());
         give(new NodeEvent.Started(isMarked, inherited, clustered, lateStarts));
     }
 

@@ -27,7 +27,7 @@ class RecordReadsTest {
             VmRecord.added(VmSpec.of(VM, 1L << 30), DesiredState.RUNNING).assignedTo(SELF);
     private static final VmRecord PLACED = ASSIGNED.claimedBy(SELF, 1);
 
-    private final CoreState core = new CoreState(SELF, 1, false, false);
+    private final CoreState core = new CoreState(SELF, 1, false, false, Optional.empty());
     private final RecordReads readings = new RecordReads(core);
     private final TrackedVm vm = core.tracked(VM);
 

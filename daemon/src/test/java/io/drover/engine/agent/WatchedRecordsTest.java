@@ -6,13 +6,14 @@ import io.drover.model.NodeId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Reading the records that a node goes by: one reading of each at a time, and never an old answer. */
 class WatchedRecordsTest {
     private static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
 
-    private final CoreState core = new CoreState(new NodeId("hv1"), 1, false, false);
+    private final CoreState core = new CoreState(new NodeId("hv1"), 1, false, false, Optional.empty());
     private final WatchedRecords subjects = new WatchedRecords(core);
 
     WatchedRecordsTest() {

@@ -367,7 +367,8 @@ public final class FakeHost {
                 loginServers,
                 abilities,
                 new TreeMap<>(),
-                windows);
+                windows,
+                0);
     }
 
     /** Runs the agent for one round. */

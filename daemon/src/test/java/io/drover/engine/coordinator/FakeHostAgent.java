@@ -172,6 +172,8 @@ final class FakeHostAgent {
             return start(record);
         } else if (duty instanceof Duty.Restore) {
             host.guests.put(vm, GuestState.RUNNING);
+        } else if (duty instanceof Duty.Save) {
+            host.guests.put(vm, GuestState.SAVED);
         } else if (duty instanceof Duty.Stop stop) {
             return stop(vm, stop.grace());
         } else if (duty instanceof Duty.TurnOffCopy) {

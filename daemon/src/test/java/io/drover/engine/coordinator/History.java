@@ -10,6 +10,7 @@ import io.drover.model.DesiredState;
 import io.drover.model.DrainStatus;
 import io.drover.model.FailbackMode;
 import io.drover.model.HealthLevel;
+import io.drover.model.Immovable;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
@@ -302,7 +303,8 @@ final class History {
         Optional<NodeId> target = chance(0.2) ? Optional.of(new NodeId(any(hosts))) : Optional.empty();
         Optional<Duration> deadline =
                 chance(0.3) ? Optional.of(Duration.ofSeconds(1 + random.nextInt(30))) : Optional.empty();
-        return new Request.Drain(Requests.ADMIN, new NodeId(host), target, deadline, chance(0.5), false);
+        return new Request.Drain(
+                Requests.ADMIN, new NodeId(host), target, deadline, chance(0.5), false, Immovable.FAIL);
     }
 
     private Request cancel() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.ensemble.ModelServer.Members;
 import io.drover.model.FencingState;
+import io.drover.model.Racks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,8 +17,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Runs the real decisions against a model of ZooKeeper's reconfiguration: servers adopt the newest list they hear of, and
- * an unfinished change needs majorities of both lists. Disks are never lost.
+ * Runs the real decisions against a model of ZooKeeper's reconfiguration: servers adopt the newest list they hear of,
+ * and an unfinished change needs majorities of both lists. Disks are never lost.
  */
 final class EnsembleWorld {
     private static final Duration TICK = Duration.ofSeconds(5);
@@ -226,7 +227,7 @@ final class EnsembleWorld {
         Set<Integer> answering = new TreeSet<>(serving);
         answering.removeIf(id -> fails(8));
         keeper.choice
-                .step(keeper.id, members.ids(), called, records, answering::contains, now)
+                .step(keeper.id, members.ids(), called, records, Racks.NONE, answering::contains, now)
                 .ifPresent(step -> {
                     called = step.called();
                     step.members().ifPresent(next -> {

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class ServerHealthTest {
     private Instant now = Instant.EPOCH;
-    private final ServerHealth health = new ServerHealth(now);
+    private final ServerHealth health = new ServerHealth();
 
     private void pass(int seconds, boolean isServing) {
         for (int i = 0; i < seconds; i++) {
@@ -18,19 +18,20 @@ class ServerHealthTest {
 
     @Test
     void aServerThatStaysSilentIsReportedUntilItServesAgain() {
-        pass(40, false);
-        assertThat(health.warning()).isEmpty();
         pass(10, false);
+        assertThat(health.warning()).isEmpty();
+        pass(1, false);
         assertThat(health.warning()).isPresent();
-        pass(10, true);
+        pass(1, true);
         assertThat(health.warning()).isEmpty();
     }
 
     @Test
     void anOutageOfTheWholeEnsembleDoesNotCountAgainstIt() {
+        pass(5, false);
         now = now.plusSeconds(600);
-        health.excuse(now);
-        pass(40, false);
+        health.excuse();
+        pass(10, false);
         assertThat(health.warning()).isEmpty();
     }
 }

@@ -17,8 +17,8 @@ final class ShutdownStay {
      * @param vm a VM that the node owns
      */
     static boolean staysWith(ClusterView view, NodeRecord node, VmRecord vm) {
-        return node.fencing() == FencingState.LEFT
-                && view.settings().failover().shutdownPolicy() == ShutdownPolicy.FREEZE
-                && !vm.failed();
+        boolean isFrozen = node.fencing() == FencingState.LEFT
+                && view.settings().failover().shutdownPolicy() == ShutdownPolicy.FREEZE;
+        return (isFrozen || (vm.isParked() && !node.isConfirmedOff())) && !vm.failed();
     }
 }

@@ -7,7 +7,9 @@ import io.drover.model.FencingState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.NodeReport;
+import io.drover.model.Phase;
 import io.drover.model.VoterSet;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -28,6 +30,9 @@ public final class VoterChoice {
      * votes is notified or removed first, because after another change it would appear to have lost its disk.
      */
     public static Optional<Voters.Change> next(ClusterView view) {
+        if (isAllOff(view)) {
+            return Optional.empty();
+        }
         Optional<Voters.Change> best = best(view);
         Optional<NodeId> untold = best.flatMap(change ->
                 member(view, node -> change.next().members().contains(node) && Voters.isAddedUntold(node, view)));
@@ -37,6 +42,14 @@ public final class VoterChoice {
         return isAlive(untold.get(), view)
                 ? Optional.empty()
                 : without(view, untold.get(), "has not learned that it votes, and does not answer");
+    }
+
+    /** The hosts of a stopped cluster keep their votes, so that any majority of them can start it again. */
+    private static boolean isAllOff(ClusterView view) {
+        return view.clusterStop().isPresent()
+                && view.vms().values().stream()
+                        .noneMatch(vm ->
+                                vm.spec().isProtected() && !(vm.phase() instanceof Phase.Stopped) && !vm.isParked());
     }
 
     private static Optional<Voters.Change> best(ClusterView view) {
@@ -133,7 +146,7 @@ public final class VoterChoice {
         return leaving.flatMap(node -> without(view, node, "is no longer wanted as a voter"));
     }
 
-    /** Returns a live non-voter, preferably one configured to vote. */
+    /** Returns a live non-voter, preferably one configured to vote, and then one in a rack with few voters. */
     private static Optional<NodeId> candidate(ClusterView view) {
         Optional<NodeId> wishing = outsider(view, node -> wishes(node, view));
         return wishing.or(() -> view.voters().members().isEmpty() ? Optional.empty() : outsider(view, node -> true));
@@ -143,7 +156,10 @@ public final class VoterChoice {
         return view.nodes().keySet().stream()
                 .filter(node -> !view.voters().members().contains(node))
                 .filter(node -> isAlive(node, view) && !isLeaving(node, view) && kind.test(node))
-                .findFirst();
+                .min(Comparator.comparingLong(node -> view.settings()
+                        .placement()
+                        .racks()
+                        .crowding(view.voters().with(node).members())));
     }
 
     private static Optional<NodeId> member(ClusterView view, Predicate<NodeId> kind) {

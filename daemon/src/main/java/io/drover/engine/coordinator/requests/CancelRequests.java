@@ -88,7 +88,8 @@ final class CancelRequests {
                     "it has ended: " + operation.message(),
                     "drover op show " + operation.id());
         }
-        if (operation.kind() == OperationKind.START || operation.kind() == OperationKind.STOP) {
+        if (operation.vm().isPresent()
+                && (operation.kind() == OperationKind.START || operation.kind() == OperationKind.STOP)) {
             return power("operation " + operation.id() + " is not cancelled", operation);
         }
         Round round = new Round(view);

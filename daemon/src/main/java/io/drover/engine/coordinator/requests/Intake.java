@@ -26,6 +26,8 @@ public final class Intake {
             return NodeRequests.evacuate(view, evacuate);
         } else if (request instanceof Request.Balance balance) {
             return BalanceRequests.balance(view, balance);
+        } else if (request instanceof Request.StopCluster stop) {
+            return ClusterStopRequests.stop(view, stop);
         } else if (request instanceof Request.AddVm add) {
             return VmAdditions.add(view, add);
         } else if (request instanceof Request.RemoveVm remove) {

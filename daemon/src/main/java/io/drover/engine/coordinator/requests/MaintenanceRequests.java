@@ -25,7 +25,7 @@ final class MaintenanceRequests {
     static Verdict set(ClusterView view, Request.SetMaintenance request) {
         String what = "the maintenance run is not changed";
         Optional<Maintenance> stored = view.settings().maintenance();
-        Maintenance next = request.next();
+        Maintenance next = request.next().withChangedAt(stored.flatMap(Maintenance::changedAt));
         boolean isRepeated = stored.equals(Optional.of(next));
         if (!isRepeated && next.revision() != stored.map(Maintenance::revision).orElse(0L) + 1) {
             return Verdicts.refused(what, "somebody else has just changed it", "drover maintenance status");
@@ -45,7 +45,7 @@ final class MaintenanceRequests {
         Round round = new Round(view);
         if (!isRepeated) {
             round.put(
-                    view.settings().withMaintenance(next),
+                    view.settings().withMaintenance(next.withChangedAt(Optional.of(view.now()))),
                     Reason.of(
                                     Severity.INFO,
                                     Topic.OPERATION,
@@ -57,13 +57,12 @@ final class MaintenanceRequests {
     }
 
     private static String text(Maintenance run) {
-        String counts = run.done().size() + " done, " + run.failed().size() + " failed, "
-                + run.pending().size() + " left";
+
         if (run.pending().isEmpty()) {
-            return "ended, " + counts;
+            return "ended, " + run.counts();
         }
         String state =
                 run.runner().isEmpty() ? "stopped at " : run.stage().name().toLowerCase(Locale.ROOT) + " ";
-        return state + run.pending().get(0) + ", " + counts + (run.isPaused() ? ", paused" : "");
+        return state + run.pending().get(0) + ", " + run.counts() + (run.isPaused() ? ", paused" : "");
     }
 }

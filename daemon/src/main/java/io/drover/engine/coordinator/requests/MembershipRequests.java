@@ -118,7 +118,7 @@ final class MembershipRequests {
         return Verdicts.put(
                 view,
                 request.context(),
-                record.withVoter(true),
+                record.withChosenVote(true),
                 Reason.of(
                         Severity.INFO,
                         Topic.QUORUM,
@@ -152,7 +152,7 @@ final class MembershipRequests {
         return Verdicts.put(
                 view,
                 request.context(),
-                record.withVoter(false),
+                record.withChosenVote(false),
                 Reason.of(
                         Severity.INFO,
                         Topic.QUORUM,

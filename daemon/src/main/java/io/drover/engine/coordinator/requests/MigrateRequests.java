@@ -101,7 +101,7 @@ final class MigrateRequests {
     /** Returns how a VM moves. Accompanying VMs migrate live if they can. */
     private static MoveKind kind(Request.MigrateVm request, VmRecord vm) {
         boolean alongside = !vm.id().equals(request.vm());
-        return alongside && vm.spec().movesLive() ? MoveKind.LIVE : request.kind();
+        return alongside && vm.spec().leavesLive() ? MoveKind.LIVE : request.kind();
     }
 
     /** Returns the requested node or, failing that, a single node that suits the VM's whole group. */
@@ -192,7 +192,7 @@ final class MigrateRequests {
     /** Returns whether a VM is asked to move live, and cannot. */
     private static boolean isNotLive(Request.MigrateVm request, VmRecord vm) {
         VmSpec spec = vm.id().equals(request.vm()) ? vm.spec().takingAlong(request.storage()) : vm.spec();
-        return kind(request, vm) == MoveKind.LIVE && !spec.movesLive();
+        return kind(request, vm) == MoveKind.LIVE && !spec.leavesLive();
     }
 
     private static String remedy(ClusterView view, Request.MigrateVm request, VmRecord vm) {
@@ -203,7 +203,7 @@ final class MigrateRequests {
             return vm.spec()
                     .traits()
                     .pin()
-                    .map(tie -> tie == Tie.LOCAL_FILES ? "move it with --with-storage" : "change that in Hyper-V first")
+                    .map(tie -> tie == Tie.LOCAL_FILES ? Tie.WITH_FILES : "change that in Hyper-V first")
                     .orElse("move it with --type restart: it is stopped, and started on the other node");
         }
         return new Round(view)

@@ -11,6 +11,7 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.DrainStatus;
 import io.drover.model.FailbackMode;
+import io.drover.model.Immovable;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
@@ -48,7 +49,11 @@ final class NodeRequests {
             return Verdicts.unknownNode(view, request.node());
         }
         String what = "node '" + request.node() + "' is not drained";
-        Optional<Verdict> refusal = refusal(view, request, found.get(), what);
+        Optional<Verdict> refusal = Verdicts.unlessRunning(view, what)
+                .or(() -> refusal(view, request, found.get(), what))
+                .or(() -> request.immovable() == Immovable.FAIL
+                        ? Optional.empty()
+                        : Verdicts.unlessPlannedStops(view, what));
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -58,6 +63,7 @@ final class NodeRequests {
                 .force(request.force())
                 .target(request.target())
                 .leavesOthers(request.leavesOthers())
+                .immovable(request.immovable())
                 .build();
         NodeRecord paused = found.get()
                 .record()
@@ -128,7 +134,7 @@ final class NodeRequests {
                             .flatMap(other -> Remedies.toOpen(other, view).stream())
                             .findFirst()
                             .orElse("add a node"),
-                    "to switch the whole cluster off, do not drain: stop the VMs with 'drover vm stop'"));
+                    "to switch the whole cluster off: drover cluster stop"));
         }
         return Optional.empty();
     }
@@ -160,6 +166,10 @@ final class NodeRequests {
         Optional<NodeView> found = view.node(request.node());
         if (found.isEmpty()) {
             return Verdicts.unknownNode(view, request.node());
+        }
+        Optional<Verdict> refusal = Verdicts.unlessRunning(view, "node '" + request.node() + "' is not resumed");
+        if (refusal.isPresent()) {
+            return refusal.get();
         }
         NodeRecord node = found.get().record();
         Round round = new Round(view);
@@ -214,7 +224,7 @@ final class NodeRequests {
                         && !placed.owner().equals(node))
                 .sorted(Comparator.comparing(VmRecord::id))
                 .collect(Collectors.partitioningBy(
-                        vm -> vm.spec().movesLive(), Collectors.mapping(VmRecord::id, Collectors.toList())));
+                        vm -> vm.spec().leavesLive(), Collectors.mapping(VmRecord::id, Collectors.toList())));
         List<String> notes = new ArrayList<>();
         List<VmId> live = byLive.getOrDefault(true, List.of());
         if (!live.isEmpty()) {

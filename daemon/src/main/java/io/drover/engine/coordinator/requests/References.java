@@ -59,7 +59,8 @@ public final class References {
                     node(view, drain.target()),
                     drain.deadline(),
                     drain.force(),
-                    drain.leavesOthers());
+                    drain.leavesOthers(),
+                    drain.immovable());
         } else if (request instanceof Request.Resume resume) {
             return new Request.Resume(context, node(view, resume.node()), resume.failback());
         } else if (request instanceof Request.Evacuate evacuate) {

@@ -3,6 +3,7 @@ package io.drover.engine.coordinator.requests;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
 import io.drover.model.FailbackMode;
+import io.drover.model.Immovable;
 import io.drover.model.Maintenance;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
@@ -44,7 +45,8 @@ public sealed interface Request {
             Optional<NodeId> target,
             Optional<Duration> deadline,
             boolean force,
-            boolean leavesOthers)
+            boolean leavesOthers,
+            Immovable immovable)
             implements Request {}
 
     /** Return a node to service. */
@@ -53,7 +55,14 @@ public sealed interface Request {
     /** Move as many of a node's VMs as fit on other nodes, without pausing it. */
     record Evacuate(Context context, NodeId node) implements Request {}
 
-    /** Even out the nodes' memory use. */
+    /**
+     * Shut all VMs down until the hosts have restarted.
+     *
+     * @param deadline by when all are to be off, even if not in order
+     */
+    record StopCluster(Context context, Optional<Duration> deadline) implements Request {}
+
+    /** Move VMs to where they would rather be, and even out the nodes' memory use. */
     record Balance(Context context) implements Request {}
 
     /**

@@ -64,6 +64,21 @@ final class Verdicts {
                         "or use a name of letters, digits, '.', '_' and '-'"));
     }
 
+    /** Refuses a request while the cluster is stopped. */
+    static Optional<Verdict> unlessRunning(ClusterView view, String what) {
+        return view.clusterStop().map(stop -> refused(what, "the cluster is stopped", "drover cluster start"));
+    }
+
+    /** Refuses to keep VMs off in a way that an older coordinator would undo. */
+    static Optional<Verdict> unlessPlannedStops(ClusterView view, String what) {
+        return view.settings().featureLevel() >= FeatureLevel.PLANNED_STOPS
+                ? Optional.empty()
+                : Optional.of(refused(
+                        what,
+                        "older versions of Drover would start the VMs again, and the cluster still admits them",
+                        "once all nodes run this version: drover upgrade commit"));
+    }
+
     /** Refuses a start that would use room which is kept for host failures. */
     static Optional<Verdict> unlessSpare(ClusterView view, String what, VmRecord vm, NodeId node) {
         return SpareRoom.objection(view, vm, node)

@@ -92,7 +92,7 @@ final class VmRequests {
      * elsewhere before the guest appears, or stay paused forever.
      */
     static Optional<NodeView> unsettled(ClusterView view, VmRecord vm) {
-        boolean isLeftAlone = vm.spec().isWatched() || vm.has(OutsideAct.Kind.SAVED);
+        boolean isLeftAlone = vm.spec().isWatched() || vm.isParked() || vm.has(OutsideAct.Kind.SAVED);
         return vm.phase() instanceof Phase.Placed placed && !isLeftAlone
                 ? view.node(placed.owner())
                         .filter(node -> !NodeStates.isGone(node.record()))
@@ -139,7 +139,12 @@ final class VmRequests {
         }
         VmRecord vm = known.get();
         String what = "VM '" + vm.id() + "' is not started";
-        Optional<Verdict> untouchable = Degrees.unlessCaredFor(what, vm.spec());
+        Optional<Verdict> untouchable =
+                Degrees.unlessCaredFor(what, vm.spec()).or(() -> Verdicts.unlessRunning(view, what));
+        if (vm.isParked()) {
+            NodeId host = vm.phase().node().orElseThrow();
+            return Verdicts.refused(what, "the drain of " + host + " has saved it", "drover node resume " + host);
+        }
         if (untouchable.isPresent()) {
             return untouchable.get();
         }

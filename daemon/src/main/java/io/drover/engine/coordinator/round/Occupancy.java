@@ -9,6 +9,7 @@ import io.drover.engine.coordinator.view.VmIndex;
 import io.drover.engine.placement.Host;
 import io.drover.model.DesiredState;
 import io.drover.model.GuestReport;
+import io.drover.model.GuestState;
 import io.drover.model.HostAbilities;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
@@ -63,6 +64,9 @@ final class Occupancy {
 
         /** Bytes reserved for VMs that the node's report does not include yet. */
         private long promised;
+
+        /** Bytes of local files that are on their way here. What has arrived of them is counted twice. */
+        private long files;
 
         private int migrations;
         private int starts;
@@ -145,6 +149,12 @@ final class Occupancy {
         others.addAll(planned.keySet());
         others.addAll(view.findings().startingSince().keySet());
         vms.unsettledOrAbsent().forEach(vm -> others.add(vm.id()));
+        view.nodes().values().stream()
+                .flatMap(node -> node.report().stream())
+                .filter(report -> report.abilities().localFolder().isPresent())
+                .flatMap(report -> report.guests().stream())
+                .filter(guest -> guest.state() == GuestState.INCOMING)
+                .forEach(guest -> others.add(guest.vm()));
         for (VmId vm : others) {
             for (NodeId node : storedNodes(vm)) {
                 Load load = load(node);
@@ -243,7 +253,7 @@ final class Occupancy {
                 report.map(NodeReport::networks).orElse(List.of()),
                 cpus == 0 ? Host.ANY_CPUS : cpus - cpusOf(load.here),
                 policy.vmsPerNode(),
-                report.map(NodeReport::abilities).orElse(HostAbilities.UNKNOWN));
+                report.map(NodeReport::abilities).orElse(HostAbilities.UNKNOWN).after(load.files));
     }
 
     private long cpusOf(Set<VmId> here) {
@@ -267,6 +277,9 @@ final class Occupancy {
             if (!isReported(vm.id(), node)) {
                 load.promised += sign * vm.spec().memory();
             }
+            if (vm.spec().traits().localBytes() > 0 && !areFilesMeasured(vm, node)) {
+                load.files += sign * vm.spec().traits().localBytes();
+            }
         }
         for (NodeId node : leaving(vm, destinations)) {
             Load load = changed(node);
@@ -283,6 +296,16 @@ final class Occupancy {
         if (vm.phase() instanceof Phase.Assigned assigned) {
             load(assigned.owner()).unclaimed += sign;
         }
+    }
+
+    /** A VM's record may name its new host before that host's report does. */
+    private boolean areFilesMeasured(VmRecord vm, NodeId node) {
+        return vm.phase().node().equals(Optional.of(node))
+                && (!(vm.phase() instanceof Phase.Placed)
+                        || view.node(node)
+                                .flatMap(host -> host.guest(vm.id()))
+                                .filter(guest -> guest.state() != GuestState.INCOMING)
+                                .isPresent());
     }
 
     private Load changed(NodeId node) {

@@ -48,6 +48,7 @@ public final class Round {
 
     private final SortedMap<OperationId, Operation> operations;
     private final Occupancy occupancy;
+    private final boolean isStopped;
     private final Map<Object, Pending> pending = new LinkedHashMap<>();
     private final Map<VmId, NodeId> reserved = new HashMap<>();
     private @Nullable Affinity affinity;
@@ -60,6 +61,7 @@ public final class Round {
 
     public Round(ClusterView view) {
         this.view = view;
+        this.isStopped = view.clusterStop().isPresent();
 
         this.operations = new TreeMap<>(view.operations());
 
@@ -95,6 +97,11 @@ public final class Round {
     /** Returns the id for the next operation, counting those created in this round. */
     public OperationId nextOperation() {
         return OperationHistory.nextOperation(view.epoch(), operations.keySet());
+    }
+
+    /** Returns whether all VMs are to be off. See {@link ClusterView#clusterStop}. */
+    public boolean isStopped() {
+        return isStopped;
     }
 
     /** Returns whether automatic action is enabled. */
@@ -190,6 +197,14 @@ public final class Round {
 
     public void put(ClusterSettings next, Reason... reasons) {
         remember(ClusterSettings.class, new Proposal.Put.Settings(next), reasons);
+    }
+
+    /** Stores two nodes atomically. */
+    public void putTogether(NodeRecord one, NodeRecord other, Reason... reasons) {
+        put(one, reasons);
+        nodes.put(other.id(), other);
+        occupancy.nodeChanged(other.id());
+        change(one.id()).others.add(new Proposal.Put.Node(other));
     }
 
     /** Stores a node and an operation atomically, because each depends on the other. */

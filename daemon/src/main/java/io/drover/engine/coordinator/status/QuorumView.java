@@ -5,13 +5,12 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.NodeId;
+import io.drover.model.NodeReport;
 import io.drover.model.NodeState;
-import io.drover.model.Rack;
-import io.drover.model.Racks;
-import io.drover.model.RuleScope;
 import io.drover.model.VoterSet;
-import io.drover.model.text.Words;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -64,7 +63,7 @@ public record QuorumView(
                 set.majority(),
                 alive,
                 spare,
-                text(voters, set, spare) + fatalPlace(view, voters).orElse(""),
+                text(voters, set, spare) + fatalPlaces(view, spare),
                 change);
     }
 
@@ -107,27 +106,42 @@ public record QuorumView(
                 + (spare == 1 ? " more may fail" : " more may fail, one after the other or together");
     }
 
-    /** Names a site or a rack with more voters than may fail, unless all nodes are there. */
-    private static Optional<String> fatalPlace(ClusterView view, List<Voter> voters) {
-        Racks racks = view.settings().placement().racks();
-        List<NodeId> alive =
-                voters.stream().filter(Voter::alive).map(Voter::node).toList();
-        int spare = alive.size() - view.voters().majority();
-        for (RuleScope scope : spare > 0 ? List.of(RuleScope.RACK, RuleScope.SITE) : List.<RuleScope>of()) {
-            for (NodeId voter : alive) {
-                List<NodeId> near = alive.stream()
-                        .filter(other -> racks.share(scope, voter, other))
-                        .toList();
-                if (near.size() > spare
-                        && !view.nodes().keySet().stream().allMatch(node -> racks.share(scope, voter, node))) {
-                    Rack rack = racks.rackOf(voter).orElseThrow();
-                    return Optional.of("; the loss of " + Words.of(scope) + " "
-                            + (scope == RuleScope.RACK ? rack.name() : rack.site()) + ", with " + near
-                            + ", stops the cluster");
-                }
-            }
-        }
-        return Optional.empty();
+    /** Names the racks and sites whose loss would stop the cluster, unless the loss of any one voter would. */
+    private static String fatalPlaces(ClusterView view, int spare) {
+        List<String> fatal = view
+                .settings()
+                .placement()
+                .racks()
+                .places(view.nodes().keySet())
+                .entrySet()
+                .stream()
+                .filter(place -> spare > 0 && !survives(view, place.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+        return fatal.isEmpty() ? "" : "; the loss of " + String.join(" or ", fatal) + " stops the cluster";
+    }
+
+    /**
+     * Returns whether a majority of the voters, and of the cluster's own ZooKeeper servers, is left without these nodes.
+     */
+    public static boolean survives(ClusterView view, Collection<NodeId> lost) {
+        List<NodeView> rest = view.nodes().values().stream()
+                .filter(node -> !lost.contains(node.id()) && NodeStates.isHeard(node, view.now()))
+                .toList();
+        int ensemble = view.nodes().values().stream()
+                .filter(node -> NodeStates.isHeard(node, view.now()))
+                .mapToInt(QuorumView::ensembleSize)
+                .max()
+                .orElse(0);
+        long servers = rest.stream().filter(node -> ensembleSize(node) > 0).count();
+        long voters = rest.stream()
+                .filter(node -> view.voters().members().contains(node.id()))
+                .count();
+        return voters >= view.voters().majority() && (ensemble == 0 || servers > ensemble / 2);
+    }
+
+    private static int ensembleSize(NodeView node) {
+        return node.report().map(NodeReport::ensembleSize).orElse(0);
     }
 
     private static List<NodeId> silent(List<Voter> voters) {

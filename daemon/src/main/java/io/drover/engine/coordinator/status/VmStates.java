@@ -127,6 +127,12 @@ public final class VmStates {
     }
 
     private Found placed(VmRecord vm, NodeId owner) {
+        if (vm.isParked()
+                && Reports.guest(view, vm.id(), owner)
+                        .filter(GuestReport::isInMemory)
+                        .isEmpty()) {
+            return new Found(VmState.SAVED, () -> "waiting for " + owner + " to be resumed");
+        }
         Optional<Found> unseen = unseen(vm, owner);
         if (unseen.isPresent()) {
             return unseen.get();

@@ -4,6 +4,7 @@ import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
+import io.drover.model.Purpose;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VoterSet;
@@ -86,6 +87,14 @@ public record ClusterView(
 
     public Optional<NodeView> node(NodeId node) {
         return Optional.ofNullable(nodes.get(node));
+    }
+
+    /** Returns the operation that keeps all VMs off, while the cluster is stopped. */
+    public Optional<Operation> clusterStop() {
+        return operations.values().stream()
+                .filter(operation -> operation.purpose() == Purpose.CLUSTER_STOP
+                        && !operation.state().isFinal())
+                .findFirst();
     }
 
     public Optional<VmRecord> vm(VmId vm) {

@@ -120,9 +120,27 @@ public final class NodeStates {
      * alive. It waits one lease for them.
      */
     public static boolean isSettling(ClusterView view) {
-        Duration lease = view.settings().lease().duration();
-        return Duration.between(view.since(), view.now()).compareTo(lease) < 0
-                && view.nodes().values().stream().anyMatch(NodeStates::isAwaited);
+        return isNew(view) && view.nodes().values().stream().anyMatch(NodeStates::isAwaited);
+    }
+
+    /** Whether hosts are still coming up with this coordinator, so that a move chosen now might soon be a poor one. */
+    public static boolean isGathering(ClusterView view) {
+        return isSettling(view)
+                || (isNew(view) && view.nodes().values().stream().anyMatch(node -> isComingUp(node, view)));
+    }
+
+    /** Whether a host that is in service and not down takes no VMs yet. */
+    public static boolean isComingUp(NodeView node, ClusterView view) {
+        return node.record().mode() == NodeMode.ACTIVE
+                && !node.record().witness()
+                && of(node, view) != NodeState.DOWN
+                && closed(node, view).isPresent();
+    }
+
+    private static boolean isNew(ClusterView view) {
+        return Duration.between(view.since(), view.now())
+                        .compareTo(view.settings().lease().duration())
+                < 0;
     }
 
     private static boolean isAwaited(NodeView node) {

@@ -9,6 +9,7 @@ import io.drover.engine.coordinator.status.VmStates;
 import io.drover.model.Care;
 import io.drover.model.FeatureLevel;
 import io.drover.model.GuestState;
+import io.drover.model.Immovable;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
 import io.drover.model.OperationState;
@@ -58,7 +59,7 @@ class DegreesTest {
 
     @Test
     void aVmThatCannotFailOverIsNotCalledProtected() {
-        VmTraits pinned = new VmTraits("HV1", 0, List.of(Tie.ASSIGNED_DEVICE), List.of());
+        VmTraits pinned = new VmTraits("HV1", 0, List.of(Tie.ASSIGNED_DEVICE), List.of(), 0);
         cluster.running(only(Care.MOVED, "gpu").withTraits(pinned), "hv1");
 
         assertThat(cluster.refused(Requests.set("gpu", "care", "protected")).why())
@@ -102,8 +103,8 @@ class DegreesTest {
         assertThat(drain.message())
                 .isEqualTo("1 of 3 moved; left: stranger (it is not in the cluster), db (it is only watched)");
 
-        Request again =
-                new Request.Drain(Requests.ADMIN, new NodeId("hv1"), Optional.empty(), Optional.empty(), false, true);
+        Request again = new Request.Drain(
+                Requests.ADMIN, new NodeId("hv1"), Optional.empty(), Optional.empty(), false, true, Immovable.FAIL);
         assertThat(cluster.end(cluster.begin(again)).state()).isEqualTo(OperationState.COMPLETED);
         assertThat(cluster.nodeOf("db")).isEqualTo("hv1");
     }

@@ -14,6 +14,7 @@ import io.drover.model.FeatureLevel;
 import io.drover.model.GuestHardware;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
+import io.drover.model.HostAbilities;
 import io.drover.model.MachineSpec;
 import io.drover.model.MoveKind;
 import io.drover.model.StoragePlan;
@@ -118,7 +119,12 @@ class MachinesTest {
     private static Optional<VmSpec> followed(VmSpec recorded, GuestHardware devices, ClusterSettings settings) {
         GuestStatus guest = new GuestStatus(recorded.id(), GuestState.RUNNING, recorded.memory(), false, "")
                 .withDevices(Optional.of(devices));
-        return Descriptions.duty(VmRecord.added(recorded, DesiredState.RUNNING), guest, Optional.empty(), settings)
+        return Descriptions.duty(
+                        VmRecord.added(recorded, DesiredState.RUNNING),
+                        guest,
+                        Optional.empty(),
+                        settings,
+                        HostAbilities.UNKNOWN)
                 .map(duty -> ((Duty.Store) duty).next().spec());
     }
 

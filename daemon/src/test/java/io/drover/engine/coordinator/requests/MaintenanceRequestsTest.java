@@ -8,6 +8,7 @@ import io.drover.model.Maintenance;
 import io.drover.model.NodeId;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The record of a maintenance run. */
@@ -24,7 +25,8 @@ class MaintenanceRequestsTest {
                         0,
                         List.of(),
                         Map.of(),
-                        false));
+                        false,
+                        Optional.empty()));
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.drover.engine.coordinator.Specs;
 import io.drover.model.ClusterSettings;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
+import io.drover.model.HostAbilities;
 import io.drover.model.VmRecord;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -69,13 +70,15 @@ class ResizingTest {
                         pending,
                         new GuestStatus(vm.id(), GuestState.RUNNING, memory / 2, false, ""),
                         Optional.empty(),
-                        ClusterSettings.UNSTORED))
+                        ClusterSettings.UNSTORED,
+                        HostAbilities.UNKNOWN))
                 .isEmpty();
         assertThat(Descriptions.duty(
                         pending,
                         new GuestStatus(vm.id(), GuestState.RUNNING, memory, false, ""),
                         Optional.empty(),
-                        ClusterSettings.UNSTORED))
+                        ClusterSettings.UNSTORED,
+                        HostAbilities.UNKNOWN))
                 .contains(new Duty.Store(pending.withSpec(vm.spec()), "has its definition recorded"));
     }
 

@@ -11,6 +11,7 @@ import io.drover.model.ClusterSettingsBuilder;
 import io.drover.model.DrainStatus;
 import io.drover.model.FailbackMode;
 import io.drover.model.GuestState;
+import io.drover.model.Immovable;
 import io.drover.model.MoveKind;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
@@ -51,7 +52,8 @@ class HousekeepingTest {
                 "1 of 1 moved",
                 "",
                 0,
-                false);
+                false,
+                Immovable.FAIL);
     }
 
     private static boolean touchesOperation(Proposal proposal) {

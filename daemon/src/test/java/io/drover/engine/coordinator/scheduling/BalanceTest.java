@@ -10,6 +10,7 @@ import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.model.AffinityRule;
+import io.drover.model.FailbackMode;
 import io.drover.model.HealthLevel;
 import io.drover.model.OperationId;
 import io.drover.model.OperationState;
@@ -62,6 +63,22 @@ class BalanceTest extends AffinityRulesFixture {
         assertThat(plan(ClusterModel.of(2).running("a", "hv1", 30).running(Specs.fixed(Specs.of("b", 2)), "hv1"))
                         .moves())
                 .isEmpty();
+    }
+
+    @Test
+    void wishesAreGrantedEvenIfMemoryIsEven() {
+        ClusterModel cluster = ClusterModel.of(3)
+                .running("dc1", "hv1", 1)
+                .running("dc2", "hv1", 1)
+                .running(Specs.prefers(Specs.of("fond", 1), "hv3"), "hv1")
+                .running(Specs.prefers(Specs.of("settled", 1), "hv3").withFailback(FailbackMode.NONE), "hv1");
+        with(cluster, rule(AffinityRule.Kind.SEPARATE, false, "dc1", "dc2")).ticks(2);
+
+        assertThat(cluster.end(cluster.begin(BALANCE)).message()).isEqualTo("2 of 2 moved");
+
+        assertThat(nodesOf(cluster, "dc1", "dc2")).doesNotHaveDuplicates();
+        assertThat(nodesOf(cluster, "fond", "settled")).containsExactly("hv3", "hv1");
+        assertThat(plan(cluster.quiet()).moves()).isEmpty();
     }
 
     @Test

@@ -48,7 +48,7 @@ class NeedsTest {
     private static VmSpec vm(Need... needs) {
         return Specs.of("db", 4)
                 .withDisks(List.of(new DiskSpec("\\\\FS\\vms\\db.vhdx", "vhdx")))
-                .withTraits(new VmTraits("HV1", 0, List.of(), List.of(needs)));
+                .withTraits(new VmTraits("HV1", 0, List.of(), List.of(needs), 0));
     }
 
     @ParameterizedTest(name = "{2}")

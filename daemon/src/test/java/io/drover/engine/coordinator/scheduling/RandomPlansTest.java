@@ -16,6 +16,7 @@ import io.drover.model.DrainStatus;
 import io.drover.model.FailbackMode;
 import io.drover.model.GuestState;
 import io.drover.model.HealthLevel;
+import io.drover.model.Immovable;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
@@ -166,8 +167,8 @@ class RandomPlansTest {
     private void plans(ClusterModel cluster, String node, SplittableRandom random) {
         NodeId id = new NodeId(node);
         Optional<NodeId> target = random.nextInt(4) == 0 ? Optional.of(new NodeId(any(random))) : Optional.empty();
-        Request.Drain drain =
-                new Request.Drain(Requests.DRY_RUN, id, target, Optional.empty(), random.nextBoolean(), false);
+        Request.Drain drain = new Request.Drain(
+                Requests.DRY_RUN, id, target, Optional.empty(), random.nextBoolean(), false, Immovable.FAIL);
         check(cluster, cluster.ask(drain), Optional.of(id), Optional.empty(), target);
         check(
                 cluster,

@@ -8,6 +8,7 @@ import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
 import io.drover.model.FailbackMode;
 import io.drover.model.HealthLevel;
+import io.drover.model.Immovable;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
@@ -140,8 +141,8 @@ class WindowsDrainsTest {
     void itsSilenceIsNoProofThatTheNodeIsEmpty(boolean leavesOthers, OperationState end) {
         report(WindowsCluster.unknown("HV1", "error 1753"));
 
-        OperationId drain = cluster.begin(
-                new Request.Drain(Requests.ADMIN, HV1, Optional.empty(), Optional.empty(), false, leavesOthers));
+        OperationId drain = cluster.begin(new Request.Drain(
+                Requests.ADMIN, HV1, Optional.empty(), Optional.empty(), false, leavesOthers, Immovable.FAIL));
 
         assertThat(cluster.ticks(20).operation(drain).state()).isEqualTo(OperationState.RUNNING);
         assertThat(order()).isEmpty();

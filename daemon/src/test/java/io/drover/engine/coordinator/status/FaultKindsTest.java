@@ -10,8 +10,12 @@ import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.scheduling.AffinityRulesFixture;
 import io.drover.model.DesiredState;
 import io.drover.model.Fault;
+import io.drover.model.FeatureLevel;
 import io.drover.model.HealthLevel;
+import io.drover.model.Immovable;
+import io.drover.model.Maintenance;
 import io.drover.model.NodeId;
+import io.drover.model.Operation;
 import io.drover.model.PlacementPolicy;
 import io.drover.model.Rack;
 import io.drover.model.Racks;
@@ -21,10 +25,12 @@ import io.drover.model.VoterPath;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Metrics and notifications know problems by their wording, so a new wording must fail here. */
 class FaultKindsTest extends AffinityRulesFixture {
@@ -54,21 +60,66 @@ class FaultKindsTest extends AffinityRulesFixture {
         Instant at = cluster.view().now();
         cluster.put(vm.withFailure(VmFailure.failover(at, new NodeId("hv1"), 0)))
                 .ticks(2);
-        assertThat(crashes()).isEmpty();
+        assertThat(news()).isEmpty();
 
         cluster.put(vm.withFailure(new VmFailure(at, new NodeId("hv3"), "was found not running")))
                 .ticks(2);
-        assertThat(crashes()).containsExactly("vm_restarted/vm1");
+        assertThat(news()).containsExactly("vm_restarted/vm1");
         assertThat(faults()).isEmpty();
 
-        cluster.until(() -> crashes().isEmpty(), Duration.ofMinutes(11));
+        cluster.until(() -> news().isEmpty(), Duration.ofMinutes(11));
         assertThat(cluster.view().now()).isAfterOrEqualTo(at.plus(Duration.ofMinutes(10)));
     }
 
-    private List<String> crashes() {
-        return StatusResponses.of(cluster.view(), key -> Optional.empty()).getRecentCrashesList().stream()
-                .map(crash -> Fault.of(crash).key())
+    private List<String> news() {
+        return StatusResponses.of(cluster.view(), key -> Optional.empty()).getNewsList().stream()
+                .map(news -> Fault.of(news).key())
                 .toList();
+    }
+
+    @Test
+    void theEndOfAMaintenanceRunIsNewsForTenMinutes() {
+        Maintenance ended = new Maintenance(
+                1,
+                "",
+                List.of(),
+                Maintenance.Stage.WAITING,
+                0,
+                List.of(new NodeId("hv1")),
+                Map.of(),
+                false,
+                Optional.empty());
+        cluster.ask(new Request.SetMaintenance(Requests.ADMIN, ended));
+
+        assertThat(news()).singleElement().asString().startsWith("maintenance_ended/2030-01-01T");
+        assertThat(faults()).isEmpty();
+        cluster.until(() -> news().isEmpty(), Duration.ofMinutes(11));
+    }
+
+    @Test
+    void aStoppedClusterIsOneProblemThatWakesNobody() {
+        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.NEWEST));
+        cluster.begin(new Request.StopCluster(Requests.ADMIN, Optional.empty()));
+        cluster.ticks(5);
+        assertThat(faults()).containsExactly("cluster_stopped/");
+
+        cluster.host("hv3").powerOff();
+        cluster.ticks(30);
+        assertThat(faults()).containsExactlyInAnyOrder("cluster_stopped/", "quorum_at_risk/", "node_away/hv3");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SAVE", "SHUT_DOWN"})
+    void aVmThatWaitsForItsDrainedHostWakesNobody(Immovable choice) {
+        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.NEWEST))
+                .running(Specs.fixed(Specs.of("old", 4)), "hv3")
+                .ticks(2);
+        Operation drain = cluster.end(cluster.begin(Requests.drain("hv3", choice)));
+        cluster.host("hv3").powerOff();
+        cluster.ticks(30);
+
+        assertThat(drain.message()).isEqualTo("1 of 2 moved; staying: old");
+        assertThat(faults()).containsExactlyInAnyOrder("quorum_at_risk/", "node_away/hv3", "vm_kept/old");
     }
 
     @Test
@@ -102,8 +153,7 @@ class FaultKindsTest extends AffinityRulesFixture {
     void theQuorumNamesARackThatItWouldNotSurvive() {
         Rack left = new Rack("left", "", List.of(new NodeId("hv1"), new NodeId("hv2")), 0, 0);
         with(cluster, PlacementPolicy.DEFAULTS.withRacks(Racks.of(List.of(left))));
-        assertThat(QuorumView.of(cluster.view()).text())
-                .endsWith("the loss of rack left, with [hv1, hv2], stops the cluster");
+        assertThat(QuorumView.of(cluster.view()).text()).endsWith("the loss of rack left stops the cluster");
 
         with(
                 cluster,

@@ -74,7 +74,8 @@ class NodeStatesTest {
                 Optional.empty(),
                 false,
                 0,
-                Optional.empty());
+                Optional.empty(),
+                false);
         return new NodeView(
                 record,
                 session ? Optional.of(new LiveNode(NODE, incarnation, "", "", "")) : Optional.empty(),

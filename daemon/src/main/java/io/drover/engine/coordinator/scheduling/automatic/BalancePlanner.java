@@ -61,15 +61,15 @@ public final class BalancePlanner {
             return;
         }
         Balancer balancer = balancer(round, OperationHistory.movedAutomatically(round, REST));
-        Plan plan = balancer.gap() > TRIGGER ? plan(round, balancer) : Plan.EMPTY;
+        Plan plan = balancer.gap() > TRIGGER ? plan(round, balancer, false) : Plan.EMPTY;
         if (!plan.moves().isEmpty()) {
             begin(round, plan, Purpose.PLACEMENT, Operation.SELF, plan.notes().get(0), "");
         }
     }
 
-    /** Returns the moves, checked, with a note on what they achieve. */
+    /** Returns the moves of a balance that is asked for, checked, with a note on what they achieve. */
     public static Plan plan(Round round) {
-        return plan(round, balancer(round, Set.of()));
+        return plan(round, balancer(round, Set.of()), true);
     }
 
     private static Balancer balancer(Round round, Set<VmId> resting) {
@@ -105,8 +105,11 @@ public final class BalancePlanner {
         return operation;
     }
 
-    private static Plan plan(Round round, Balancer balancer) {
+    private static Plan plan(Round round, Balancer balancer, boolean grantsWishes) {
         String before = "the nodes that take VMs use " + balancer.range() + " of their memory";
+        if (grantsWishes) {
+            balancer.grantWishes();
+        }
         List<Plan.Move> moves = balancer.plan().stream()
                 .map(shift -> new Plan.Move(
                         shift.move().vm().id(),

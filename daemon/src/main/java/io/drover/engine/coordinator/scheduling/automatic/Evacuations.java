@@ -61,7 +61,7 @@ public final class Evacuations {
 
     private static void begin(Round round, NodeId node, String why) {
         List<VmRecord> here = round.vms().placedOn(node).stream()
-                .filter(vm -> !vm.spec().isWatched())
+                .filter(vm -> !vm.spec().isWatched() && !vm.isParked())
                 .toList();
         int count = here.size() + OtherVms.roles(round.view(), node).size();
         if (count == 0 || isBeingEmptied(round, node) || rests(round, node, here)) {
@@ -132,9 +132,15 @@ public final class Evacuations {
         return !ofNode.isEmpty()
                 && OtherVms.roles(round.view(), node).isEmpty()
                 && here.stream()
-                        .noneMatch(vm -> vm.spec().movesLive()
+                        .noneMatch(vm -> vm.spec().leavesLive()
                                 && !LostInMigration.isRecent(round.view(), vm)
-                                && Destinations.toMove(round, round.hosts(), vm, node, List.of(), Optional.empty())
+                                && Destinations.toMove(
+                                                round,
+                                                round.hosts(),
+                                                vm.withSpec(vm.spec().carryingFiles()),
+                                                node,
+                                                List.of(),
+                                                Optional.empty())
                                         instanceof Choice.Chosen);
     }
 

@@ -1,13 +1,11 @@
 package io.drover.engine.coordinator.scheduling.automatic;
 
 import io.drover.engine.coordinator.round.Round;
-import io.drover.engine.coordinator.scheduling.targets.Destinations;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.engine.placement.Choice;
 import io.drover.engine.placement.Host;
 import io.drover.engine.placement.Party;
 import io.drover.engine.placement.Placement;
@@ -28,6 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Moves VMs to a more preferred owner as soon as one can take them, if their policy says so. A group moves together, to
@@ -74,42 +73,30 @@ public final class Failback {
         }
         Party party = new Party(members.stream().map(VmRecord::spec).toList(), Set.of());
         int rank = Placement.preferenceRank(party, owner);
-        List<NodeId> better = round.view().nodes().values().stream()
+        Set<NodeId> preferred = round.view().nodes().values().stream()
                 .filter(node -> Placement.preferenceRank(party, node.id()) < rank && isInviting(round, node))
                 .map(NodeView::id)
-                .sorted(Comparator.comparing((NodeId node) -> Placement.preferenceRank(party, node))
-                        .thenComparing(Comparator.naturalOrder()))
-                .toList();
-        boolean ready = !better.isEmpty()
+                .collect(Collectors.toSet());
+        boolean ready = !preferred.isEmpty()
                 && members.stream()
                         .allMatch(member ->
                                 member.phase().node().equals(Optional.of(owner)) && AutoMoves.isSteady(round, member))
                 && !AutoMoves.rest(round, round.affinity().group(vm.id()));
-        if (ready) {
-            toFirst(round, members, owner, better);
+        if (!ready) {
+            return;
         }
-    }
-
-    private static void toFirst(Round round, List<VmRecord> members, NodeId owner, List<NodeId> better) {
-        List<Host> hosts = round.hosts();
-        VmRecord first = members.get(0);
         Set<NodeId> barred = new HashSet<>();
         members.forEach(member -> barred.addAll(AutoMoves.barred(round, member)));
-        List<NodeId> targets = new ArrayList<>(better);
-        // Try nodes that refused a member last.
-        targets.sort(Comparator.comparing(barred::contains));
-        for (NodeId target : targets) {
-            Choice choice = Destinations.toMove(round, hosts, first, owner, List.of(), Optional.of(target));
-            List<PlanChecker.Move> moves = MovePlanner.inOrder(members).stream()
-                    .map(member -> new PlanChecker.Move(member.spec(), owner, target))
-                    .toList();
-            if (choice instanceof Choice.Chosen
-                    && Placement.keepsWishes(moves, hosts, round.affinity())
-                    && SpareRoom.allows(round, moves)) {
-                AutoMoves.begin(round, moves, Topic.MIGRATION, "it prefers that node to " + owner);
-                return;
-            }
-        }
+        Placement.better(party, owner, round.hosts(), round.affinity()).stream()
+                .map(Host::id)
+                .filter(preferred::contains)
+                .sorted(Comparator.comparing(barred::contains))
+                .map(target -> MovePlanner.inOrder(members).stream()
+                        .map(member -> new PlanChecker.Move(member.spec(), owner, target))
+                        .toList())
+                .filter(moves -> SpareRoom.allows(round, moves))
+                .findFirst()
+                .ifPresent(moves -> AutoMoves.begin(round, moves, Topic.MIGRATION, "it prefers that node to " + owner));
     }
 
     /** Returns whether a node is healthy, accepts VMs, and was not just evacuated. */

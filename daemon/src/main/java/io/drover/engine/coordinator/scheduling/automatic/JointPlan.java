@@ -63,7 +63,12 @@ public final class JointPlan {
         List<Host> hosts = round.hosts();
         List<Demand> leaving = new ArrayList<>();
         emptying.forEach(operation -> leaving.addAll(leaving(round, hosts, operation)));
-        if (spreads(round, hosts, with(round, hosts, leaving, starting))) {
+        Solution spread = spread(round, hosts, with(round, hosts, leaving, starting));
+        if (spread.left().isEmpty()) {
+            // Those that start meanwhile must not take the place of a VM that waits for its dependencies.
+            spread.placed().stream()
+                    .filter(placed -> isHeldBack(round, placed.demand()))
+                    .forEach(placed -> reserve(round, placed));
             return;
         }
         List<VmRecord> ready = starting.stream()
@@ -94,15 +99,26 @@ public final class JointPlan {
 
     private static void carryOut(Round round, Solution plan) {
         RoomMaking.begin(round, plan);
-        for (Solution.Placed placed : plan.placed()) {
-            placed.demand().party().movers().forEach(vm -> round.reserve(vm.id(), placed.target()));
-        }
+        plan.placed().forEach(placed -> reserve(round, placed));
+    }
+
+    private static void reserve(Round round, Solution.Placed placed) {
+        placed.demand().party().movers().forEach(vm -> round.reserve(vm.id(), placed.target()));
+    }
+
+    private static boolean isHeldBack(Round round, Demand demand) {
+        return demand.party().movers().stream()
+                .map(vm -> round.vm(vm.id()).orElseThrow())
+                .allMatch(vm -> vm.phase() instanceof Phase.Stopped
+                        && StartOrder.awaited(round, vm.spec()).isPresent());
     }
 
     /** Returns the plan for emptying one node, or empty if placing one VM after the other will do. */
     static Optional<Solution> of(Round round, List<Host> hosts, Operation operation) {
         List<Demand> demands = leaving(round, hosts, operation);
-        return spreads(round, hosts, demands) ? Optional.empty() : Optional.of(RoomMaking.plan(round, hosts, demands));
+        return spread(round, hosts, demands).left().isEmpty()
+                ? Optional.empty()
+                : Optional.of(RoomMaking.plan(round, hosts, demands));
     }
 
     /** Returns whether other VMs would move or shut down for a VM that is to start and fits nowhere now. */
@@ -114,11 +130,8 @@ public final class JointPlan {
                 && (preempts || !plan.shifts().isEmpty());
     }
 
-    private static boolean spreads(Round round, List<Host> hosts, List<Demand> demands) {
-        return new Planner(hosts, round.affinity(), node -> List.of(), 0)
-                .spread(demands)
-                .left()
-                .isEmpty();
+    private static Solution spread(Round round, List<Host> hosts, List<Demand> demands) {
+        return new Planner(hosts, round.affinity(), node -> List.of(), 0).spread(demands);
     }
 
     /** Returns the demands of the VMs that still wait to leave an operation's node. */
@@ -136,7 +149,7 @@ public final class JointPlan {
                             .isEmpty())
                     .ifPresent(vm -> {
                         waiting.put(vm.id(), step);
-                        vms.add(vm.spec());
+                        vms.add(MovePlanner.moving(vm.spec(), step));
                     });
         }
         List<Demand> demands = new ArrayList<>();

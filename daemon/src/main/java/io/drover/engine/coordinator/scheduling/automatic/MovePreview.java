@@ -12,6 +12,8 @@ import io.drover.engine.coordinator.view.OtherVms;
 import io.drover.engine.placement.Host;
 import io.drover.engine.placement.PlanChecker;
 import io.drover.engine.placement.Solution;
+import io.drover.model.ByteCount;
+import io.drover.model.Immovable;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.NodeReport;
@@ -71,10 +73,18 @@ public final class MovePreview {
         return operation.emptiesNode() ? withOthers(plan, operation.node().orElseThrow()) : plan;
     }
 
-    /** Adds the VMs that Drover does not move. */
+    /** Says what happens to the VMs that cannot leave, and adds those that Drover does not move. */
     private Plan withOthers(Plan plan, NodeId node) {
-        List<Plan.Blocked> all = new ArrayList<>(plan.blocked());
+        List<Plan.Blocked> all = new ArrayList<>();
         List<String> notes = new ArrayList<>();
+        for (Plan.Blocked vm : plan.blocked()) {
+            if (operation.immovable() == Immovable.FAIL) {
+                all.add(vm);
+            } else {
+                notes.add(vm.vm() + " " + operation.immovable().outcome(node) + ", because it cannot leave: "
+                        + vm.reason());
+            }
+        }
         OtherVms.left(round.view(), node).forEach((why, vms) -> {
             if (operation.mindsOthers()) {
                 vms.forEach(vm -> all.add(new Plan.Blocked(vm, why, OTHERS)));
@@ -120,7 +130,7 @@ public final class MovePreview {
                 .orElseGet(() -> MovePlanner.choose(
                         round, hosts, operation, step, source, Optional.ofNullable(reserved.get(vm.id()))));
         if (decision instanceof MovePlanner.Target target) {
-            change(target.node(), host -> host.with(vm.spec()));
+            change(target.node(), host -> host.with(MovePlanner.moving(vm.spec(), step)));
             change(source, host -> host.leftBy(vm.spec()));
             moves.add(new Plan.Move(
                     vm.id(),
@@ -128,10 +138,15 @@ public final class MovePreview {
                     source,
                     target.node(),
                     vm.spec().memory(),
-                    target.why() + warning(step, vm, source, target.node())));
+                    target.why() + files(step, vm) + warning(step, vm, source, target.node())));
         } else if (decision instanceof MovePlanner.Blocked waits) {
             blocked.add(new Plan.Blocked(vm.id(), waits.reason(), waits.remedy()));
         }
+    }
+
+    private static String files(OperationStep step, VmRecord vm) {
+        long bytes = MovePlanner.moving(vm.spec(), step).traits().carriedBytes();
+        return bytes == 0 ? "" : "; with up to " + ByteCount.text(bytes) + " of local files";
     }
 
     private String warning(OperationStep step, VmRecord vm, NodeId source, NodeId target) {

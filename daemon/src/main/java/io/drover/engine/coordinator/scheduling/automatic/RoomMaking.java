@@ -4,7 +4,6 @@ import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.placement.Demand;
 import io.drover.engine.placement.Host;
-import io.drover.engine.placement.Party;
 import io.drover.engine.placement.Planner;
 import io.drover.engine.placement.Solution;
 import io.drover.model.NodeId;
@@ -46,9 +45,9 @@ final class RoomMaking {
     /**
      * Moves other VMs aside for running VMs that have to leave their nodes. The caller then moves those.
      *
-     * @param choices lists of VMs, of each of which one has to leave; the first that can be helped is
+     * @param choices lists of moves, of each of which one is needed; the first that can be helped is
      */
-    static void clearWayFor(Round round, List<List<VmRecord>> choices) {
+    static void clearWayFor(Round round, List<List<Demand>> choices) {
         // Nothing reserves the room, so the last moves must have ended and be in the reports.
         if (choices.isEmpty()
                 || !OperationHistory.movedAutomatically(round, Operation.IDLE_LIMIT)
@@ -57,9 +56,8 @@ final class RoomMaking {
         }
         List<Host> hosts = round.hosts();
         List<Demand> demands = choices.stream()
-                .flatMap(vms -> vms.stream()
+                .flatMap(some -> some.stream()
                         .limit(CHOICES_TRIED)
-                        .map(vm -> new Demand(Party.of(vm.spec()), vm.phase().nodes(), Set.of()))
                         .filter(demand ->
                                 plan(round, hosts, List.of(demand)).left().isEmpty())
                         .findFirst()

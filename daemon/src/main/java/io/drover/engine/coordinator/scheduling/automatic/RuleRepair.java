@@ -2,11 +2,14 @@ package io.drover.engine.coordinator.scheduling.automatic;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
+import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
 import io.drover.engine.coordinator.scheduling.targets.StartWishes;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.placement.Affinity;
+import io.drover.engine.placement.Demand;
 import io.drover.engine.placement.Host;
+import io.drover.engine.placement.Party;
 import io.drover.engine.placement.Repair;
 import io.drover.model.AffinityRule;
 import io.drover.model.DesiredState;
@@ -30,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Live-migrates VMs that violate an enforced rule or run on a node that may not own them. Each round reevaluates from
@@ -41,26 +45,58 @@ public final class RuleRepair {
 
     /** Begins the next moves. */
     public static void advance(Round round) {
-        if (NodeStates.isSettling(round.view()) || !round.isArmed()) {
+        if (NodeStates.isGathering(round.view()) || !round.isArmed()) {
             return;
         }
         Set<VmId> concerned = concerned(round);
         if (concerned.isEmpty()) {
             return;
         }
-        List<List<VmRecord>> stuck = new ArrayList<>();
+        List<List<Demand>> stuck = new ArrayList<>();
         for (SortedSet<VmId> component : Repair.components(linked(round, concerned), round.affinity())) {
             if (component.stream().anyMatch(concerned::contains) && !repair(round, round.hosts(), component)) {
                 stuck.add(component.stream()
-                        .filter(vm ->
-                                concerned.contains(vm) && !round.affinity().isGrouped(vm))
-                        .map(vm -> round.vm(vm).orElseThrow())
-                        .filter(vm -> AutoMoves.isSteady(round, vm))
-                        .sorted(Comparator.comparingLong(vm -> vm.spec().memory()))
+                        .filter(concerned::contains)
+                        .flatMap(vm -> waysOut(round, vm))
+                        .distinct()
+                        .sorted(Comparator.comparingLong(
+                                demand -> demand.party().memory()))
                         .toList());
             }
         }
         RoomMaking.clearWayFor(round, stuck);
+    }
+
+    /** Returns the moves of a VM or its group that would help if there were room. */
+    private static Stream<Demand> waysOut(Round round, VmId vm) {
+        List<VmRecord> members = round.affinity().group(vm).stream()
+                .flatMap(name -> round.vm(name).stream())
+                .filter(member -> !(member.phase() instanceof Phase.Stopped) || waits(round, member))
+                .toList();
+        if (members.stream().anyMatch(member -> waits(round, member))) {
+            return Stream.empty();
+        }
+        SortedSet<NodeId> nodes = new TreeSet<>();
+        members.forEach(member -> nodes.addAll(member.phase().nodes()));
+        return nodes.size() == 1
+                ? demand(round, members, nodes, Set.of()).stream()
+                : nodes.stream()
+                        .flatMap(node -> demand(
+                                round,
+                                members.stream()
+                                        .filter(member ->
+                                                !member.phase().nodes().contains(node))
+                                        .toList(),
+                                Set.of(),
+                                Set.of(node))
+                                .stream());
+    }
+
+    private static Optional<Demand> demand(Round round, List<VmRecord> movers, Set<NodeId> barred, Set<NodeId> only) {
+        return !movers.isEmpty() && movers.stream().allMatch(mover -> AutoMoves.isSteady(round, mover))
+                ? Optional.of(
+                        new Demand(new Party(movers.stream().map(VmRecord::spec).toList(), Set.of()), barred, only))
+                : Optional.empty();
     }
 
     /** Returns the VMs that need repair. Avoids building the host list, because there are usually none. */
@@ -147,13 +183,27 @@ public final class RuleRepair {
         return found;
     }
 
-    /** Returns whether there are moves that would help. */
+    /**
+     * Returns whether there are moves that would help. An enforced rule may take the spare room if nothing else helps.
+     */
     private static boolean repair(Round round, List<Host> hosts, SortedSet<VmId> component) {
         List<Repair.Step> steps = steps(round, hosts, component);
         if (!steps.isEmpty() && !AutoMoves.rest(round, component)) {
-            AutoMoves.begin(round, steps.get(0).moves(), Topic.MIGRATION, "the cluster's rules require it");
+            Repair.Step step = SpareRoom.sparing(
+                    round,
+                    steps.get(0),
+                    Repair.Step::moves,
+                    spared -> steps(round, full(hosts, spared), component).stream()
+                            .findFirst());
+            AutoMoves.begin(round, step.moves(), Topic.MIGRATION, "the cluster's rules require it");
         }
         return !steps.isEmpty();
+    }
+
+    private static List<Host> full(List<Host> hosts, Set<NodeId> spared) {
+        return hosts.stream()
+                .map(host -> spared.contains(host.id()) ? host.closedFor("has the spare room") : host)
+                .toList();
     }
 
     /** Returns the moves that would help. Empty while any of the VMs is in transit or part of an operation. */

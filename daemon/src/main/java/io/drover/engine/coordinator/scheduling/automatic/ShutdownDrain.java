@@ -35,9 +35,11 @@ public final class ShutdownDrain {
 
     private ShutdownDrain() {}
 
-    /** Starts draining the nodes that report they are leaving. */
+    /** Starts draining the nodes that report they are leaving. In a stopped cluster, VMs have nowhere to go. */
     public static void advance(Round round) {
-        heard(round.view(), true).forEach(node -> begin(round, node.id()));
+        if (!round.isStopped()) {
+            heard(round.view(), true).forEach(node -> begin(round, node.id()));
+        }
     }
 
     /**
@@ -47,7 +49,7 @@ public final class ShutdownDrain {
     public static void takeBack(Round round) {
         heard(round.view(), false).forEach(node -> {
             callOff(round, node.id());
-            if (node.record().mode() == NodeMode.LEAVING) {
+            if (node.record().mode() == NodeMode.LEAVING && !round.isStopped()) {
                 stays(round, round.node(node.id()).orElseThrow());
             }
         });

@@ -4,10 +4,12 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.DesiredState;
 import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
+import io.drover.model.LocalFolder;
 import io.drover.model.MigrationFigures;
 import io.drover.model.MigrationResult;
 import io.drover.model.MoveKind;
@@ -19,9 +21,11 @@ import io.drover.model.Phase;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.StepState;
+import io.drover.model.StoragePlan;
 import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -47,6 +51,9 @@ public final class MoveSteps {
         OperationStep current = step.state() == StepState.WAITING ? adopted(operation, step, vm, now) : step;
         if (current.state() == StepState.WAITING) {
             return current;
+        }
+        if (current.isKept()) {
+            return KeptSteps.settle(round, operation, current, vm);
         }
         return current.kind() == MoveKind.LIVE
                 ? settleLive(round, operation, current, vm)
@@ -239,15 +246,33 @@ public final class MoveSteps {
             return RestartSteps.waitOrShutDown(round, operation, step, vm, owner, (MovePlanner.Blocked) decision);
         }
         OperationStep begun = step.begun(chosen.node(), round.view().now());
+        StoragePlan storage =
+                step.storage().isEmpty() ? localFiles(round.view(), vm.spec(), owner, chosen.node()) : step.storage();
         Phase.Migrating phase = new Phase.Migrating(
-                owner, placed.incarnation(), chosen.node(), operation.id(), begun.attempts(), step.storage());
-        String files = step.storage().isEmpty() ? "" : ", and " + step.storage().text();
+                owner, placed.incarnation(), chosen.node(), operation.id(), begun.attempts(), storage);
+        String files = storage.isEmpty() ? "" : ", and " + storage.text();
         String text = "moves live from " + owner + " to " + chosen.node() + files + " (" + chosen.why()
                 + (begun.attempts() > 1 ? ", try " + begun.attempts() : "") + ")";
         round.put(
                 vm.migrating(phase).withDrainedFrom(MovePlanner.home(round, operation, vm, owner)),
                 Reason.of(Severity.INFO, Topic.MIGRATION, vm.id(), text).in(operation.id()));
         return begun;
+    }
+
+    /** Returns where a VM's local files go. Placement has chosen a target that has a folder for them. */
+    private static StoragePlan localFiles(ClusterView view, VmSpec vm, NodeId source, NodeId target) {
+        if (vm.traits().localBytes() == 0) {
+            return StoragePlan.NONE;
+        }
+        return localFolder(view, source)
+                .flatMap(from -> localFolder(view, target).map(to -> from.planFor(vm, to)))
+                .orElse(StoragePlan.NONE);
+    }
+
+    private static Optional<LocalFolder> localFolder(ClusterView view, NodeId node) {
+        return view.node(node)
+                .flatMap(NodeView::report)
+                .flatMap(report -> report.abilities().localFolder());
     }
 
     /** Returns whether the retry delay is over. An impossibly long one came from a clock that was ahead. */

@@ -38,7 +38,7 @@ final class OperationResults {
                 .filter(step -> step.state() == StepState.CANCELLED)
                 .toList();
         long done = operation.steps().stream()
-                .filter(step -> step.state() == StepState.DONE)
+                .filter(step -> step.state() == StepState.DONE && !step.isKept())
                 .count();
         if (operation.cancelRequested()) {
             return operation.ended(
@@ -88,7 +88,14 @@ final class OperationResults {
         if (operation.kind() == OperationKind.STOP) {
             return "it is off";
         }
-        return operation.steps().isEmpty() ? "nothing had to move" : done + " of " + total(operation) + " moved";
+        List<VmId> kept = operation.steps().stream()
+                .filter(OperationStep::isKept)
+                .map(OperationStep::vm)
+                .toList();
+        String staying = kept.isEmpty() ? "" : "; staying: " + Summaries.names(kept);
+        return operation.steps().isEmpty()
+                ? "nothing had to move"
+                : done + " of " + total(operation) + " moved" + staying;
     }
 
     private static int total(Operation operation) {

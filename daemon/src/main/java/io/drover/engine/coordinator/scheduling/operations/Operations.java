@@ -9,6 +9,7 @@ import io.drover.engine.coordinator.view.OtherVms;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.DesiredState;
 import io.drover.model.DrainStatus;
+import io.drover.model.Immovable;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.Operation;
@@ -44,7 +45,7 @@ public final class Operations {
     /** Advances the operations that do not empty a node, in request order. */
     public static void advanceOthers(Round round) {
         round.running().stream()
-                .filter(operation -> !operation.emptiesNode())
+                .filter(operation -> !operation.emptiesNode() && operation.purpose() != Purpose.CLUSTER_STOP)
                 .forEach(operation -> advance(round, operation));
     }
 
@@ -91,6 +92,7 @@ public final class Operations {
             if (isStuck(round, current)) {
                 current = giveUp(round, current, "");
             }
+            current = KeptSteps.begin(round, current);
         }
         finish(round, current);
     }
@@ -126,7 +128,8 @@ public final class Operations {
 
     /** Returns whether nothing has been running or able to start for long enough to give up. */
     private static boolean isStuck(Round round, Operation operation) {
-        if (operation.deadline().isPresent() || operation.kind() == OperationKind.START) {
+        boolean waitsForDeadline = operation.deadline().isPresent() && operation.immovable() == Immovable.FAIL;
+        if (waitsForDeadline || operation.kind() == OperationKind.START) {
             return false;
         }
         boolean idle = operation.steps().stream().noneMatch(step -> step.state() == StepState.RUNNING);

@@ -160,15 +160,16 @@ public final class RestartSteps {
     }
 
     /** Returns whether the move has taken too long. Applies only while the VM's node is in contact. */
-    private static boolean isOverdue(Round round, OperationStep step, VmRecord vm) {
+    static boolean isOverdue(Round round, OperationStep step, VmRecord vm) {
         Optional<NodeId> node = vm.phase() instanceof Phase.Stopped
                 ? Optional.empty()
                 : vm.phase().node();
         if (node.filter(owner -> !Reports.isHeard(round.view(), owner)).isPresent()) {
             return false;
         }
-        Duration stopping =
-                step.kind() == MoveKind.QUICK ? SAVING : round.view().settings().shutdownTimeout();
+        Duration stopping = step.kind() == MoveKind.QUICK || vm.isParked()
+                ? SAVING
+                : round.view().settings().shutdownTimeout();
         Duration limit = stopping.plus(Operation.IDLE_LIMIT.multipliedBy(2));
         Instant begun = TimeOrder.later(
                 step.startedAt().orElse(round.view().now()), round.view().since());

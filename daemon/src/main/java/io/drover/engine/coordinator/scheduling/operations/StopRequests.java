@@ -1,6 +1,7 @@
 package io.drover.engine.coordinator.scheduling.operations;
 
 import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.DesiredState;
@@ -37,6 +38,12 @@ public final class StopRequests {
     }
 
     private static boolean isNeeded(Round round, VmRecord vm, StopRequest request, NodeId owner) {
+        if (vm.isParked()) {
+            return ShutdownRules.keptFor(round.view(), vm).isPresent();
+        }
+        if (round.isStopped()) {
+            return true;
+        }
         Optional<Operation> operation = round.operation(request.operation());
         if (operation.filter(Operation::isForShutdown).isPresent()) {
             return !isStaying(round, owner);

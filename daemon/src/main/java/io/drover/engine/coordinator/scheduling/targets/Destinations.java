@@ -12,6 +12,7 @@ import io.drover.engine.placement.Placement;
 import io.drover.model.DesiredState;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
+import io.drover.model.NodeReport;
 import io.drover.model.NodeState;
 import io.drover.model.Operation;
 import io.drover.model.OperationStep;
@@ -178,7 +179,7 @@ public final class Destinations {
             if (place.isPresent()) {
                 gone.add(member.spec());
             } else if (placeOf(round, hosts, member).isPresent()) {
-                movers.add(member.spec());
+                movers.add(member.spec().carryingFiles());
             }
         }
         if (!gone.isEmpty()) {
@@ -203,7 +204,7 @@ public final class Destinations {
         }
         return group(round, vm).stream()
                 .filter(member -> member.desired() == DesiredState.RUNNING
-                        && !member.spec().movesLive()
+                        && !member.spec().leavesLive()
                         && member.phase() instanceof Phase.Placed placed
                         && placed.owner().equals(source))
                 .map(member -> "it belongs with " + member.id() + ", which cannot move live")
@@ -229,9 +230,7 @@ public final class Destinations {
 
     /** A Hyper-V host that returns after a failover still has its former VMs registered, and cannot receive them. */
     private static boolean hasStaleRegistration(NodeView node, OperationStep step) {
-        return node.report()
-                        .filter(report -> !report.abilities().computer().isEmpty())
-                        .isPresent()
+        return node.report().filter(NodeReport::hasRegistrations).isPresent()
                 && step.kind() == MoveKind.LIVE
                 && node.guest(step.vm()).filter(guest -> !guest.isInMemory()).isPresent();
     }

@@ -109,10 +109,7 @@ public final class MovePlanner {
             NodeId source,
             Optional<NodeId> reserved) {
         VmRecord stored = round.vm(step.vm()).orElseThrow();
-        VmRecord vm = stored.withSpec(
-                step.kind() == MoveKind.RESTART
-                        ? stored.spec().atRest()
-                        : stored.spec().takingAlong(step.storage()));
+        VmRecord vm = stored.withSpec(moving(stored.spec(), step));
         if (reserved.isPresent()
                 && Destinations.toMove(round, hosts, vm, source, List.of(), reserved) instanceof Choice.Chosen there) {
             return new Target(there.target(), operation.target().isPresent() ? there.why() : Destinations.RESERVED);
@@ -128,6 +125,15 @@ public final class MovePlanner {
         }
         Choice.Chosen chosen = (Choice.Chosen) choice;
         return new Target(chosen.target(), chosen.why());
+    }
+
+    /** Returns a VM as the target of a step has to take it. */
+    public static VmSpec moving(VmSpec vm, OperationStep step) {
+        return switch (step.kind()) {
+            case LIVE -> vm.takingAlong(step.storage()).carryingFiles();
+            case QUICK -> vm;
+            case RESTART -> vm.atRest();
+        };
     }
 
     /** A live migration needs a slot in the cluster, one on its source and one on its target. */
@@ -176,7 +182,8 @@ public final class MovePlanner {
         Target target = ready.get();
         // Bandwidth is worth more than an even spread, but less than anything that was asked for.
         if (links.isKnown() && !Placement.hasWishes(vm.spec(), round.affinity())) {
-            Function<Host, Optional<String>> objections = Placement.objections(vm.spec(), hosts, round.affinity());
+            Function<Host, Optional<String>> objections =
+                    Placement.objections(moving(vm.spec(), step), hosts, round.affinity());
             HealthLevel health = round.view().node(target.node()).orElseThrow().health();
             long rate = links.rate(target.node());
             long fastest = hosts.stream()
@@ -268,7 +275,7 @@ public final class MovePlanner {
         // A move may be in a VM's record although the write of its step was lost.
         List<VmRecord> newcomers = Stream.concat(
                         round.vms().placedOn(node).stream(), round.vms().movedBy(operation.id()).values().stream())
-                .filter(vm -> !steps.containsKey(vm.id()) && !vm.spec().isWatched())
+                .filter(vm -> !steps.containsKey(vm.id()) && !vm.spec().isWatched() && !vm.isParked())
                 .distinct()
                 .toList();
         // A VM that arrived later gets the same waiting time as those already there.
@@ -282,6 +289,8 @@ public final class MovePlanner {
             steps.computeIfPresent(
                     vm.id(),
                     (id, step) -> step.state() == StepState.DONE
+                                    && !step.isKept()
+                                    && vm.stopRequest().isEmpty()
                             ? step.retry(Optional.empty(), now, "it has come back", "drover vm show " + id.argument())
                             : step);
         }
@@ -294,7 +303,7 @@ public final class MovePlanner {
         if (operation.isForShutdown()) {
             return OperationStep.queued(vm.id(), ShutdownRules.kind(view, vm), source);
         }
-        if (vm.spec().movesLive()) {
+        if (vm.spec().leavesLive()) {
             return OperationStep.queued(vm.id(), MoveKind.LIVE, source);
         }
         if (operation.force() && vm.spec().traits().pin().isEmpty()) {
@@ -312,8 +321,8 @@ public final class MovePlanner {
     private static String remedyIfNotLive(VmSpec vm) {
         return vm.traits()
                 .pin()
-                .map(tie -> tie == Tie.LOCAL_FILES ? "move it with --with-storage, or stop it" : "stop it")
-                .orElse("drain with --force to stop it and start it elsewhere, or stop it yourself");
+                .map(tie -> tie == Tie.LOCAL_FILES ? Tie.WITH_FILES : "drain with --immovable, or stop it")
+                .orElse("drain with --force to restart it elsewhere, or with --immovable to keep it here");
     }
 
     /** Returns the steps for the VMs that fail back to a node, in order. */
@@ -338,7 +347,7 @@ public final class MovePlanner {
     private static boolean returns(VmRecord vm, NodeId node, FailbackMode mode) {
         boolean runs = vm.phase() instanceof Phase.Placed || vm.phase() instanceof Phase.Migrating;
         Optional<NodeId> there = destination(vm.phase());
-        if (!runs || there.equals(Optional.of(node)) || !vm.spec().movesLive()) {
+        if (!runs || there.equals(Optional.of(node)) || !vm.spec().leavesLive()) {
             return false;
         }
         return switch (mode) {

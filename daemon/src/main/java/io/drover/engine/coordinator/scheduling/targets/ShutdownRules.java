@@ -3,17 +3,22 @@ package io.drover.engine.coordinator.scheduling.targets;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.FencingState;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
+import io.drover.model.NodeRecord;
 import io.drover.model.Operation;
+import io.drover.model.OperationStep;
 import io.drover.model.Phase;
 import io.drover.model.ShutdownPolicy;
+import io.drover.model.VmId;
 import io.drover.model.VmRecord;
+import java.util.Comparator;
 import java.util.Optional;
 
-/** Applies the {@link ShutdownPolicy}: how a VM leaves a host that shuts down, and whether it waits for that host. */
+/** Says how a VM leaves a host that shuts down, by the {@link ShutdownPolicy}, and whether it waits for its host. */
 public final class ShutdownRules {
     private ShutdownRules() {}
 
@@ -41,14 +46,38 @@ public final class ShutdownRules {
 
     /** Returns why a VM must wait for the node it was shut down with, or empty if it may start. */
     public static Optional<String> awaited(Round round, VmRecord vm) {
-        if (policy(round.view()) != ShutdownPolicy.FREEZE) {
-            return Optional.empty();
+        if (round.isStopped()) {
+            return Optional.of("waiting for the cluster to start");
+        }
+        Optional<NodeId> kept = keptFor(round.view(), vm);
+        if (kept.isPresent() || policy(round.view()) != ShutdownPolicy.FREEZE) {
+            return kept.map(node -> "waiting for " + node + " to be resumed");
         }
         return wasShutDownWith(vm)
                 .flatMap(round::node)
                 .filter(node -> node.mode() == NodeMode.LEAVING
                         && (node.fencing() == FencingState.CLEAR || node.fencing() == FencingState.LEFT))
                 .map(node -> "waiting for " + node.id() + ", with which it was shut down and will start again");
+    }
+
+    /** Returns the paused node whose drain has saved a VM or shut it down, because it could not leave. */
+    public static Optional<NodeId> keptFor(ClusterView view, VmRecord vm) {
+        return (vm.isParked() ? vm.phase().node() : wasShutDownWith(vm))
+                .flatMap(view::node)
+                .map(NodeView::record)
+                .filter(node -> node.mode() == NodeMode.PAUSED && !node.isConfirmedOff())
+                .map(NodeRecord::id)
+                .filter(node -> vm.isParked() || isKeptByLastDrain(view, vm.id(), node));
+    }
+
+    private static boolean isKeptByLastDrain(ClusterView view, VmId vm, NodeId node) {
+        return view.operations().values().stream()
+                .filter(operation -> operation.emptiesNode() && operation.node().equals(Optional.of(node)))
+                .sorted(Comparator.comparing(Operation::createdAt).reversed())
+                .flatMap(drain -> drain.step(vm).stream())
+                .findFirst()
+                .filter(OperationStep::isKept)
+                .isPresent();
     }
 
     private static Optional<NodeId> wasShutDownWith(VmRecord vm) {

@@ -23,6 +23,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Finds out for how many host failures the cluster has room, and guards the room that {@code placement.spareHosts}
@@ -45,6 +47,18 @@ public final class SpareRoom {
         return capacity(new Round(view), List.of(), THOROUGH).worstUpTo(Limits.SPARE_HOSTS);
     }
 
+    /** Returns the loss of each site and each rack, by its name. */
+    public static Map<String, FailureImpact> lossesOfPlaces(ClusterView view) {
+        WhatIf plans = capacity(new Round(view), List.of(), THOROUGH);
+        Map<String, FailureImpact> losses = new LinkedHashMap<>();
+        view.settings()
+                .placement()
+                .racks()
+                .places(view.nodes().keySet())
+                .forEach((place, nodes) -> losses.put(place, plans.lossOf(nodes)));
+        return losses;
+    }
+
     /** Returns how the room that is to be kept falls short now, with the figures. */
     public static Optional<String> shortage(ClusterView view) {
         return shortage(new Round(view), List.of()).map(SpareRoom::text);
@@ -59,18 +73,46 @@ public final class SpareRoom {
                         + view.settings().placement().spareHosts() + ", and with it, " + text(loss));
     }
 
-    /**
-     * Returns the chosen node if a start there leaves the spare room alone, else the best that does, else the chosen.
-     */
+    /** Returns the chosen node if a start there leaves the spare room alone, else the best that does, else the chosen. */
     public static Choice.Chosen sparing(Round round, VmRecord vm, Choice.Chosen first) {
+        return sparing(
+                first,
+                Choice.Chosen::target,
+                chosen -> objection(round.view(), vm, chosen.target()).isEmpty(),
+                barred -> Destinations.toStart(round, vm, barred, Optional.empty()) instanceof Choice.Chosen other
+                        ? Optional.of(new Choice.Chosen(other.target(), "it leaves the spare room alone"))
+                        : Optional.empty());
+    }
+
+    /**
+     * Returns the first choice if its moves leave the spare room alone, else the best that does, else the first.
+     *
+     * @param moves of a choice, all to one node
+     * @param without returns the best choice that takes nothing to these nodes
+     */
+    public static <T> T sparing(
+            Round round,
+            T first,
+            Function<T, List<PlanChecker.Move>> moves,
+            Function<Set<NodeId>, Optional<T>> without) {
+        return sparing(
+                first,
+                choice -> moves.apply(choice).get(0).target(),
+                choice -> allows(round, moves.apply(choice)),
+                without);
+    }
+
+    private static <T> T sparing(
+            T first, Function<T, NodeId> target, Predicate<T> spares, Function<Set<NodeId>, Optional<T>> without) {
         Set<NodeId> barred = new HashSet<>();
-        Choice next = first;
-        while (next instanceof Choice.Chosen chosen && barred.size() < NODES_TRIED) {
-            if (objection(round.view(), vm, chosen.target()).isEmpty()) {
-                return barred.isEmpty() ? chosen : new Choice.Chosen(chosen.target(), "it leaves the spare room alone");
+        for (Optional<T> next = Optional.of(first);
+                next.isPresent() && barred.size() < NODES_TRIED;
+                next = without.apply(barred)) {
+            if (spares.test(next.get())) {
+                return next.get();
+            } else if (!barred.add(target.apply(next.get()))) {
+                break;
             }
-            barred.add(chosen.target());
-            next = Destinations.toStart(round, vm, barred, Optional.empty());
         }
         return first;
     }

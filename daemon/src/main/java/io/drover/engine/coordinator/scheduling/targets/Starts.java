@@ -13,6 +13,7 @@ import io.drover.model.FailoverPolicy;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
+import io.drover.model.OperationKind;
 import io.drover.model.OutsideAct;
 import io.drover.model.Phase;
 import io.drover.model.Priority;
@@ -177,7 +178,15 @@ public final class Starts {
                     : new Answer.Place(new Choice.Chosen(home.get(), "it is never restarted elsewhere"));
         }
         Optional<NodeId> intended = round.memoryKept(vm.id()).or(() -> ShutdownRules.firstChoice(round, vm));
-        return round.unreserved(vm.id(), () -> place(round, vm, intended));
+        Answer answer = round.unreserved(vm.id(), () -> place(round, vm, intended));
+        // A start that was asked for may have waited for a dependency, and is no failure that the spare room is for.
+        boolean isRequested = intended.isEmpty()
+                && round.operationOn(vm.id())
+                        .filter(operation -> operation.kind() == OperationKind.START)
+                        .isPresent();
+        return isRequested && answer instanceof Answer.Place first
+                ? new Answer.Place(SpareRoom.sparing(round, vm, first.choice()))
+                : answer;
     }
 
     private static Answer place(Round round, VmRecord vm, Optional<NodeId> intended) {

@@ -1,0 +1,105 @@
+package io.drover.sim.checks;
+
+import io.drover.coordination.RecordKey;
+import io.drover.model.NodeId;
+import io.drover.model.NodeRecord;
+import io.drover.model.Operation;
+import io.drover.model.OperationId;
+import io.drover.model.OperationState;
+import io.drover.model.Phase;
+import io.drover.model.Purpose;
+import io.drover.model.StopRequest;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.sim.kernel.Journal;
+import io.drover.sim.shell.SimCluster;
+import io.drover.sim.world.Ensemble;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/**
+ * The cluster does not undo its own work. Unless something has happened meanwhile, no VM that it has moved by itself
+ * goes back, and none that it has shut down for its room starts again on the same host.
+ */
+final class NothingInVain extends Invariant {
+
+    /** The hosts that the cluster has taken each VM from, and when. */
+    private final Map<VmId, Map<NodeId, Taking>> taken = new HashMap<>();
+
+    /** When each of the cluster's own operations last took a VM from a host. */
+    private final Map<NodeId, Map<OperationId, Long>> departures = new HashMap<>();
+
+    private final Map<OperationId, Long> decidedAt = new HashMap<>();
+    private long changedAt;
+
+    private record Taking(long at, OperationId operation) {}
+
+    NothingInVain(SimCluster cluster, BiConsumer<String, String> report) {
+        super("nothing in vain", cluster, report);
+    }
+
+    @Override
+    void committed(NodeId writer, Optional<Long> epoch, List<Ensemble.Changed> changed) {
+        long now = cluster.world().kernel().now();
+        for (Ensemble.Changed change : changed) {
+            if (change.after() instanceof NodeRecord
+                    || (change.after() instanceof Operation operation && !isOwn(operation))) {
+                changedAt = now;
+            } else if (change.after() instanceof Operation operation) {
+                decidedAt.putIfAbsent(operation.id(), now);
+            } else if (change.before() instanceof VmRecord before && change.after() instanceof VmRecord after) {
+                changed(before, after, now);
+            }
+        }
+    }
+
+    private static boolean isOwn(Operation operation) {
+        return (operation.isForPlacement() || operation.purpose() == Purpose.PREEMPTION)
+                && operation.state() != OperationState.FAILED;
+    }
+
+    private boolean isOwn(Optional<OperationId> id) {
+        return id.flatMap(known -> cluster.world().ensemble().truth(RecordKey.of(known)))
+                .filter(NothingInVain::isOwn)
+                .isPresent();
+    }
+
+    private void changed(VmRecord before, VmRecord after, long now) {
+        Map<NodeId, Taking> left = taken.computeIfAbsent(after.id(), unused -> new HashMap<>());
+        if (!before.failures().equals(after.failures()) || !cluster.world().isFair()) {
+            changedAt = now;
+        } else if (before.phase() instanceof Phase.Migrating move
+                && isOwn(Optional.of(move.operation()))
+                && after.phase() instanceof Phase.Placed placed
+                && placed.owner().equals(move.target())) {
+            check(after.id(), move.target(), "moves back to ");
+            departures.computeIfAbsent(move.source(), unused -> new HashMap<>()).put(move.operation(), now);
+            left.put(move.source(), new Taking(now, move.operation()));
+        } else if (before.stopRequest().isEmpty() && isOwn(after.stopRequest().map(StopRequest::operation))) {
+            left.put(
+                    after.phase().node().orElseThrow(),
+                    new Taking(now, after.stopRequest().orElseThrow().operation()));
+        } else if (before.phase() instanceof Phase.Stopped && after.phase() instanceof Phase.Assigned assigned) {
+            check(after.id(), assigned.owner(), "starts again on ");
+        }
+    }
+
+    private void check(VmId vm, NodeId host, String what) {
+        Taking taking = taken.getOrDefault(vm, Map.of()).get(host);
+        if (taking != null
+                && taking.at > Math.max(changedAt, cluster.disturbedAt())
+                && !hasNewRoom(host, taking.operation)) {
+            broken(vm + " " + what + host + ", from where the cluster took it at " + Journal.seconds(taking.at));
+        }
+    }
+
+    /** Whether another move has made room on the host, which this one could not count on. */
+    private boolean hasNewRoom(NodeId host, OperationId operation) {
+        return departures.getOrDefault(host, Map.of()).entrySet().stream()
+                .anyMatch(other -> !other.getKey().equals(operation)
+                        && other.getValue() > decidedAt.getOrDefault(operation, Long.MAX_VALUE));
+    }
+}

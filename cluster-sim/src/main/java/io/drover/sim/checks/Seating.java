@@ -1,0 +1,176 @@
+package io.drover.sim.checks;
+
+import io.drover.coordination.RecordKey;
+import io.drover.coordination.RecordKind;
+import io.drover.model.AffinityRule;
+import io.drover.model.ClusterSettings;
+import io.drover.model.NodeId;
+import io.drover.model.Phase;
+import io.drover.model.Priority;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
+import io.drover.sim.shell.SimCluster;
+import io.drover.sim.world.Ensemble;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Where the VMs are by the records, and where else they could be. It tries all combinations and shares no code with the
+ * product's planners, so that it can judge them. It knows only memory, possible owners and enforced rules. Single use.
+ */
+public final class Seating {
+    private final ClusterSettings settings;
+    private final Map<NodeId, Long> memory = new TreeMap<>();
+    private final Map<VmId, VmSpec> specs = new TreeMap<>();
+    private final Map<VmId, NodeId> seats = new TreeMap<>();
+
+    public Seating(SimCluster cluster) {
+        Ensemble records = cluster.world().ensemble();
+        settings = records.truth(RecordKey.CONFIG).orElse(cluster.plan().settings());
+        cluster.plan().nodes().stream()
+                .filter(node -> !node.isWitness())
+                .forEach(node -> memory.put(node.id(), node.memory()));
+        for (VmRecord vm : records.truth(RecordKind.VMS)) {
+            specs.put(vm.id(), vm.spec());
+            if (!(vm.phase() instanceof Phase.Stopped)) {
+                seats.put(vm.id(), vm.phase().node().orElseThrow());
+            }
+        }
+    }
+
+    /** Returns whether a VM that is off could start without any other moving. */
+    public boolean canStart(VmId vm, Optional<NodeId> onlyOn) {
+        return memory.keySet().stream()
+                .anyMatch(node -> onlyOn.map(node::equals).orElse(true) && hasRoom(vm, node) && admits(vm, node));
+    }
+
+    /** Returns an enforced rule that is broken, although one live migration, perhaps after another, would mend it. */
+    public Optional<String> mendableRule() {
+        return enforced()
+                .filter(rule -> !holds(rule))
+                .flatMap(rule -> mend(rule, 2)
+                        .map(moves -> "rule " + rule.name() + " stays broken, although this would mend it:" + moves)
+                        .stream())
+                .findFirst();
+    }
+
+    private Optional<String> mend(AffinityRule rule, int moves) {
+        for (VmId vm : List.copyOf(seats.keySet())) {
+            for (NodeId node : memory.keySet()) {
+                NodeId from = Objects.requireNonNull(seats.remove(vm));
+                boolean mayMove = !node.equals(from)
+                        && spec(vm).movesLive()
+                        && !isTied(vm, rule)
+                        && hasRoom(vm, node)
+                        && admits(vm, node);
+                Optional<String> rest = Optional.empty();
+                if (mayMove) {
+                    seats.put(vm, node);
+                    rest = holds(rule) ? Optional.of("") : moves > 1 ? mend(rule, moves - 1) : Optional.empty();
+                }
+                seats.put(vm, from);
+                if (rest.isPresent()) {
+                    return Optional.of(" " + vm + " to " + node + rest.get());
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** A VM that another rule keeps with others never moves alone, even while those are off. */
+    private boolean isTied(VmId vm, AffinityRule except) {
+        return enforced()
+                .anyMatch(rule -> !rule.equals(except)
+                        && rule.kind() == AffinityRule.Kind.TOGETHER
+                        && rule.vms().contains(vm));
+    }
+
+    void move(VmId vm, NodeId node) {
+        seats.put(vm, node);
+    }
+
+    /** Returns whether the other hosts have the memory for the VMs of any one. */
+    boolean hasSpareHost() {
+        Map<VmId, NodeId> before = new TreeMap<>(seats);
+        for (NodeId lost : memory.keySet()) {
+            List<VmId> homeless = seats.keySet().stream()
+                    .filter(vm -> lost.equals(seats.get(vm))
+                            && spec(vm).isProtected()
+                            && spec(vm).priority() != Priority.NO_AUTO_START)
+                    .toList();
+            homeless.forEach(seats::remove);
+            boolean fit = seat(homeless, lost);
+            seats.putAll(before);
+            if (!fit) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean seat(List<VmId> vms, NodeId lost) {
+        if (vms.isEmpty()) {
+            return true;
+        }
+        VmId vm = vms.get(0);
+        for (NodeId node : memory.keySet()) {
+            if (!node.equals(lost) && hasRoom(vm, node) && admits(vm, node)) {
+                seats.put(vm, node);
+                if (seat(vms.subList(1, vms.size()), lost)) {
+                    return true;
+                }
+                seats.remove(vm);
+            }
+        }
+        return false;
+    }
+
+    /** Whether anything but memory limits where VMs go. */
+    boolean hasLimits() {
+        return enforced().findAny().isPresent()
+                || specs.values().stream().anyMatch(vm -> !vm.possibleOwners().isEmpty());
+    }
+
+    private boolean hasRoom(VmId vm, NodeId node) {
+        long used = seats.keySet().stream()
+                .filter(other -> node.equals(seats.get(other)))
+                .mapToLong(other -> spec(other).memory())
+                .sum();
+        return used + spec(vm).memory() <= memory.getOrDefault(node, 0L);
+    }
+
+    private boolean admits(VmId vm, NodeId node) {
+        return spec(vm).mayRunOn(node)
+                && enforced()
+                        .filter(rule -> rule.vms().contains(vm))
+                        .allMatch(rule -> rule.vms().stream()
+                                .filter(other -> !other.equals(vm) && seats.containsKey(other))
+                                .allMatch(other -> agree(rule, node, Objects.requireNonNull(seats.get(other)))));
+    }
+
+    private boolean holds(AffinityRule rule) {
+        List<NodeId> nodes =
+                rule.vms().stream().map(seats::get).filter(Objects::nonNull).toList();
+        return IntStream.range(0, nodes.size())
+                .allMatch(i -> nodes.subList(0, i).stream().allMatch(other -> agree(rule, nodes.get(i), other)));
+    }
+
+    private boolean agree(AffinityRule rule, NodeId one, NodeId other) {
+        return settings.placement().racks().share(rule.scope(), one, other)
+                == (rule.kind() == AffinityRule.Kind.TOGETHER);
+    }
+
+    private Stream<AffinityRule> enforced() {
+        return settings.rules().stream().filter(AffinityRule::enforced);
+    }
+
+    private VmSpec spec(VmId vm) {
+        return Objects.requireNonNull(specs.get(vm));
+    }
+}

@@ -1,0 +1,46 @@
+package io.drover.sim.world;
+
+import io.drover.model.DiskSpec;
+import io.drover.model.LocalFolder;
+import io.drover.model.NodeId;
+import io.drover.model.VmSpec;
+import java.util.Optional;
+
+/** The disks that only one simulated host reaches. Their paths name that host. */
+public final class SimLocalDisks {
+    private static final String ROOT = "/local/";
+
+    private final SimHypervisor host;
+
+    SimLocalDisks(SimHypervisor host) {
+        this.host = host;
+    }
+
+    /** Returns the path of a host's local folder. */
+    public static String folderOf(NodeId node) {
+        return ROOT + node;
+    }
+
+    /** Returns the folder as the host's configuration names it; empty if it has none. */
+    public Optional<LocalFolder> folder() {
+        return host.machine.localBytes() == 0 ? Optional.empty() : Optional.of(new LocalFolder(folderOf(host.self), 0));
+    }
+
+    /** Returns the bytes that the host's guests leave free. It is negative if they were given too much. */
+    public long free() {
+        return host.machine.localBytes()
+                - host.guests.values().stream()
+                        .flatMap(guest -> guest.spec.disks().stream())
+                        .filter(this::isHere)
+                        .mapToLong(DiskSpec::size)
+                        .sum();
+    }
+
+    boolean reachesAll(VmSpec vm) {
+        return vm.disks().stream().allMatch(disk -> !disk.path().startsWith(ROOT) || isHere(disk));
+    }
+
+    private boolean isHere(DiskSpec disk) {
+        return disk.path().startsWith(folderOf(host.self) + "/");
+    }
+}

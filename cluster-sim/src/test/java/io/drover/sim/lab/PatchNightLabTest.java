@@ -1,0 +1,140 @@
+package io.drover.sim.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.drover.sim.client.DatabaseClient;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** Maintenance runs with reboots, as the clients of two Linux guests see them. One guest's disk is local. */
+@Tag("laboratory")
+@Tag("slow")
+@Isolated("emulated Linux guests need the processors to themselves")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(value = 15, unit = TimeUnit.MINUTES)
+class PatchNightLabTest {
+    private static final String LOCAL = "local";
+    private static final int LOCAL_NUMBER = 11;
+
+    private DatabaseLab lab;
+    private DatabaseClient ofShared;
+    private DatabaseClient ofLocal;
+
+    @BeforeAll
+    void start(@TempDir Path root) throws Exception {
+        assumeTrue(LabSetup.namespaceHindrance().isEmpty(), "network namespaces need root");
+        lab = DatabaseLab.start(
+                root,
+                Path.of("../deploy/guest/build"),
+                false,
+                Map.of("lease.duration", "20s", "failover.quarantineAfter", "0"));
+        lab.addGuest(LOCAL, lab.buildGuest(host("node2").localFolder(), LOCAL_NUMBER), "node2");
+        ofShared = DatabaseClient.start(lab.guest(DatabaseClient.PORT));
+        ofLocal = DatabaseClient.start(lab.guest(LOCAL_NUMBER, DatabaseClient.PORT));
+        awaitAnswers();
+    }
+
+    @AfterAll
+    void stop() {
+        Stream.of(ofShared, ofLocal).filter(Objects::nonNull).forEach(DatabaseClient::close);
+        if (lab != null) {
+            lab.close();
+        }
+    }
+
+    @AfterEach
+    void noWriteIsLost() throws Exception {
+        awaitAnswers();
+        assertThat(ofShared.tally().lost() + ofLocal.tally().lost()).isZero();
+        assertThat(ofLocal.tally().connectionsBroken()).isZero();
+    }
+
+    @Test
+    void allHostsAreRebootedAndNoConnectionBreaks(@TempDir Path folder) throws Exception {
+        int broken = ofShared.tally().connectionsBroken();
+        List<String> homes = homes();
+        WorkedHosts hosts = new WorkedHosts(folder);
+        try (Command run = begin(hosts, "node1,node2,node3")) {
+            for (String node : lab.cluster().nodes()) {
+                hosts.patch(host(node));
+            }
+            assertThat(run.result().code()).as(run.result().all()).isZero();
+        }
+        awaitAnswers();
+        assertThat(ofShared.tally().connectionsBroken()).isEqualTo(broken);
+        assertThat(homes()).isEqualTo(homes);
+        assertThat(host("node2").localFolder().resolve("local/disk.img")).exists();
+    }
+
+    @Test
+    void theRunWaitsForAHostThatDiesAndOnlyItsVmRestarts(@TempDir Path folder) throws Exception {
+        if (!homes().get(0).equals("node1")) {
+            lab.move("node1", Optional.empty());
+        }
+        int broken = ofShared.tally().connectionsBroken();
+        WorkedHosts hosts = new WorkedHosts(folder);
+        try (Command run = begin(hosts, "node3")) {
+            hosts.awaitUpdate(host("node3"));
+            lab.cluster().crash("node1");
+            lab.cluster()
+                    .awaitStatus(
+                            "the failover",
+                            status -> Statuses.on(status, "node2").size() == 2);
+            hosts.finishUpdate(host("node3"));
+            await().atMost(LabCluster.LIMIT)
+                    .until(() -> run.errSoFar().contains("node3: waiting, because 2 of 3 voters"));
+            assertThat(hosts.isToReboot(host("node3"))).isFalse();
+
+            lab.cluster().powerOn("node1");
+            hosts.reboot(host("node3"));
+            assertThat(run.result().code()).as(run.result().all()).isZero();
+        }
+        awaitAnswers();
+        assertThat(ofShared.tally().connectionsBroken()).isGreaterThan(broken);
+    }
+
+    private Command begin(WorkedHosts hosts, String nodes) {
+        List<String> arguments = new ArrayList<>(hosts.run());
+        String agents =
+                lab.cluster().nodes().stream().map(node -> host(node).address()).collect(Collectors.joining(","));
+        arguments.addAll(List.of("--nodes", nodes, "--agents", agents));
+        return Command.start(hosts.folder(), Map.of(), arguments);
+    }
+
+    /** Returns the node of the shared guest, and then that of the local one. */
+    private List<String> homes() {
+        return lab.cluster().awaitAllWell(Set.copyOf(lab.cluster().nodes())).getVmsList().stream()
+                .map(vm -> vm.getNode())
+                .toList();
+    }
+
+    private LabNode host(String node) {
+        return lab.cluster().node(node);
+    }
+
+    private void awaitAnswers() throws Exception {
+        for (DatabaseClient client : List.of(ofShared, ofLocal)) {
+            client.awaitAnswerAfter(System.nanoTime(), Duration.ofMinutes(3));
+        }
+    }
+}

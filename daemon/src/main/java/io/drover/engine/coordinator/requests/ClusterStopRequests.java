@@ -1,0 +1,96 @@
+package io.drover.engine.coordinator.requests;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.operations.ClusterStop;
+import io.drover.engine.coordinator.scheduling.targets.Plan;
+import io.drover.engine.coordinator.scheduling.targets.StopOrder;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.OtherVms;
+import io.drover.model.DrainStatus;
+import io.drover.model.NodeId;
+import io.drover.model.NodeMode;
+import io.drover.model.Operation;
+import io.drover.model.OperationKind;
+import io.drover.model.Purpose;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
+import io.drover.model.VmRecord;
+import io.drover.model.text.Summaries;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Handles the request to stop the whole cluster. {@link ClusterStop} carries it out. */
+final class ClusterStopRequests {
+    private static final int WAVES_SHOWN = 20;
+
+    private ClusterStopRequests() {}
+
+    /** A second request joins the first, because each host's UPS software may send one. */
+    static Verdict stop(ClusterView view, Request.StopCluster request) {
+        Optional<Verdict> refusal = Verdicts.unlessPlannedStops(view, "the cluster is not stopped");
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        Request.Context context = request.context();
+        Plan plan = Plan.EMPTY.withNotes(notes(view));
+        if (context.dryRun()) {
+            return new Verdict.Planned(plan);
+        }
+        Round round = new Round(view);
+        Optional<Operation> earlier = view.clusterStop();
+        if (earlier.isPresent()) {
+            return earlier.get().cancelRequested()
+                    ? Verdicts.refused(
+                            "the cluster is not stopped", "it is just starting again", "try again in a few seconds")
+                    : Verdicts.accepted(round, earlier.get(), plan);
+        }
+        Operation stop = Operation.begun(round.nextOperation(), OperationKind.STOP, Purpose.CLUSTER_STOP, view.now())
+                .actor(context.actor())
+                .reason(context.reason())
+                .requestId(context.requestId())
+                .deadline(request.deadline().map(view.now()::plus))
+                .build();
+        view.nodes().values().stream()
+                .map(NodeView::record)
+                .filter(node -> node.mode() == NodeMode.ACTIVE && !node.witness())
+                .forEach(node -> round.put(node.withMode(
+                        NodeMode.LEAVING,
+                        DrainStatus.NOT_INITIATED,
+                        Optional.empty(),
+                        "the cluster stops",
+                        context.actor())));
+        round.running().stream()
+                .filter(other -> other.kind() != OperationKind.START && other.kind() != OperationKind.STOP)
+                .forEach(move -> round.put(move.cancelling()));
+        round.put(
+                stop,
+                Reason.of(Severity.WARNING, Topic.OPERATION, Reason.CLUSTER, "is stopped" + Verdicts.because(context))
+                        .in(stop.id())
+                        .by(context.actor()));
+        return Verdicts.accepted(round, stop, plan);
+    }
+
+    private static List<String> notes(ClusterView view) {
+        List<String> notes = new ArrayList<>();
+        Set<VmRecord> left = new LinkedHashSet<>(ClusterStop.running(view));
+        while (!left.isEmpty()) {
+            List<VmRecord> wave = notes.size() < WAVES_SHOWN ? StopOrder.first(left) : List.copyOf(left);
+            notes.add((notes.isEmpty() ? "first: " : "then: ")
+                    + Summaries.names(wave.stream().map(VmRecord::id).toList()));
+            wave.forEach(left::remove);
+        }
+        for (NodeId node : view.nodes().keySet()) {
+            OtherVms.left(view, node).forEach((why, vms) -> {
+                if (!vms.isEmpty()) {
+                    notes.add("left to " + node + ": " + Summaries.names(vms) + " (" + why + ")");
+                }
+            });
+        }
+        return notes;
+    }
+}
