@@ -13,7 +13,7 @@ function New-Package {
     foreach ($file in @(Get-ChildItem "$scripts/*.ps1") + @(Get-ChildItem "$scripts/lib/*.ps1")) {
         $text = [System.IO.File]::ReadAllText($file)
         foreach ($type in $typeStandIns.Keys) {
-            $text = $text.Replace("[$type]", "[$($typeStandIns[$type])]")
+            $text = $text.Replace("[$type]", "[$($typeStandIns[$type])]").Replace("[$type[]]", "[$($typeStandIns[$type])[]]")
         }
         # The zip has CRLF.
         [System.IO.File]::WriteAllText("$package/windows$($file.FullName.Substring($scripts.Length))", $text.Replace("`n", "`r`n"))

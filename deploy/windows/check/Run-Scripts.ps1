@@ -65,6 +65,24 @@ function Test-Host([hashtable] $Options = @{}) {
     Get-Content "$env:STAND_IN/records/records.jsonl" | ConvertFrom-Json
 }
 
+# Runs the update of host hv2, on which Windows has this build number. Returns the exit code.
+function Update-Host([int] $Build, [int] $Answer = 0, [bool] $IsRebootPending = $false, [hashtable] $Options = @{}) {
+    function Invoke-Command([string] $ComputerName, [scriptblock] $ScriptBlock) { Add-Change "on $ComputerName"; & $ScriptBlock }
+    function Restart-Computer([string] $ComputerName, [switch] $Force) { Add-Change "restart $ComputerName" }
+    function New-CimInstance([string] $Namespace, [string] $ClassName) { $ClassName }
+    function Test-Path { $IsRebootPending }
+    function Write-Verbose {}
+    function Invoke-CimMethod($InputObject, $Namespace, $ClassName, $MethodName, $Arguments) {
+        Add-Change $MethodName
+        @{ ReturnValue = $Answer; Updates = @([CimInstanceStandIn]::new() | Add-Member Title 'KB1' -PassThru) }
+    }
+    [EnvironmentStandIn]::OSVersion = @{ Version = @{ Build = $Build } }
+    $env:DROVER_NODE = 'hv2'
+    $global:LASTEXITCODE = 0
+    & "$package/windows/Update-DroverHost.ps1" @Options
+    $LASTEXITCODE
+}
+
 function Get-Rule {
     $machine.Rules.Values | Sort-Object Name | ForEach-Object {
         "$($_.Name) $($_.Enabled) $($_.Direction) $($_.Action) $($_.Protocol) $($_.LocalPort) $($_.RemoteAddress) $($_.Profile)"
@@ -276,6 +294,16 @@ Test-Case 'it polls at least once, and records polls that fail' {
     Assert-Like (Test-Host @{ Tests = 'I'; IncludeLoad = $true; LoadDuration = 0 }).output '*rounds=1 *; rounds=1 *'
     $env:FAILING = 'GetSummaryInformation'
     Assert-Equal @(Test-Host @{ Tests = 'I' } | Where-Object error).Count '20'
+}
+
+Test-Case 'the update uses the provider of each Windows, and says whether a reboot is needed' {
+    Assert-Equal (Update-Host 14393) '0'
+    Assert-Equal (Read-Change) 'on hv2; ApplyApplicableUpdates'
+    Assert-Equal (Update-Host 20348 -IsRebootPending $true) '3010'
+    Assert-Equal (Read-Change) 'on hv2; ScanForUpdates; InstallUpdates'
+    Assert-Equal (Update-Host 20348 -Options @{ Reboot = $true }) '0'
+    Assert-Equal (Read-Change) 'restart hv2'
+    Assert-Failure { Update-Host 20348 -Answer 0x80240016 } 'Windows Update failed with 0x80240016.'
 }
 
 exit [int] ($failures -gt 0)

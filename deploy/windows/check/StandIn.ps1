@@ -26,6 +26,7 @@ class EventLogStandIn {
 
 class EnvironmentStandIn {
     static [bool] $Is64BitProcess
+    static [object] $OSVersion
 }
 
 class WindowsIdentityStandIn {
