@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -29,6 +30,7 @@ public final class HostLeave {
     private final RecordStore store;
     private final Log log;
     private final Supplier<List<VmId>> guests;
+    private final BooleanSupplier hasLostLease;
     private final Runnable changed;
     private boolean isLeaving;
 
@@ -38,7 +40,15 @@ public final class HostLeave {
      * @param guests the VMs currently in the host's memory
      * @param changed called when the next report will differ
      */
-    HostLeave(NodeId self, Loop loop, RecordStore store, Log log, Supplier<List<VmId>> guests, Runnable changed) {
+    HostLeave(
+            NodeId self,
+            Loop loop,
+            RecordStore store,
+            Log log,
+            Supplier<List<VmId>> guests,
+            BooleanSupplier hasLostLease,
+            Runnable changed) {
+        this.hasLostLease = hasLostLease;
         this.self = self;
         this.loop = loop;
         this.store = store;
@@ -61,14 +71,17 @@ public final class HostLeave {
             changed.run();
         }
         List<VmId> here = guests.get();
+        // When a whole cluster goes off, the last hosts have nobody to tell, and may be running on batteries.
+        boolean isCutOff = hasLostLease.getAsBoolean();
         CompletableFuture<Left> left = new CompletableFuture<>();
         loop.when(store.read(RecordKey.of(self)), (found, failure) -> {
             boolean isNoted = failure == null
-                    && found.filter(node -> node.value().mode() != NodeMode.ACTIVE)
-                            .isPresent();
+                    ? found.filter(node -> node.value().mode() != NodeMode.ACTIVE)
+                            .isPresent()
+                    : isCutOff;
             left.complete(new Left(here, isNoted));
         });
-        loop.after(READ_LIMIT, () -> left.complete(new Left(here, false)));
+        loop.after(READ_LIMIT, () -> left.complete(new Left(here, isCutOff)));
         return left;
     }
 
@@ -76,7 +89,7 @@ public final class HostLeave {
      * What remains on a host that is shutting down.
      *
      * @param vms the VMs in its memory
-     * @param isNoted whether the records say that the node gets no new VMs
+     * @param isNoted whether the node gets no new VMs: the records say so, or it has lost both them and its lease
      */
     public record Left(List<VmId> vms, boolean isNoted) {
         public Left {

@@ -119,7 +119,8 @@ public final class Node {
                 self.memoryReserve());
         this.moves = new Moves(movePorts, moveHost);
         this.storageMoves = new StorageMoves(movePorts, this::changed);
-        this.leave = new HostLeave(self.id(), loop, store, ports.log(), this::guestsToMove, this::changed);
+        this.leave = new HostLeave(
+                self.id(), loop, store, ports.log(), this::guestsToMove, this::hasLostLease, this::changed);
         this.departure = new Departure(
                 self.id(),
                 loop,
@@ -204,6 +205,14 @@ public final class Node {
         return guestsInMemory().stream()
                 .filter(vm -> known == null || !known.isWatched(vm))
                 .toList();
+    }
+
+    /** A node that has not listed its guests yet has just started, and may still get a lease. */
+    private boolean hasLostLease() {
+        GuestKeeper known = keeper;
+        return known != null
+                && known.hasLooked()
+                && lease.keeper().left().filter(Duration::isNegative).isPresent();
     }
 
     /** Starts the node. It decides nothing until it has joined. */

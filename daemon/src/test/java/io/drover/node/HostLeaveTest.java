@@ -24,7 +24,9 @@ class HostLeaveTest {
     private final MemoryRecords records = new MemoryRecords();
     private final List<VmId> guests = new ArrayList<>();
     private int changes;
-    private final HostLeave leave = new HostLeave(SELF, loop, records, log, () -> guests, () -> changes++);
+    private boolean hasLostLease;
+    private final HostLeave leave =
+            new HostLeave(SELF, loop, records, log, () -> guests, () -> hasLostLease, () -> changes++);
 
     @Test
     void hostIsToldWhatIsLeftAndWhetherTheNodeIsGivenNothingAnyMore() {
@@ -52,5 +54,13 @@ class HostLeaveTest {
         assertThat(leave.leave(true)).isCompletedWithValue(new HostLeave.Left(List.of(VM), false));
         loop.pass(Duration.ofSeconds(5));
         assertThat(leave.isLeaving()).isTrue();
+    }
+
+    @Test
+    void hostThatHasLostTheClusterNeedNotWaitForIt() {
+        records.setUnreachable(true);
+        hasLostLease = true;
+
+        assertThat(leave.leave(true)).isCompletedWithValue(new HostLeave.Left(List.of(), true));
     }
 }

@@ -27,7 +27,10 @@ class RegressionsTest {
                     markHold();
                 }
 
-                /** A migration has left the guest paused. The mark outlives this process, so the next agent resumes it too. */
+                /**
+                 * A migration has left the guest paused. The mark outlives this process, so the next agent resumes it
+                 * too.
+                 */
                 void pausedByMigration(TrackedVm vm) {
                     noteThosePausedByPersons();
                     vm.isHeldByPerson = false;
@@ -36,6 +39,13 @@ class RegressionsTest {
             """;
 
     private static final Map<String, PlantedMistake> WITHOUT_FIX = Map.ofEntries(
+            Map.entry(
+                    "dependents-hold-the-room.yaml",
+                    new PlantedMistake(
+                            "a VM reserves room although its dependency has none",
+                            "engine.coordinator.scheduling.automatic.JointPlan",
+                            "!placed.contains(name)",
+                            "false")),
             Map.entry(
                     "lost-after-a-switch-over.yaml",
                     new PlantedMistake(

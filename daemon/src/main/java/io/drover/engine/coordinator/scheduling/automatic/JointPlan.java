@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.scheduling.targets.Destinations;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
+import io.drover.engine.coordinator.scheduling.targets.StartWishes;
 import io.drover.engine.coordinator.scheduling.targets.Starts;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.Reports;
@@ -24,7 +25,6 @@ import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,9 +66,11 @@ public final class JointPlan {
         Solution spread = spread(round, hosts, with(round, hosts, leaving, starting));
         if (spread.left().isEmpty()) {
             // Those that start meanwhile must not take the place of a VM that waits for its dependencies.
+            Set<VmId> placed = placed(spread);
             spread.placed().stream()
-                    .filter(placed -> isHeldBack(round, placed.demand()))
-                    .forEach(placed -> reserve(round, placed));
+                    .filter(each -> isHeldBack(round, each.demand())
+                            && arePlacedBefore(round, each.demand().first(), placed))
+                    .forEach(each -> reserve(round, each));
             return;
         }
         List<VmRecord> ready = starting.stream()
@@ -76,10 +78,9 @@ public final class JointPlan {
                 .toList();
         List<Host> settled = settled(round, hosts);
         Solution plan = RoomMaking.plan(round, settled, with(round, hosts, leaving, ready));
-        // A VM must not hold the room that one of its dependencies lacks: neither would ever start.
-        Set<VmId> left = plan.left().stream().map(demand -> demand.first().id()).collect(Collectors.toSet());
+        Set<VmId> placed = placed(plan);
         List<VmRecord> able = ready.stream()
-                .filter(vm -> Collections.disjoint(left, StartOrder.dependencies(round.view(), vm.spec())))
+                .filter(vm -> arePlacedBefore(round, vm.spec(), placed))
                 .toList();
         List<Demand> demands = with(round, hosts, leaving, able);
         if (able.size() < ready.size()) {
@@ -89,6 +90,25 @@ public final class JointPlan {
             plan = RoomMaking.plan(round, settled(round, hosts), demands);
         }
         carryOut(round, plan);
+    }
+
+    private static Set<VmId> placed(Solution plan) {
+        return plan.placed().stream()
+                .flatMap(placed -> placed.demand().party().movers().stream())
+                .map(VmSpec::id)
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Whether all that a VM waits for have a place. If it held the room that one of them lacks, neither would ever start.
+     */
+    private static boolean arePlacedBefore(Round round, VmSpec vm, Set<VmId> placed) {
+        return StartOrder.dependencies(round.view(), vm).stream()
+                .filter(name -> !placed.contains(name))
+                .flatMap(name -> round.vm(name).stream())
+                .noneMatch(other -> other.phase() instanceof Phase.Stopped
+                        && StartWishes.startsByItself(round, other)
+                        && round.memoryKept(other.id()).isEmpty());
     }
 
     private static List<Demand> with(Round round, List<Host> hosts, List<Demand> leaving, List<VmRecord> starting) {

@@ -67,33 +67,32 @@ public final class RuleRepair {
         RoomMaking.clearWayFor(round, stuck);
     }
 
-    /** Returns the moves of a VM or its group that would help if there were room. */
+    /** Returns the moves of a VM or its group that would help if there were room. Members that wait need room too. */
     private static Stream<Demand> waysOut(Round round, VmId vm) {
         List<VmRecord> members = round.affinity().group(vm).stream()
                 .flatMap(name -> round.vm(name).stream())
                 .filter(member -> !(member.phase() instanceof Phase.Stopped) || waits(round, member))
                 .toList();
-        if (members.stream().anyMatch(member -> waits(round, member))) {
-            return Stream.empty();
-        }
         SortedSet<NodeId> nodes = new TreeSet<>();
         members.forEach(member -> nodes.addAll(member.phase().nodes()));
-        return nodes.size() == 1
-                ? demand(round, members, nodes, Set.of()).stream()
-                : nodes.stream()
-                        .flatMap(node -> demand(
-                                round,
-                                members.stream()
-                                        .filter(member ->
-                                                !member.phase().nodes().contains(node))
-                                        .toList(),
-                                Set.of(),
-                                Set.of(node))
-                                .stream());
+        if (nodes.isEmpty()) {
+            return Stream.empty();
+        }
+        Stream<Demand> joining = nodes.stream()
+                .flatMap(node -> demand(
+                        round,
+                        members.stream()
+                                .filter(member -> !member.phase().nodes().contains(node))
+                                .toList(),
+                        Set.of(),
+                        Set.of(node))
+                        .stream());
+        return Stream.concat(joining, demand(round, members, nodes, Set.of()).stream());
     }
 
     private static Optional<Demand> demand(Round round, List<VmRecord> movers, Set<NodeId> barred, Set<NodeId> only) {
-        return !movers.isEmpty() && movers.stream().allMatch(mover -> AutoMoves.isSteady(round, mover))
+        return !movers.isEmpty()
+                        && movers.stream().allMatch(mover -> waits(round, mover) || AutoMoves.isSteady(round, mover))
                 ? Optional.of(
                         new Demand(new Party(movers.stream().map(VmRecord::spec).toList(), Set.of()), barred, only))
                 : Optional.empty();
