@@ -27,7 +27,7 @@ import java.util.Set;
  * @param notifications empty if this agent tells nobody
  * @param initialSettings what a cluster starts with if this agent founds it
  * @param leaseAddresses the host's addresses in further networks, at which it renews leases; empty for all that it has
- * @param localFolder where VMs without shared storage keep their files; its room is not measured yet
+ * @param localFolder where VMs without shared storage keep their files; its free room is given as 0
  */
 public record AgentConfig(
         String cluster,

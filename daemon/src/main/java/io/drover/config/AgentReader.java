@@ -254,7 +254,7 @@ final class AgentReader {
         section.reject(
                 "localFolder",
                 "'" + path + "'",
-                "an absolute path on the host's own disks, such as " + (isWindows ? "D:\\VMs" : "/srv/vms"));
+                "a plain, absolute path on the host's own disks, such as " + (isWindows ? "D:\\VMs" : "/srv/vms"));
         return Optional.empty();
     }
 

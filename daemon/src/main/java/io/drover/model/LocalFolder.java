@@ -3,6 +3,7 @@ package io.drover.model;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The folder on a host's own disks in which VMs without shared storage keep their files.
@@ -15,11 +16,13 @@ public record LocalFolder(String path, long free) {
     /**
      * Checks the path.
      *
-     * @throws IllegalArgumentException if it is not absolute, or is on a share
+     * @throws IllegalArgumentException if it is not absolute, has empty or dotted parts, or is on a share
      */
     public LocalFolder {
         path = new StoragePlan(path, new TreeMap<>()).folder();
-        if (path.isEmpty() || Shares.isShared(path)) {
+        // Disks are compared with it as text, so another spelling would make them pass for shared.
+        boolean isRoundabout = Stream.of("//", "/./", "/../").anyMatch((path + "/")::contains);
+        if (path.isEmpty() || Shares.isShared(path) || isRoundabout) {
             throw new IllegalArgumentException("local folder: '" + path + "' (expected: on the host's own disks)");
         }
     }

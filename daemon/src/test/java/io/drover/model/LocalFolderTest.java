@@ -42,7 +42,7 @@ class LocalFolderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "vms", "\\\\fs\\vms", "C:\\ClusterStorage\\Volume1\\vms"})
+    @ValueSource(strings = {"", "vms", "/srv//vms", "/srv/vms/..", "\\\\fs\\vms", "C:\\ClusterStorage\\Volume1\\vms"})
     void itMustBeOnTheHostsOwnDisks(String path) {
         assertThatThrownBy(() -> new LocalFolder(path, 0)).isInstanceOf(IllegalArgumentException.class);
     }

@@ -40,6 +40,13 @@ class RegressionsTest {
 
     private static final Map<String, PlantedMistake> WITHOUT_FIX = Map.ofEntries(
             Map.entry(
+                    "failback-during-a-repair.yaml",
+                    new PlantedMistake(
+                            "a failback ignores a repair",
+                            "engine.coordinator.scheduling.automatic.Failback",
+                            "!RuleRepair.mayMove(round, vm.id())",
+                            "true")),
+            Map.entry(
                     "dependents-hold-the-room.yaml",
                     new PlantedMistake(
                             "a VM reserves room although its dependency has none",

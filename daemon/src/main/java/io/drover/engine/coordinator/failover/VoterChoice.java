@@ -75,6 +75,12 @@ public final class VoterChoice {
         if (size > wanted) {
             return surplus(view);
         }
+        if (size == wanted
+                && member(view, node -> isDead(node, view) || !wishes(node, view))
+                        .isEmpty()) {
+            // The common case. Ranking the other nodes would take half of a round's time.
+            return Optional.empty();
+        }
         Optional<NodeId> candidate = candidate(view);
         if (candidate.isEmpty()) {
             return fewer(view);

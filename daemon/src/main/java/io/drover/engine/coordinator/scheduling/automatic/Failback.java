@@ -81,7 +81,8 @@ public final class Failback {
                 && members.stream()
                         .allMatch(member ->
                                 member.phase().node().equals(Optional.of(owner)) && AutoMoves.isSteady(round, member))
-                && !AutoMoves.rest(round, round.affinity().group(vm.id()));
+                && !AutoMoves.rest(round, round.affinity().group(vm.id()))
+                && !RuleRepair.mayMove(round, vm.id());
         if (!ready) {
             return;
         }

@@ -245,6 +245,17 @@ public final class RuleRepair {
                         || hasAnswer(round, round.hosts(), Set.of(vm)));
     }
 
+    /** Returns whether a repair may yet move this VM: a rule near it is broken, and VMs linked to it are moving. */
+    static boolean mayMove(Round round, VmId vm) {
+        Set<VmId> concerned = concerned(round);
+        return !concerned.isEmpty()
+                && Repair.components(linked(round, concerned), round.affinity()).stream()
+                        .filter(component ->
+                                component.contains(vm) && component.stream().anyMatch(concerned::contains))
+                        .flatMap(SortedSet::stream)
+                        .anyMatch(member -> round.operationOn(member).isPresent());
+    }
+
     /** Returns whether any move would help the VMs named in a rule. */
     public static boolean hasAnswer(Round round, List<Host> hosts, Set<VmId> named) {
         return Repair.components(linked(round, named), round.affinity()).stream()
