@@ -21,7 +21,7 @@ record RepairUnit(List<Piece> members, List<Option> options) {
      * One placement option for a unit.
      *
      * @param target where all members go; empty if they stay put and waiting VMs keep waiting
-     * @param kept the nodes whose members stay all the same
+     * @param kept the nodes whose members stay in spite of the target
      * @param moves how many members move
      * @param wrong the resulting number of violations within the unit
      * @param rank the sum of the members' ranks for their nodes
@@ -49,26 +49,33 @@ record RepairUnit(List<Piece> members, List<Option> options) {
                 .filter(host -> mayHave(host, members))
                 .sorted(bestFirst)
                 .forEach(host -> moved.add(option(Optional.of(host), Set.of(), members, affinity)));
-        // If there is no room beside a member that can never move, those on other nodes may still join each other.
-        Set<NodeId> kept = members.stream()
-                .filter(member -> !member.vm().movesLive())
-                .flatMap(member -> member.at().stream())
-                .collect(Collectors.toSet());
-        List<Piece> free = members.stream()
-                .filter(member -> member.at().filter(kept::contains).isEmpty())
-                .toList();
-        hosts.stream()
-                .filter(host -> !kept.isEmpty()
-                        && free.stream().allMatch(member -> member.at().isPresent())
-                        && free.stream().anyMatch(member -> member.at().equals(Optional.of(host.id())))
-                        && mayHave(host, free))
-                .sorted(bestFirst)
-                .forEach(host -> moved.add(option(Optional.of(host), kept, members, affinity)));
+        moved.addAll(partial(members, hosts, bestFirst, affinity));
         moved.sort(Comparator.comparingInt(Option::moves));
         List<Option> options = new ArrayList<>();
         options.add(option(Optional.empty(), Set.of(), members, affinity));
         options.addAll(moved);
         return new RepairUnit(List.copyOf(members), List.copyOf(options));
+    }
+
+    /** If there is no room beside a member that can never move, those on other nodes may still join each other. */
+    private static List<Option> partial(
+            List<Piece> members, List<Host> hosts, Comparator<Host> bestFirst, Affinity affinity) {
+        Set<NodeId> kept = members.stream()
+                .filter(member -> !member.vm().movesLive())
+                .flatMap(member -> member.at().stream())
+                .collect(Collectors.toSet());
+        if (kept.isEmpty() || members.stream().anyMatch(member -> member.at().isEmpty())) {
+            return List.of();
+        }
+        List<Piece> free = members.stream()
+                .filter(member -> !kept.contains(member.at().orElseThrow()))
+                .toList();
+        return hosts.stream()
+                .filter(host -> free.stream().anyMatch(member -> member.at().equals(Optional.of(host.id()))))
+                .filter(host -> mayHave(host, free))
+                .sorted(bestFirst)
+                .map(host -> option(Optional.of(host), kept, members, affinity))
+                .toList();
     }
 
     private static boolean mayHave(Host host, List<Piece> members) {
