@@ -110,11 +110,12 @@ final class Lab implements AutoCloseable {
         return lab;
     }
 
-    /** Like {@link #startProxied}, with the lease of a new cluster and a second way between the agents. */
+    /** Starts a cluster whose nodes each have a folder for disks that the others cannot reach. */
     static Lab startWithLocalFolders(long... memoryMiB) {
         return start(Map.of(), LabNode::setLocalFolder, memoryMiB);
     }
 
+    /** Like {@link #startProxied}, with the lease of a new cluster and a second way between the agents. */
     static Lab startWithTwoNetworks(long... memoryMiB) {
         Lab lab = start(
                 Map.of(),

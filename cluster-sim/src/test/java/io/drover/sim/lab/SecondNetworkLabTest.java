@@ -30,13 +30,20 @@ class SecondNetworkLabTest {
                 .as("a new cluster rides out blips")
                 .isEmpty();
 
+        List<Long> incarnations = incarnations();
         lab.setCut(true);
         Waits.pass(LeaseTerms.DEFAULTS.duration().plusSeconds(3));
 
         Guests.assertCounting(lab, VMS);
         lab.setCut(false);
         lab.awaitAllUp();
-        assertThat(lab.status().getNodesList()).allMatch(node -> node.getIncarnation() == 1);
+        assertThat(incarnations()).as("no node has joined again").isEqualTo(incarnations);
         assertThat(lab.drover("events").all()).doesNotContain("is paused");
+    }
+
+    private List<Long> incarnations() {
+        return lab.status().getNodesList().stream()
+                .map(node -> node.getIncarnation())
+                .toList();
     }
 }
